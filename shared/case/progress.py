@@ -113,7 +113,7 @@ def progress(procedure: Procedure, facts: Iterable[Fact]) -> Progress:
         done=tuple(sorted((c for c in behind if not c.passed), key=lambda c: c.at)),
         passed=tuple(c for c in behind if c.passed),
         open=opened,
-        reopened=tuple(c for c in procedure.steps if case.rounds(c) and not case.completion(c)),
+        reopened=tuple(c for c in procedure.steps if known.of_step(c) and not case.completion(c) and case.rounds(c)),
         ended=ended,
         custodian=holder,
         given=passed,

@@ -4,13 +4,10 @@ import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from shared.kernel.log import OR_STREAMS, PLANNED_ONCE, SUBJECTS, Answer, Log, Row, by_version
+from shared.kernel.log import Answer, Asked, Log, Row
 from shared.refusal import KeyReused
 
 ANSWERED = "select body, result from answers where scope = $1 and key = $2"
-OR_ANSWERED = """ union all select null, null, null, '', 0, null, '', result, body, null, null
-  from answers where scope = $5 and key = $6"""
-"""As if it were a fact, so that one reading brings both. It has no id, and comes first."""
 FORGET = "delete from answers where at < now() - interval '1 day'"
 
 
@@ -41,12 +38,13 @@ class Repeated(Exception):
         self.done = done
 
 
-async def together(log: Log, key: IdempotencyKey, subjects: Sequence[str], streams: Mapping[str, int]) -> list[Row]:
+async def together(
+    log: Log, key: IdempotencyKey | None, subjects: Sequence[str], streams: Mapping[str, int]
+) -> dict[str, list[Row]]:
     """What `Log.together` reads, unless a command came under this key before. Raises Repeated, KeyReused."""
-    asked = subjects, [*streams], [*streams.values()], None, key.scope, key.key
-    rows = by_version(await log.pool.fetch(SUBJECTS + OR_STREAMS + OR_ANSWERED + PLANNED_ONCE, *asked))
-    if rows and rows[0].id is None:
-        raise Repeated(_done(key, rows[0].meta, rows[0].data))
+    rows, given = await log.together(Asked(subjects, streams, (key.scope, key.key) if key else None))
+    if key and given:
+        raise Repeated(_done(key, given.body, given.result))
     return rows
 
 

@@ -32,6 +32,8 @@ class Replayed(NamedTuple):
 
 def _copy(value: Any) -> Any:
     """What can't change is shared: `deepcopy` would cost more than the replay."""
+    if isinstance(value, dict) and not any(map(_changes, set(map(type, value.values())))):
+        return value.copy()  # a body's sittings by the hundred
     if isinstance(value, dict):
         return value | {key: _copy(part) for key, part in value.items() if _changes(part.__class__)}
     if isinstance(value, set):

@@ -9,9 +9,10 @@ from uuid import uuid4
 import asyncpg
 import pytest
 
-from shared.kernel.log import COPY, COPY_LOCK, Forked, Log, NewRow, Row, copy
+from shared.kernel.log import COPY, Forked, Log, NewRow, Row, copy
 from shared.kernel.vault import Vault
 from shared.transport.copying import copied, copying
+from shared.transport.entering import COPY_LOCK, enter
 from shared.transport.parked import Seal, parked
 from tests.kernel.samples import noted, open_loan, put, renew_loan, row, whole, work_on
 from tests.support.waiting import beside, eventually
@@ -118,7 +119,7 @@ class TestTwoCopiersOfTheSameRows:
             await first.execute(COPY_LOCK)
             await first.execute(BEGUN)
             overtaking = asyncio.create_task(copy_by(second, EIGHT[:4]))
-            await copy(first, EIGHT)
+            await enter(first, EIGHT)
         await overtaking
         assert in_order(await whole(log))
 
@@ -133,7 +134,7 @@ class TestTwoCopiersOfTheSameRows:
 
 async def copy_by(connection: Connection, rows: Sequence[NewRow]) -> None:
     async with connection.transaction():
-        await copy(connection, rows)
+        await enter(connection, rows)
 
 
 def in_order(rows: Sequence[Row]) -> bool:

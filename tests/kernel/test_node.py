@@ -18,7 +18,7 @@ from shared.kernel import node as nodes
 from shared.kernel.answers import IdempotencyKey
 from shared.kernel.follow import LOOK, Waiting
 from shared.kernel.held import Hold
-from shared.kernel.log import EVERYTHING, START, Batch, Log, OutcomeUnknown, Row
+from shared.kernel.log import EVERYTHING, START, TOGETHER, Batch, Log, OutcomeUnknown, Row
 from shared.kernel.missing import Missing, RestoredBehind
 from shared.kernel.node import Node
 from shared.kernel.vault import Vault
@@ -167,15 +167,17 @@ class TestACommandUnderAKey:
         assert len(node._locks) == 0
 
 
-@pytest.mark.parametrize("table", ["answers", "events"])
+@pytest.mark.parametrize(
+    ("table", "asked"),
+    [
+        ("answers", (answers.ANSWERED, "account", "0")),
+        ("answers", (TOGETHER, [], [], [], ["account"], ["0"], None)),
+        ("events", (LOOK % EVERYTHING, *START, 1)),
+    ],
+)
 async def test_a_plan_made_while_there_was_one_row_doesnt_read_all_when_there_are_many(
-    table: str, places: tuple[Place, Place], log: Log
+    table: str, asked: tuple[Any, ...], places: tuple[Place, Place], log: Log
 ) -> None:
-    questions: dict[str, tuple[Any, ...]] = {
-        "answers": (answers.ANSWERED, "account", "0"),
-        "events": (LOOK % EVERYTHING, *START, 1),
-    }
-    asked = questions[table]
     owner = await asyncpg.connect(places[0].owner_dsn)
     await owner.execute(MORE[table], 0, 0)
     await owner.execute(f"analyze {table}")

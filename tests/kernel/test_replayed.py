@@ -35,10 +35,10 @@ class TestALoanThatWasJustRead:
         await do(log, vault, renew_loan, 1)
         versions, together = [], log.together
 
-        async def noted(subjects, streams):
-            rows = await together(subjects, streams)
-            versions.extend(row.version for row in rows if row.stream == "loan:abai")
-            return rows
+        async def noted(asked):
+            rows, answer = await together(asked)
+            versions.extend(row.version for row in rows.get("loan:abai", ()))
+            return rows, answer
 
         monkeypatch.setattr(log, "together", noted)
         assert await days(log, vault) == 22

@@ -1,14 +1,13 @@
 """One unit of work: read, decide, write all of it at the versions that were read."""
 
 import json
-from collections.abc import Sequence
 from uuid import UUID
 
 import pytest
 
 from shared.contracts.common import PublicFact
 from shared.kernel.beside import MANY, Needs
-from shared.kernel.log import Conflict, Log, Row
+from shared.kernel.log import Conflict, Log
 from shared.kernel.sizes import LIMIT
 from shared.kernel.vault import Vault
 from shared.kernel.work import Unread
@@ -129,9 +128,9 @@ class TestWhoBeginsWhereSomebodyBeganBefore:
         await opened(log, vault)
         readings, together = list[int](), log.together
 
-        async def counted(subjects: Sequence[str], streams: dict[str, int]) -> list[Row]:
+        async def counted(asked):
             readings[-1] += 1
-            return await together(subjects, streams)
+            return await together(asked)
 
         monkeypatch.setattr(log, "together", counted)
         for _ in range(3):
