@@ -45,13 +45,14 @@ def of_body(body: Body, today: date, somebody: UUID) -> Iterator[Offer]:
             )
     for tenure in held:
         name = body.names.get(tenure.account)
+        earliest = max(today, tenure.since).isoformat()
         yield Offer(
             "relieve",
             bodies.end_seat,
             about,
             given={"account": str(tenure.account), "seat": tenure.seat},
-            schema={"until": {"type": "string", "format": "date", "default": today.isoformat()}},
-            example={"until": max(today, tenure.since).isoformat()},
+            schema={"until": {"type": "string", "format": "date", "default": earliest}},
+            example={"until": earliest},
             item=f"{tenure.seat}.{tenure.account}",
             says={"account": (name and name.text) or "–", "seat": names("seats")[tenure.seat]},
         )

@@ -32,6 +32,13 @@ class TestWhenABodyIsFormed:
             body.must_decide("competition-commission", "shymkent-city")
 
 
+def test_an_appointment_with_a_mistyped_year_is_taken_back_and_made_anew(body: Body) -> None:
+    body.appoint(ASEL, Seat.CHAIR, date(2091, 3, 1))
+    body.relieve(ASEL, Seat.CHAIR, date(2091, 3, 1))
+    body.appoint(ASEL, Seat.CHAIR, MARCH_1)
+    assert body.on(MARCH_15).chair == ASEL
+
+
 class TestItsCalendar:
     FIRST, SECOND, THIRD = (UUID(int=n) for n in range(21, 24))
 

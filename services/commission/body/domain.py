@@ -50,8 +50,8 @@ class Tenure(BaseModel):
         return self.since <= day and (self.until is None or day < self.until)
 
     def overlaps(self, since: date) -> bool:
-        """Whether it is held on some day from `since` on."""
-        return self.until is None or since < self.until
+        """Whether it is held on some day from `since` on; one that ended as it began was taken back."""
+        return self.until is None or max(since, self.since) < self.until
 
 
 class Fixed(NamedTuple):

@@ -27,4 +27,5 @@ async def body(visit: Visit) -> Response:
     at = f"{BODIES}/{visit.request.path_params['body']}"
     found, commands = await asyncio.gather(visit.interface.get(at), visit.interface.get(f"{at}/commands"))
     held = [seat for seat in found["seats"] if not seat["until"]]
-    return visit.page("operator/body.html", body=found, held=held, commands=commands, seats=SEATS)
+    before = [seat for seat in found["seats"] if seat["until"] not in (None, seat["since"])]
+    return visit.page("operator/body.html", body=found, held=held, before=before, commands=commands, seats=SEATS)
