@@ -15,6 +15,14 @@ class CantBePrinted(Refused, ValueError):
     status = 422
 
 
+class BodyThere(Refused):
+    """Another body was registered with this BIN."""
+
+    status = 422
+    field = "/bin"
+    takes = ("name",)
+
+
 class UnknownBody(NotFound):
     """No state body with this id is registered."""
 

@@ -171,3 +171,11 @@ async def test_what_is_missing_is_told_with_who_has_it(a: Authority) -> None:
     asked = {fact["fact"]: fact for fact in await a.get(a.at("facts"))}
     assert asked["objects"]["from"] == "the organisation: its inventory documents"
     assert asked["audits:areas"]["rows"] == ["2.1"]
+
+
+async def test_a_body_that_is_added_with_the_bin_of_another_renames_nobody(a: Authority) -> None:
+    [known], form = await a.get("/bodies", fresh=True), (await offered(a, "/evaluations"))["register-body"]["form"]
+    given = {name: field["const"] for name, field in form["properties"].items() if "const" in field}
+    other = {"bin": known["bin"], "kind": known["kind"], "name": dict.fromkeys(("kk", "ru", "en"), "Спорт")}
+    await a.refused(a.evaluator, "/bodies", given | other, code="body-there")
+    assert await a.get("/bodies", fresh=True) == [known]

@@ -6,7 +6,10 @@ nothing-to-import:
   fix: {kk: "Әр ұйымға бір жол толтырыңыз.", ru: "Заполните по строке на организацию.", en: "Fill in a row for each organisation."}
 no-measure:
   title: {kk: "Жоспарланған не қол жеткізілген мән сан емес", ru: "Плановое или достигнутое значение не является числом", en: "What was planned or reached isn't a number"}
-  fix: {kk: "Өлшем бірлігінсіз, үтірден кейін ең көбі алты цифрмен жазыңыз.", ru: "Напишите без единиц измерения, не более шести цифр после запятой.", en: "Write it without its unit, at most six digits after the point."}
+  fix:
+    kk: "Өлшем бірлігінсіз, үтірден кейін ең көбі алты цифрмен жазыңыз. 1,500 екіұшты: 1500 не 1,5 деп жазыңыз."
+    ru: "Напишите без единиц измерения, не более шести цифр после запятой. 1,500 можно понять двояко: напишите 1500 или 1,5."
+    en: "Write it without its unit, at most six digits after the point. 1,500 can be read in two ways: write 1500 or 1.5."
 unknown-word:
   title: {kk: "Мұндай сөз күтілмейді", ru: "Такое слово здесь не ожидается", en: "This word isn't expected here"}
   fix: {kk: "Біреуін жазыңыз: {expected}.", ru: "Напишите одно из: {expected}.", en: "Write one of: {expected}."}

@@ -130,3 +130,6 @@ evaluation-is-approved:
 no-such-version:
   title: {kk: "Мұндай нұсқа бекітілмеген", ru: "Такая версия не утверждалась", en: "No such version was approved"}
   fix: {kk: "Нөмірін тексеріңіз.", ru: "Проверьте номер версии.", en: "Check the number of the version."}
+body-there:
+  title: {kk: "Бұл БСН-мен орган қосылып қойған: {name}", ru: "С этим БИН уже добавлен орган: {name}", en: "A body with this BIN is there already: {name}"}
+  fix: {kk: "БСН-ді тексеріңіз немесе сол органның атауын түзетіңіз.", ru: "Проверьте БИН или исправьте название того органа.", en: "Check the BIN, or put that body's name right."}
