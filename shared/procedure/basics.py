@@ -10,6 +10,7 @@ from pydantic import BaseModel, ConfigDict, GetJsonSchemaHandler, StringConstrai
 
 from shared.texts.sentences import say
 
+DAY_OF_A_YEAR = r"^(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$"
 CODE = r"^[a-z0-9]+(-[a-z0-9]+)*$"
 PARAGRAPH = r"^(annex \d+ )?§\d+(-\d+)?(\.\d+)*$"
 Code = Annotated[str, StringConstraints(pattern=CODE, max_length=64)]

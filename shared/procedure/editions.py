@@ -121,7 +121,11 @@ def load_act(folder: Path) -> list[Published]:
     procedures = [said for said in found if isinstance(said, Procedure)]
     of_act = (*act_checks.of_providers(act, procedures), *act_checks.of_units(act))
     wrong = [wrong_in(folder / "act.yaml", fault) for fault in of_act]
+    first: dict[str, Path] = {}
     for path, procedure in zip(paths, procedures, strict=True):
+        if (other := first.setdefault(procedure.code, path)) != path:
+            what = "{file} has the procedure {code} too; take one of the two files out, or give it another code"
+            wrong.append(wrong_in(path, checks.Fault(("code",), say(what, file=other.name, code=procedure.code))))
         who = (*act_checks.of_actors(act, procedure), *act_checks.of_offices(act, procedure))
         found_in = (*who, *act_checks.of_brought(procedure), *of_gives(procedure))
         wrong += [wrong_in(path, fault) for fault in found_in]

@@ -6,7 +6,7 @@ from pydantic import ValidationError
 from pydantic_core import ErrorDetails
 
 from shared.identity.roles import Role
-from shared.procedure.basics import CODE, PARAGRAPH
+from shared.procedure.basics import CODE, DAY_OF_A_YEAR, PARAGRAPH
 from shared.procedure.kinds import PARTICIPANTS
 from shared.refusal import Refused
 from shared.texts.languages import LANGUAGES
@@ -26,8 +26,11 @@ IN_GENERAL = {
     "string_type": "write a text here, in quotes where it begins with a digit",
     **dict.fromkeys(("date_type", "date_parsing", "date_from_datetime_parsing"), "write a day as 2031-02-01"),
     **dict.fromkeys(("datetime_type", "datetime_parsing"), "write a day with its hour as 2031-02-01 09:00:00"),
-    **dict.fromkeys(("model_type", "dict_type"), "something with fields of its own stands here"),
-    **dict.fromkeys(("tuple_type", "list_type"), "a list stands here"),
+    **dict.fromkeys(("model_type", "dict_type"), "write something with fields of its own here"),
+    **dict.fromkeys(("tuple_type", "list_type"), "write a list here"),
+    **dict.fromkeys(("int_type", "int_parsing", "int_from_float"), "write a whole number here"),
+    **dict.fromkeys(("decimal_type", "decimal_parsing"), "write a number here, a fraction with a point: 21.5"),
+    "date_from_datetime_inexact": "write a day as 2031-02-01",
     **dict.fromkeys(("too_short", "too_long", "string_too_short", "string_too_long"), SHORTEST_AND_LONGEST),
     **dict.fromkeys(("greater_than", "greater_than_equal", "less_than", "less_than_equal"), SHORTEST_AND_LONGEST),
 }
@@ -35,6 +38,7 @@ IN_GENERAL = {
 PATTERNS = {
     CODE: "'{written}' isn't written so: a code is small Latin letters, digits and hyphens, such as new-business-ideas",
     PARAGRAPH: "'{written}' isn't written so: write a paragraph as §5.3, or as annex 2 §8.2 where it stands in another part",
+    DAY_OF_A_YEAR: "'{written}' isn't written so: write the month, then the day, such as 02-15",
     r"^[A-Z]{2,6}$": "'{written}' isn't written so: write two to six capital Latin letters, such as KRG",
 }
 

@@ -24,6 +24,10 @@ def of_form(procedure: Procedure) -> Iterator[Fault]:
     for name in {"title", *(["amount"] if money else [])} - set(asked.get("required", ())):
         what = "every application has its {name}; name it among what is required"
         yield Fault((*PROJECT, "required"), say(what, name=name))
+    for name in asked.get("required", ()) if asked.get("additionalProperties") is False else ():
+        if name not in asked.get("properties", {}):
+            what = "{name} is required and isn't among the properties, so no application could be filed; correct its spelling"
+            yield Fault((*PROJECT, "required"), say(what, name=name))
     for name, field in asked.get("properties", {}).items():
         if "string" not in field.get("type", "string"):
             what = "{name} comes as text, as all that people fill in; write type: string, and a pattern for digits"

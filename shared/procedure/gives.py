@@ -8,7 +8,7 @@ from typing import Literal, Self
 from pydantic import Field, model_validator
 
 from shared.calendar.term import Term
-from shared.procedure.basics import Code, Data, Names, Sourced
+from shared.procedure.basics import DAY_OF_A_YEAR, Code, Data, Names, Sourced
 from shared.texts.sentences import say
 
 COMMON_YEAR = 2015
@@ -58,7 +58,7 @@ class What(Sourced):
     times: int | None = Field(None, ge=1, le=60)
     family: bool = False
     within: Term | None = None
-    day: str | None = Field(None, pattern=r"^(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$")
+    day: str | None = Field(None, pattern=DAY_OF_A_YEAR)
 
     @model_validator(mode="after")
     def is_counted_one_way(self) -> Self:

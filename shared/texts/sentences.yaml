@@ -7,8 +7,13 @@ the format doesn't know this word; correct its spelling or take it out: {kk: "п
 write a text here, in quotes where it begins with a digit: {kk: "мұнда мәтін жазыңыз, цифрдан басталса – тырнақшада", ru: "напишите здесь текст, в кавычках, если он начинается с цифры"}
 write a day as 2031-02-01: {kk: "күнді былай жазыңыз: 2031-02-01", ru: "напишите день так: 2031-02-01"}
 write a day with its hour as 2031-02-01 09:00:00: {kk: "күн мен сағатты былай жазыңыз: 2031-02-01 09:00:00", ru: "напишите день и час так: 2031-02-01 09:00:00"}
-something with fields of its own stands here: {kk: "мұнда өз өрістері бар жазба тұрады", ru: "здесь стоит запись со своими полями"}
-a list stands here: {kk: "мұнда тізім тұрады", ru: "здесь стоит список"}
+write something with fields of its own here: {kk: "мұнда өз өрістері бар жазба керек", ru: "здесь нужна запись со своими полями"}
+write a list here: {kk: "мұнда тізім керек", ru: "здесь нужен список"}
+write a whole number here: {kk: "мұнда бүтін сан керек", ru: "здесь нужно целое число"}
+"write a number here, a fraction with a point: 21.5": {kk: "мұнда сан керек, бөлшегі нүктемен жазылады: 21.5", ru: "здесь нужно число, дробь пишут через точку: 21.5"}
+"'{written}' isn't written so: write the month, then the day, such as 02-15": {kk: "«{written}» былай жазылмайды: алдымен айды, сосын күнді жазыңыз, мысалы 02-15", ru: "«{written}» так не пишется: сначала месяц, затем день, например 02-15"}
+"{name} is required and isn't among the properties, so no application could be filed; correct its spelling": {kk: "{name} міндетті, бірақ properties ішінде жоқ, сондықтан өтінім беру мүмкін емес; жазылуын түзетіңіз", ru: "{name} обязательно, но его нет среди properties, так что подать заявку было бы нельзя; исправьте написание"}
+"{file} has the procedure {code} too; take one of the two files out, or give it another code": {kk: "{code} рәсімі {file} файлында да бар; екі файлдың бірін алып тастаңыз не басқа код беріңіз", ru: "процедура {code} есть и в файле {file}; уберите один из двух файлов или дайте другой код"}
 the value is too short or too long, or beyond what can be: {kk: "мән тым қысқа не ұзын, немесе мүмкін шектен тыс", ru: "значение слишком короткое или длинное либо выходит за пределы возможного"}
 this isn't what the format has here: {kk: "пішімде мұнда басқа нәрсе тұрады", ru: "в формате здесь стоит другое"}
 "'{written}' isn't written so: a code is small Latin letters, digits and hyphens, such as new-business-ideas": {kk: "«{written}» былай жазылмайды: код – кіші латын әріптері, цифрлар мен дефис, мысалы new-business-ideas", ru: "«{written}» так не пишется: код состоит из строчных латинских букв, цифр и дефисов, например new-business-ideas"}

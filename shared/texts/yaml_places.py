@@ -1,11 +1,14 @@
 """Where something stands in a YAML file, and what YAML would swallow without a word."""
 
+import re
 from collections.abc import Iterator, Sequence
 from typing import Any
 
 import yaml
 
 Loc = Sequence[str | int]
+ZERO_FIRST = re.compile("[-+]?0[0-9]+")
+"""YAML takes 020 for sixteen, and people for twenty."""
 
 
 class _Loader(yaml.CSafeLoader):
@@ -14,6 +17,8 @@ class _Loader(yaml.CSafeLoader):
     def construct_object(self, node: yaml.Node, deep: bool = False) -> Any:
         if "\0" in node.value:  # no database keeps it
             raise yaml.MarkedYAMLError(problem=r"\0", problem_mark=node.start_mark)
+        if node.tag.endswith(":int") and ZERO_FIRST.fullmatch(str(node.value)):
+            return int(node.value)
         try:
             return super().construct_object(node, deep)
         except ValueError:

@@ -171,6 +171,8 @@ BROKEN = {
     "no YAML": ("startups.yaml", "channels: [", "\tchannels: [", "это не YAML"),
     "a character that no text has": ("startups.yaml", "channels: [", "channels: \x07[", "здесь стоит знак"),
     "a step that isn't there": ("startups.yaml", "after: [register]", "after: [registered]", "шага registered нет"),
+    "a fraction of a day": ("startups.yaml", "working_days: 5", "working_days: 5.5", "нужно целое число"),
+    "a field that nobody can fill": ("startups.yaml", "[title, amount]", "[title, amount, titel]", "titel обязательно"),
     "a prefix that is taken": ("startups.yaml", "number_prefix: TBL", "number_prefix: KRG", "Карагандинской области"),
 }
 """By name: the file, what stands there, what is to stand there instead, and what is said of that."""
@@ -188,6 +190,11 @@ class TestAnActWith:
         told: list[dict[str, Any]] = answer.json()["errors"]
         assert [error["what"] for error in told if says in error["what"] and f"{file}, строка {line}" in error["what"]]
         assert await published(counter) == before
+
+    async def test_a_copy_of_a_file_beside_it_is_refused_with_both_names(self, counter: Counter, act: Path) -> None:
+        shutil.copy(act / "startups.yaml", act / "startups - copy.yaml")
+        [error] = (await send(counter, packed(act))).json()["errors"]
+        assert ("startups.yaml" in error["what"], "startups - copy.yaml" in error["what"]) == (True, True)
 
     async def test_a_file_in_another_encoding_is_refused_with_its_name(self, counter: Counter, act: Path) -> None:
         path = act / "startups.yaml"

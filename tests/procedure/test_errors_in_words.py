@@ -71,3 +71,12 @@ class TestAFault:
             f"{line}: extension.role: nobody here is called deputy-head; those there are: chancellery, executor, head, "
             "secretary, applicant, institute-expert, member, chair, system, financial-agency, institute-head"
         ]
+
+
+def test_a_number_with_a_zero_before_it_is_the_number_that_people_read(tmp_path: Path) -> None:
+    sozak = ACTS / "sozak-2015"
+    (tmp_path / "act.yaml").write_text((sozak / "act.yaml").read_text())
+    text = (sozak / "hardship.yaml").read_text()
+    zeros = text.replace('mci: "50"', "mci: 050").replace("working_days: 20", "working_days: 020")
+    (tmp_path / "hardship.yaml").write_text(zeros)
+    assert load_file(tmp_path / "hardship.yaml").digest == load_file(sozak / "hardship.yaml").digest
