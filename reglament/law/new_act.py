@@ -11,6 +11,7 @@ from services.intake.act.commands import TakeOver
 from services.intake.act.taking_over import take_over
 from shared.papers.templates import folder_of
 from shared.procedure.errors_in_words import told
+from shared.texts.yaml_places import Loc
 
 
 def write(folder: Path, source: str, **given: Any) -> None:
@@ -28,7 +29,16 @@ def _write(folder: Path, source: str, given: dict[str, Any]) -> None:
     try:
         own = TakeOver(code=folder.resolve().name, **given)
     except ValidationError as error:
-        raise Unknown("\n".join(f"{'.'.join(map(str, loc))}: {what}" for loc, what in told(error))) from None
+        raise Unknown("\n".join(f"{_called(loc)}: {what}" for loc, what in told(error))) from None
     for other in own.also:
         edition(f"{act}/{other}")  # says which there are
-    take_over(home, procedure, own, folder)
+    if own.units and not edition(source).act.units:
+        raise Unknown(f"{source} knows no settlements; leave --unit out")
+    try:
+        take_over(home, procedure, own, folder)
+    except OSError as error:
+        raise Unknown(f"{folder} can't be written: {error.strerror}") from None
+
+
+def _called(loc: Loc) -> str:
+    return "the folder's name, which is the act's code" if tuple(loc) == ("code",) else ".".join(map(str, loc))

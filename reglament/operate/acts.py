@@ -1,6 +1,7 @@
 """An act of one's own: written from one at hand, and published."""
 
 import re
+import sys
 from collections.abc import Callable
 from datetime import datetime
 from pathlib import Path
@@ -13,6 +14,7 @@ from reglament.output import AsJson, say
 
 ACTS = "/api/intake/v1/acts"
 DAYS = ["%Y-%m-%d", "%d.%m.%Y"]
+ZONE = "Asia/Almaty"
 WRITTEN = """Written in {folder}. `reglament lint {folder}` says what is still to be decided.
 Then publish it: on the page /acts as a ZIP archive, or with `reglament act publish {folder}`."""
 
@@ -52,7 +54,9 @@ def new_act(
     registered: Annotated[datetime, _asked("Registered with the justice authorities on", formats=DAYS)],
     registered_as: Annotated[str, _asked("Registered there under the number", parser=SAID, metavar="TEXT")],
     since: Annotated[datetime, _asked("First day in force", formats=DAYS)],
-    zone: Annotated[str, typer.Option(help="Time zone.")] = "Asia/Almaty",
+    zone: Annotated[
+        str | None, typer.Option(help=f"Time zone; asked for at a terminal, else {ZONE}.", show_default=False)
+    ] = None,
     also: Annotated[
         list[str] | None, typer.Option(metavar="PROCEDURE", help="Another of the same act; repeatable.")
     ] = None,
@@ -60,10 +64,12 @@ def new_act(
         list[str] | None, typer.Option(metavar="KK/RU/EN", help="A settlement of yours; repeatable.")
     ] = None,
 ) -> None:
-    """Write a region's own act from one at hand. Its provider, number and dates are asked for; all else is kept, and marked
-    wherever it is to be compared with the region's text."""
+    """Write a region's own act from one at hand. Its provider, number, dates and zone are asked for; all else is kept, and
+    marked wherever it is to be compared with the region's text."""
     from reglament.law.new_act import write
 
+    if zone is None:
+        zone = typer.prompt("Time zone", ZONE) if sys.stdin.isatty() else ZONE
     days = {"adopted": adopted.date(), "registered": registered.date(), "since": since.date()}
     name = {"kk": name_kk, "ru": name_ru, "en": name_en}
     more = {"zone": zone, "also": also or (), "units": "\n".join(unit or ())}

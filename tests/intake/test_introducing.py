@@ -1,12 +1,15 @@
 """An operator introduces a service of another region in their own, by a form."""
 
 import io
+from pathlib import Path
 from typing import Any
 from uuid import uuid4
 from zipfile import ZipFile
 
 from shared.identity.roles import Role
+from tests.intake.archives import changed, packed
 from tests.intake.counter import IDEAS, PREFIX, Counter, package
+from tests.intake.test_publishing_acts import send
 
 OWN = {
     "code": "abai-2019",
@@ -20,10 +23,10 @@ OWN = {
 }
 
 
-async def introduced(counter: Counter, key: str = "", **changed: object) -> tuple[int, str]:
+async def introduced(counter: Counter, key: str = "", **other: object) -> tuple[int, str]:
     """The status, and what was made or the code of the problem."""
     headers = {"Idempotency-Key": key or str(uuid4())}
-    answer = await counter.post(f"/procedures/{IDEAS}/takeover", OWN | changed, Role.OPERATOR, provider=None, **headers)
+    answer = await counter.post(f"/procedures/{IDEAS}/takeover", OWN | other, Role.OPERATOR, provider=None, **headers)
     return answer.status_code, answer.json().get("code") or answer.json()["id"]
 
 
@@ -85,6 +88,15 @@ class TestSocialAssistanceOfAnotherDistrict:
         await assistance(counter)
         places = {post["provider"] for post in await read(counter, "/posts") if "akim" in post["provider"]}
         assert places == {"akim/abai-aqsuat", "akim/abai-qyzyl-kesik", "abai-akimat"}
+
+    async def test_cannot_be_published_with_the_akims_of_another(self, counter: Counter, tmp_path: Path) -> None:
+        await assistance(counter)
+        back = await counter.get("/acts/abai-2019/archive", Role.OPERATOR, provider=None)
+        ZipFile(io.BytesIO(back.content)).extractall(tmp_path)
+        assert (await send(counter, packed(tmp_path))).status_code == 201
+        changed(tmp_path / "act.yaml", "abai-aqsuat:", "taukent:")
+        refused = (await send(counter, packed(tmp_path))).json()
+        assert (refused["code"], "akim/taukent" in refused["title"]) == ("office-taken", True)
 
     async def test_lacks_the_regions_minimum_until_it_is_entered_and_that_can_be_put_right(
         self, counter: Counter

@@ -5,10 +5,13 @@ from pathlib import Path
 import pytest
 import yaml
 
+from services.intake.act.units import units_in
 from services.intake.lint.notes import TAKEN_OVER
 from shared.procedure.editions import ACTS, load_act, load_all
 from shared.procedure.words import words_of
+from tests.faults.process import COMMAND
 from tests.lint.test_law_commands import run
+from tests.support.terminal import typed
 
 GIVEN = {
     "name-kk": "Абай басқармасы",
@@ -69,6 +72,26 @@ def test_it_keeps_the_words_of_people_but_for_the_providers(tmp_path: Path, monk
     assert (words.short.ru, words.provider.ru) == ("Грант на новую бизнес-идею", "Управление Абая")
 
 
+def test_it_shares_no_office_and_no_settlement_with_the_other_district(tmp_path: Path) -> None:
+    new(tmp_path / "abai-2027", "sozak-2015/memorial-days")
+    [published] = load_act(tmp_path / "abai-2027")
+    offices = published.edition.act.all_offices()
+    assert {"abai-akimat", "akim/abai-taukent"} < set(offices)
+    assert not set(offices) & set(load_all()["sozak-2015/memorial-days"].edition.act.all_offices())
+
+
+def test_the_slash_of_an_abbreviation_parts_no_names() -> None:
+    [names] = units_in("Қарауыл а/о / с/о Карауыл/Karauyl").values()
+    assert (names.kk, names.ru, names.en) == ("Қарауыл а/о", "с/о Карауыл", "Karauyl")
+
+
+def test_the_zone_is_asked_for_at_a_terminal(tmp_path: Path) -> None:
+    options = [f"--{name}={value}" for name, value in GIVEN.items() if name != "zone"]
+    command = [COMMAND, "act", "new", tmp_path / "abai-2027", "--from", IDEAS, *options]
+    typed(command, {"Time zone": "Asia/Aqtobe"}, tmp_path / "home")
+    assert load_act(tmp_path / "abai-2027")[0].edition.act.zone == "Asia/Aqtobe"
+
+
 def test_calls_are_left_to_be_announced(tmp_path: Path) -> None:
     new(tmp_path / "abai-2027", "shymkent-2019/new-business-ideas")
     said = yaml.safe_load((tmp_path / "abai-2027/new-business-ideas.yaml").read_text())
@@ -87,8 +110,13 @@ def test_calls_are_left_to_be_announced(tmp_path: Path) -> None:
         ),
         ("abai-2027", {"prefix": "aba"}, "write two to six capital Latin letters"),
         ("abai-2027", {"registered": "2027-01-09"}, "No act is registered before it is adopted"),
-        ("abai-2027", {"unit": "Ақсуат\nақсуат"}, "Each settlement stands once"),
+        ("abai-2027", {"since": "2017-02-06"}, "No act is in force before it is adopted"),
+        ("abai-2027", {"unit": "Ақсуат\nақсуат"}, "Line 2. Each settlement stands once"),
+        ("abai-2027", {"unit": "Ақсуат, Қарауыл"}, "Line 1. Each settlement stands once"),
         ("abai-2027", {"also": "none"}, "no procedure karaganda-2019/none"),
+        ("abai-2027", {"unit": "Ақсуат"}, "knows no settlements; leave --unit out"),
+        ("Абай 2027", {}, "the folder's name, which is the act's code"),
+        (f"{__file__}/abai-2027", {}, "can't be written: Not a directory"),
         (".", {}, "is there already; name a new one"),
     ],
 )

@@ -22,6 +22,7 @@ from reglament.demo.stage import InventedApplicant
 from reglament.storage.home import Home
 from shared.procedure.editions import load_all
 from tests.faults.process import System
+from tests.intake.archives import TOBYL
 
 COMMAND = Path(sys.executable).with_name("reglament")
 CODE = "invented-region/new-business-ideas"
@@ -97,6 +98,13 @@ class TestWhenContainersServeIt:
         assert secrets(real, tmp_path).returncode == 0
         added = add_account(replace(real, home=tmp_path), "Expert", numbered("75020440004"), "executor")
         assert added.returncode == 0, added.stderr
+
+
+class TestAnAct:
+    def test_is_published_from_its_folder_by_a_command(self, real: System) -> None:
+        here = {**os.environ, "REGLAMENT_HOME": str(real.home)}
+        done = subprocess.run([COMMAND, "act", "publish", TOBYL], env=here, capture_output=True, text=True)
+        assert (done.returncode, done.stdout.splitlines()[:1]) == (0, ["Published: tobyl-2021"]), done.stderr
 
 
 class TestARole:

@@ -1,11 +1,11 @@
 """Calls for applications in an edition: another one is another edition, and cases filed before keep theirs."""
 
-from datetime import datetime
+from collections.abc import Collection, Sequence
 from typing import Any
 
 from services.intake.act.refusals import CallsOverlap, TakesApplicationsAlways
 from shared.procedure.act import Edition
-from shared.procedure.calls import Call, Calls
+from shared.procedure.calls import Call, Calls, instant
 
 
 def with_call(edition: Edition, call: Call, instead: str | None = None) -> Edition:
@@ -14,18 +14,24 @@ def with_call(edition: Edition, call: Call, instead: str | None = None) -> Editi
         raise TakesApplicationsAlways
     others = [other for other in calls.announced if other.code != instead]
     if other := next((other for other in others if _overlap(call, other)), None):
-        raise CallsOverlap(opens=other.opens, closes=other.closes)
+        raise CallsOverlap(opens=instant(other.opens, edition.act.zone), closes=instant(other.closes, edition.act.zone))
     return _announcing(edition, calls, [*others, call])
 
 
-def keeping_calls(edition: Edition, earlier: Edition | None, now: datetime) -> Edition:
-    """With the calls of the edition before it that aren't over at this local time, where it has none of its own then."""
-    calls, known = edition.procedure.calls, earlier.procedure.calls if earlier else None
-    if calls is None or known is None:
+def keeping_calls(edition: Edition, earlier: Sequence[Edition], announced: Collection[str]) -> Edition:
+    """As its files have it, with the calls that were `announced` or moved beside them. Files win where they say something new:
+    one that only has a call as it was before doesn't move it back."""
+    if (calls := edition.procedure.calls) is None or not earlier:
         return edition
-    ours = calls.announced
-    kept = [call for call in known.announced if call.closes > now and not any(_overlap(call, own) for own in ours)]
-    return _announcing(edition, calls, [*ours, *kept]) if kept else edition
+    last = [call for call in calls_of(earlier[-1]) if call.code in announced]
+    outdated = [call for one in earlier for call in calls_of(one) if call.code in {moved.code for moved in last}]
+    ours = [call for call in calls.announced if call not in outdated]
+    kept = [call for call in last if not any(_overlap(call, own) for own in ours)]
+    return _announcing(edition, calls, [*ours, *kept]) if last else edition
+
+
+def calls_of(edition: Edition) -> tuple[Call, ...]:
+    return edition.procedure.calls.announced if edition.procedure.calls else ()
 
 
 def _overlap(one: Call, other: Call) -> bool:

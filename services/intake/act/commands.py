@@ -6,7 +6,7 @@ from typing import Annotated
 
 from pydantic import AfterValidator, Field, ValidationInfo, field_validator
 
-from services.intake.act.refusals import RegisteredBeforeAdopted, UnknownZone
+from services.intake.act.refusals import InForceBeforeAdopted, RegisteredBeforeAdopted, UnknownZone
 from services.intake.act.units import units_in
 from shared.calendar.calendar import UnknownZone as NoZone
 from shared.calendar.calendar import zone_of
@@ -41,7 +41,7 @@ class TakeOver(Command):
     units: str | None = Field(
         None,
         max_length=10_000,
-        description="Its own settlements, a line each, where the act has any; else those are kept",
+        description="Its own settlements, a line each, where the act has any; else their names are kept",
         examples=["Ақсуат / Аксуат / Aksuat"],
     )
     offices: dict[Code, Names] = Field({}, description="What its own are called, in place of the act's single offices")
@@ -51,6 +51,13 @@ class TakeOver(Command):
     def after_adoption(cls, day: date, said: ValidationInfo) -> date:
         if day < said.data.get("adopted", day):
             raise RegisteredBeforeAdopted
+        return day
+
+    @field_validator("since")
+    @classmethod
+    def in_force_after_adoption(cls, day: date, said: ValidationInfo) -> date:
+        if day < said.data.get("adopted", day):
+            raise InForceBeforeAdopted
         return day
 
     @field_validator("units")

@@ -16,7 +16,8 @@ from shared.kernel.events import Aggregate, DomainEvent
 
 
 class Act(Aggregate):
-    """`archive`: as it came last, in base 64; sealed, since it may name who signs. `undecided`: what lint said of it then."""
+    """`archive`: as it came last, in base 64; sealed, since it may name who signs. `undecided`: what lint said of it then.
+    `calls`: by procedure, the codes of those that were announced or moved here, and so stand in no file."""
 
     class Begun(Aggregate.Created):
         code: str
@@ -38,6 +39,7 @@ class Act(Aggregate):
         self.code = code
         self.archive: Personal | None = None
         self.undecided: tuple[Remark, ...] = ()
+        self.calls: dict[str, set[str]] = {}
 
     @property
     def as_it_came(self) -> bytes | None:
@@ -56,6 +58,7 @@ class Act(Aggregate):
     @event(CallAnnounced)
     def announce(self, procedure: str, call: str) -> None:
         """The call itself stands in the procedure's editions."""
+        self.calls.setdefault(procedure, set()).add(call)
 
 
 STORED: dict[str, type[DomainEvent]] = {

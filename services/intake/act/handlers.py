@@ -1,12 +1,13 @@
 """What is done with acts: published in an archive, given another call for applications, or a figure."""
 
 import asyncio
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from zoneinfo import ZoneInfo
 
 from services.intake.act.archive import ACT, pack, unpack
-from services.intake.act.calls import keeping_calls, with_call
+from services.intake.act.calls import calls_of, keeping_calls, with_call
 from services.intake.act.commands import AnnounceCall, SetFigure, TakeOver
 from services.intake.act.domain import Act
 from services.intake.act.figures import counted_by
@@ -17,12 +18,14 @@ from services.intake.act.refusals import (
     CallOver,
     ClosesBeforeItOpens,
     LettersTaken,
+    OfficeTaken,
     PrefixTaken,
     ProviderThere,
+    UnknownCall,
 )
 from services.intake.act.remark import Remark
 from services.intake.act.taking_over import take_over
-from services.intake.edition.editions import editions_of, in_force, publish_anew
+from services.intake.edition.editions import editions_of, in_force, publish_anew, publish_edition
 from services.intake.edition.refusals import NotInForce
 from services.intake.numbers import providers_with_numbers
 from shared.case.figures import figures_subject
@@ -33,8 +36,9 @@ from shared.kernel.vault import office_of
 from shared.kernel.work import UnitOfWork
 from shared.papers.published import ActPapers, about, by_party, papers_of
 from shared.papers.templates import folder_of
+from shared.procedure.act import Edition
 from shared.procedure.calls import Call
-from shared.procedure.editions import ACTS, acts_in, code_of, publish
+from shared.procedure.editions import ACTS, Published, acts_in, code_of, publish
 from shared.refusal import NotFound
 from shared.texts.languages import LANGUAGES
 from shared.texts.sentences import say, told_in
@@ -71,7 +75,7 @@ async def _source_of(work: UnitOfWork, code: str, into: Path) -> Path:
 
 
 async def publish_act(work: UnitOfWork, _: Acting, act: ReadAct, archive: bytes) -> str:
-    """All of its editions and papers, or nothing. Raises ActOfTheProduct, PrefixTaken."""
+    """All of its editions and papers, or nothing. Raises ActOfTheProduct, PrefixTaken, OfficeTaken."""
     found = await work.find(Act, Act.create_id(act.code)) or Act(act.code)
     await _must_be_free(work, act)
     offices = [office_of(placed.published.edition.procedure.provider.code) for placed in act.editions]
@@ -79,14 +83,25 @@ async def publish_act(work: UnitOfWork, _: Acting, act: ReadAct, archive: bytes)
     await work.learn_persons(offices)
     for edition in (placed.published.edition for placed in act.editions):
         before = await editions_of(work.log, edition.code)
-        local = work.now.astimezone(ZoneInfo(edition.act.zone)).replace(tzinfo=None)
-        published = publish(keeping_calls(edition, before[-1].edition if before else None, local))
+        published = publish(keeping_calls(edition, [p.edition for p in before], found.calls.get(edition.code, ())))
         if not before or before[-1].digest != published.digest:
             await publish_anew(work, published)
     await _publish_papers(work, act)
     found.publish(offices[0], archive, [*await _left_out(work, act), *act.undecided])
     work.save(found)
     return act.code
+
+
+async def publish_from_folder(work: UnitOfWork, published: Published) -> str:
+    """As at every start; files that were changed take no call away that was announced here. Returns its digest."""
+    edition = published.edition
+    if await work.facts(published.digest):
+        return published.digest
+    found = await work.find(Act, Act.create_id(edition.act.code))
+    if found and edition.code in found.calls:
+        before = [p.edition for p in await editions_of(work.log, edition.code)]
+        published = publish(keeping_calls(edition, before, found.calls[edition.code]))
+    return await publish_edition(work, published)
 
 
 async def _left_out(work: UnitOfWork, act: ReadAct) -> list[Remark]:
@@ -113,6 +128,25 @@ async def _must_be_free(work: UnitOfWork, act: ReadAct) -> None:
         own = placed.published.edition.procedure.provider
         if (other := taken.get(own.number_prefix, own)).code != own.code:
             raise PrefixTaken(file=placed.file, line=placed.line, prefix=own.number_prefix, provider=other.title)
+    _must_have_own_offices(act, editions)
+
+
+def _must_have_own_offices(act: ReadAct, known: Sequence[Edition]) -> None:
+    """Roles are held by an office's code alone. Acts of one provider share theirs, and an act keeps those that it has."""
+    own = [placed.published.edition for placed in act.editions]
+    providers = {edition.procedure.provider.code for edition in own}
+    related = {e.act.code for e in known if e.act.code == act.code or e.procedure.provider.code in providers}
+    new = _places(own) - _places(e for e in known if e.act.code in related)
+    for other in known:
+        if shared := sorted(new & _places([other])):
+            raise OfficeTaken(
+                file=ACT, line=act.offices_line, office=shared[0], provider=other.procedure.provider.title
+            )
+
+
+def _places(editions: Iterable[Edition]) -> set[str]:
+    """For whom roles are held."""
+    return {place for e in editions for place in (e.procedure.provider.code, *e.act.all_offices())}
 
 
 async def _publish_papers(work: UnitOfWork, act: ReadAct) -> None:
@@ -126,7 +160,7 @@ async def _publish_papers(work: UnitOfWork, act: ReadAct) -> None:
 async def announce_call(work: UnitOfWork, _: Acting, procedure: str, command: AnnounceCall) -> str:
     """In the edition that is in force when it opens, and in the last one, which stays the last.
 
-    Raises NotInForce, ClosesBeforeItOpens, CallOver, TakesApplicationsAlways, CallsOverlap.
+    Raises NotInForce, ClosesBeforeItOpens, CallOver, UnknownCall, TakesApplicationsAlways, CallsOverlap.
     """
     act = procedure.partition("/")[0]
     found, known = await work.find(Act, Act.create_id(act)) or Act(act), await editions_of(work.log, procedure)
@@ -141,6 +175,8 @@ async def announce_call(work: UnitOfWork, _: Acting, procedure: str, command: An
         then = await in_force(work.log, procedure, command.opens)
     except NotInForce as refused:
         raise refused.about("/opens") from None
+    if command.instead and command.instead not in {call.code for p in known for call in calls_of(p.edition)}:
+        raise UnknownCall
     opens, closes = (at.astimezone(zone).replace(tzinfo=None) for at in (command.opens, command.closes))
     call = Call(code=command.instead or str(opens.date()), opens=opens, closes=closes)
     await publish_anew(work, publish(with_call(then.edition, call, command.instead)))

@@ -48,10 +48,11 @@ class PlacedEdition(NamedTuple):
 
 @dataclass
 class ReadAct:
-    """`line`: where act.yaml says its code; `templates`: by their place; `requisites`: by provider, as JSON; `undecided`: what
-    lint says."""
+    """`line`, `offices_line`: where act.yaml says its code, and its offices; `templates`: by their place; `requisites`: by
+    provider, as JSON; `undecided`: what lint says."""
 
     line: int = 1
+    offices_line: int = 1
     editions: list[PlacedEdition] = field(default_factory=list)
     templates: dict[str, str] = field(default_factory=dict)
     requisites: dict[str, str] = field(default_factory=dict)
@@ -74,8 +75,9 @@ async def read_act(archive: bytes) -> ReadAct:
                 found.undecided.append(Remark(**remark))
             case ["edition", text, file, line]:
                 found.editions.append(PlacedEdition(read(text), file, line))
-            case ["act", line, templates, requisites]:
-                found.line, found.templates, found.requisites = line, templates, requisites
+            case ["act", line, offices_line, templates, requisites]:
+                found.line, found.offices_line = line, offices_line
+                found.templates, found.requisites = templates, requisites
 
     with TemporaryDirectory(prefix="reglament-act-") as folder:
         packed, act = Path(folder) / "act.zip", Path(folder) / "act"
@@ -124,7 +126,7 @@ def _read(act: Path, tell: Tell) -> None:
     templates = {str(path.relative_to(act)): path.read_text(encoding="utf-8") for path in (act / PAPERS).rglob("*.typ")}
     said_of = read_own(act).providers.items()
     requisites = {code: BY_PARTY.dump_json(parties, exclude_none=True).decode() for code, parties in said_of}
-    tell("act", _line(act / ACT, "code"), templates, requisites)
+    tell("act", _line(act / ACT, "code"), _line(act / ACT, "offices") or 1, templates, requisites)
 
 
 def _line(path: Path, *loc: str) -> int | None:

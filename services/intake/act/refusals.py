@@ -92,6 +92,14 @@ class PrefixTaken(Refused):
     takes = ("file", "line", "prefix", "provider")
 
 
+class OfficeTaken(Refused):
+    """Another provider's act has an office with this code, whose officials would see and decide the cases of both."""
+
+    status = 422
+    field = "/file"
+    takes = ("file", "line", "office", "provider")
+
+
 class LettersTaken(Refused):
     """The same, where one writes no files but fills in a form."""
 
@@ -127,10 +135,17 @@ class RegisteredBeforeAdopted(Refused, ValueError):
     status = 422
 
 
-class WrongUnit(Refused, ValueError):
-    """A line names no settlement, or one that was named before."""
+class InForceBeforeAdopted(Refused, ValueError):
+    """One of the two days is a slip."""
 
     status = 422
+
+
+class WrongUnit(Refused, ValueError):
+    """A line names no settlement, several, or one that was named before."""
+
+    status = 422
+    takes = ("line",)
 
 
 class TakesApplicationsAlways(Refused):
@@ -150,6 +165,13 @@ class CallOver(Refused):
     status = 422
     field = "/closes"
     takes = ("now",)
+
+
+class UnknownCall(Refused):
+    """The call that is to be moved was never announced."""
+
+    status = 422
+    field = "/instead"
 
 
 class CallsOverlap(Refused):

@@ -24,6 +24,7 @@ from shared.procedure.editions import procedure_files, read_file, wording_in
 from shared.procedure.figures import figures
 from shared.procedure.format import Procedure
 from shared.refusal import NotFound
+from shared.texts import yaml_places
 from shared.texts.languages import LANGUAGES
 from shared.texts.sentences import say, told_in
 
@@ -63,12 +64,7 @@ def take_over(source: Path, procedure: str, own: TakeOver, into: Path) -> None:
     if not known.keys() >= set(codes):
         raise NotFound
     act, taken = _loaded(source / ACT), [known[code][1] for code in codes]
-    before = f"{taken[0].provider.code}-"
-    offices = {
-        c: f"{own.provider}-{c.removeprefix(before)}"
-        for c, o in act.get("offices", {}).items()
-        if c in own.offices and not o.get("per_unit")
-    }
+    offices = {c: _own(c, taken[0], own) for c, o in act.get("offices", {}).items() if not o.get("per_unit")}
     _write(into / ACT, _act(act, taken, own, offices), (*OF_THE_ACT, "units") if own.units else OF_THE_ACT)
     for code in codes:
         said = _at(offices, _loaded(known[code][0]))
@@ -82,16 +78,24 @@ def take_over(source: Path, procedure: str, own: TakeOver, into: Path) -> None:
             shutil.copy(template, into / place)
 
 
+def _own(code: str, taken: Procedure, own: TakeOver) -> str:
+    """Roles are held by the codes of offices and settlements, so another provider's begin with its own: else two districts would
+    have one akimat, which decides the cases of both."""
+    before = taken.provider.code
+    return code if before == own.provider else f"{own.provider}-{code.removeprefix(f'{before}-')}"
+
+
 def _loaded(path: Path) -> Any:
-    return yaml.load(path.read_text("utf-8"), yaml.CSafeLoader)
+    return yaml_places.load(path.read_text("utf-8-sig"))
 
 
 def _act(act: dict[str, Any], taken: Sequence[Procedure], own: TakeOver, offices: Mapping[str, str]) -> dict[str, Any]:
-    """`offices`: the new codes of those that are the region's own. Roles are held by such codes and those of settlements, so
-    they begin with the provider's: else two districts would have one akimat."""
+    """`offices`: the new codes of the single ones."""
     title = say("Act no. {number}, {day}", number=own.number, day=own.adopted)
     places = {code: offices.get(code, code) for code in act.get("offices", {})} | {taken[0].provider.code: own.provider}
     units = {f"{own.provider}-{code}": names.model_dump() for code, names in units_in(own.units or "").items()}
+    kept = {_own(code, taken[0], own): names for code, names in act.get("units", {}).items()}
+    called = {code: {"title": names.model_dump()} for code, names in own.offices.items() if code in offices}
     asked = {
         "code": own.code,
         "title": {language: told_in(language, title) for language in LANGUAGES},
@@ -102,11 +106,8 @@ def _act(act: dict[str, Any], taken: Sequence[Procedure], own: TakeOver, offices
         "zone": own.zone,
         "sections": [s for s in act.get("sections", ()) if s["procedure"] in {procedure.code for procedure in taken}],
         "working_time": {places[code]: hours for code, hours in act.get("working_time", {}).items() if code in places},
-        "offices": {
-            places[code]: office | ({"title": own.offices[code].model_dump()} if code in offices else {})
-            for code, office in act.get("offices", {}).items()
-        },
-        "units": act.get("units") and (units or act["units"]),
+        "offices": {places[code]: office | called.get(code, {}) for code, office in act.get("offices", {}).items()},
+        "units": kept and (units or kept),
     }
     return {name: value for name, value in (act | asked).items() if name != "repealed_by" and value}
 

@@ -11,14 +11,20 @@ LATIN = str.maketrans(
     | {"ж": "zh", "ч": "ch", "ш": "sh", "щ": "sh", "ю": "yu", "я": "ya", "ъ": "", "ь": ""}
 )
 
+BETWEEN = re.compile(r"(?<!\b\w)/|/(?!\w\b)")
+"""A slash between two names; that of an abbreviation, «с/о Қарауыл», is none."""
+SEVERAL = re.compile("[,;]")
+
 
 def units_in(text: str) -> dict[str, Names]:
     """By a code made of the first name, so that next year's act finds the same officials there. Raises WrongUnit."""
     found = dict[str, Names]()
-    for line in filter(str.strip, text.splitlines()):
-        names = [" ".join(name.split()) for name in line.split("/")]
+    for place, line in enumerate(text.splitlines(), 1):
+        if not line.strip():
+            continue
+        names = [" ".join(name.split()) for name in BETWEEN.split(line)]
         code = "-".join(re.findall("[a-z0-9]+", names[0].lower().translate(LATIN)))
-        if not code or code in found or not all(names) or len(names) > len(LANGUAGES):
-            raise WrongUnit
+        if not code or code in found or not all(names) or len(names) > len(LANGUAGES) or SEVERAL.search(line):
+            raise WrongUnit(line=place)
         found[code] = Names(**dict.fromkeys(LANGUAGES, names[0]) | dict(zip(LANGUAGES, names, strict=False)))
     return found

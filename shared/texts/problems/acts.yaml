@@ -40,6 +40,13 @@ prefix-taken:
   title: {kk: "{prefix} дегеннен басқа көрсетушінің нөмірлері басталады: {provider}", ru: "С {prefix} начинаются номера другого услугодателя: {provider}", en: "{prefix} begins the numbers of another provider: {provider}"}
   detail: {kk: "{file}, {line}-жол.", ru: "{file}, строка {line}.", en: "{file}, line {line}."}
   fix: {kk: "Басқа әріптерді таңдаңыз: әйтпесе екі өтінімнің нөмірі бірдей болар еді.", ru: "Выберите другие буквы: иначе у двух заявок был бы один номер.", en: "Choose other letters: else two applications would have one number."}
+office-taken:
+  title: {kk: "{office} коды басқа көрсетушінің актісінде бар: {provider}", ru: "Код {office} уже есть в акте другого услугодателя: {provider}", en: "The act of another provider has the code {office} already: {provider}"}
+  detail: {kk: "{file}, {line}-жол.", ru: "{file}, строка {line}.", en: "{file}, line {line}."}
+  fix:
+    kk: "Органға немесе елді мекенге басқа код беріңіз: әйтпесе оның қызметкерлері екеуінің де істерін көрер еді."
+    ru: "Дайте органу или населённому пункту другой код: иначе его сотрудники видели бы дела обоих."
+    en: "Give the office or the settlement another code: else its officials would see the cases of both."
 letters-taken:
   title: {kk: "Бұл әріптерден басқа көрсетушінің нөмірлері басталады: {provider}", ru: "С этих букв начинаются номера другого услугодателя: {provider}", en: "These letters begin the numbers of another provider: {provider}"}
   fix: {kk: "Басқа әріптерді таңдаңыз.", ru: "Выберите другие буквы.", en: "Choose other letters."}
@@ -52,6 +59,9 @@ act-there:
 takes-applications-always:
   title: {kk: "Бұл қызметке өтінім кез келген күні қабылданады", ru: "Заявки на эту услугу принимают в любой день", en: "Applications for this service are taken on any day"}
   fix: {kk: "Науқан жариялаудың қажеті жоқ.", ru: "Объявлять приём заявок не нужно.", en: "No call has to be announced."}
+unknown-call:
+  title: {kk: "Мұндай қабылдау жарияланбаған", ru: "Такой приём заявок не объявлялся", en: "No such call was announced"}
+  fix: {kk: "Жарияланғандардың бірін таңдаңыз.", ru: "Выберите один из объявленных.", en: "Choose one of those that were."}
 closes-before-it-opens:
   title: {kk: "Қабылдау ашылмай тұрып жабылады", ru: "Приём закрывается раньше, чем открывается", en: "The call closes before it opens"}
   fix: {kk: "Жабылатын уақытты кейінірек қойыңыз.", ru: "Укажите более позднее время закрытия.", en: "Give a later time for its close."}
@@ -76,9 +86,12 @@ provider-there:
 registered-before-adopted:
   title: {kk: "Акт қабылданбай тұрып тіркелмейді", ru: "Акт не регистрируют раньше, чем он принят", en: "No act is registered before it is adopted"}
   fix: {kk: "Екі күнді де тексеріңіз.", ru: "Проверьте обе даты.", en: "Check both days."}
+in-force-before-adopted:
+  title: {kk: "Акт қабылданбай тұрып қолданысқа енбейді", ru: "Акт не действует раньше, чем он принят", en: "No act is in force before it is adopted"}
+  fix: {kk: "Екі күнді де тексеріңіз.", ru: "Проверьте обе даты.", en: "Check both days."}
 wrong-unit:
   title:
-    kk: "Әр елді мекен бір рет, жеке жолда жазылады; атауы үштен аспайды"
-    ru: "Каждый населённый пункт пишут один раз, в своей строке, не больше трёх названий"
-    en: "Each settlement stands once, on a line of its own, with three names at most"
+    kk: "{line}-жол. Әр елді мекен бір рет, жеке жолда, үтірсіз жазылады; атауы үштен аспайды"
+    ru: "Строка {line}. Каждый населённый пункт пишут один раз, в своей строке, без запятых, не больше трёх названий"
+    en: "Line {line}. Each settlement stands once, on a line of its own, without commas, with three names at most"
   fix: {kk: "Мысалы: Ақсуат / Аксуат.", ru: "Например: Ақсуат / Аксуат.", en: "For example: Ақсуат / Аксуат / Aksuat."}
