@@ -122,6 +122,9 @@ class TestTheRegister:
         answers.append(await counter.post("/applications/searches", {"sought": "а", **wrong}))
         assert {answer.status_code for answer in answers} <= {400, 422}
 
+    async def test_knows_a_number_however_it_is_typed(self, counter, register):
+        assert await listed(counter, Role.OPERATOR, None, number="krg-2019-3") == [SCHOOL]
+
     async def test_names_no_applicant(self, counter, register):
         assert "Асқар" not in (await counter.get("/applications")).text
 

@@ -5,6 +5,7 @@ from uuid import UUID, uuid4
 
 import pytest
 
+from services.intake.account import accounts
 from services.intake.staff.posts import posts
 from shared.identity.roles import Grant, Role
 from shared.procedure.editions import load_all
@@ -75,7 +76,7 @@ class TestOfficials:
         found = await read(counter, "/accounts", role="head", provider=PROVIDER)
         assert [o["name"] for o in found["items"]] == ["Омарова Гүлнар"]
 
-    @pytest.mark.parametrize("who", ["ҒАТ", " сағатов  ерлан ", IIN, f"{IIN[:6]} {IIN[6:]}"])
+    @pytest.mark.parametrize("who", ["ҒАТ", " сағатов  ерлан ", "Ерлан Сагатов", IIN, f"{IIN[:6]} {IIN[6:]}"])
     async def test_are_looked_up_by_a_part_of_the_name_or_the_whole_number(self, counter: Counter, who: str) -> None:
         await opened(counter, IIN, "Сағатов Ерлан", EXECUTOR)
         await opened(counter, OTHER_IIN, "Омарова Гүлнар", HEAD)
@@ -131,6 +132,14 @@ class TestWhatTheOperatorMayDo:
         assert answer.status_code == 200, answer.text
         held = (await read(counter, f"/accounts/{account}"))["offices"]
         assert [(o["role"], o["provider"]) for o in held] == [("head", PROVIDER), ("auditor", None)]
+
+    async def test_isnt_to_make_anybody_an_applicant(self, counter: Counter) -> None:
+        account = await opened(counter, IIN, "Сағатов Ерлан", EXECUTOR)
+        headers = counter.bearer(Role.OPERATOR, None) | {"Idempotency-Key": str(uuid4())}
+        wanted = {"grants": [{"role": "representative"}, {"role": "auditor"}]}
+        await counter.client.put(f"{PREFIX}/accounts/{account}/grants", json=wanted, headers=headers)
+        held = (await accounts.by_id(await counter.node.work(), UUID(account))).grants
+        assert [grant.role for grant in held] == [Role.AUDITOR]
 
     async def test_isnt_to_lock_oneself_out(self, counter: Counter) -> None:
         account = UUID(await opened(counter, IIN, "Ахметов Тимур", Grant(role=Role.OPERATOR)))

@@ -61,6 +61,8 @@ async def test_who_is_on_two_lists_is_paid_once_and_the_dead_arent(town: Town) -
     lines = (await executor.get(f"{INTAKE}/applications/{second.application}/people"))["lines"]
     number = (await first.state(""))["number"]
     assert [(line["name"], line["elsewhere"]) for line in lines] == [("Бекзат", number), ("Ерлан", None)]
+    found = await executor.command(f"{INTAKE}/applications/searches", {"sought": aigul[0]})
+    assert [line["number"] for line in found["items"]] == [number]
 
 
 @WITHIN_ONE_SERVICE

@@ -37,7 +37,7 @@ async def list_applications(
     work = await reading(request, caller)
     wanted = asked.wanted(await _open_to(work, caller), work.now)
     if asked.number:
-        rows = await views.numbered(work.log, asked.number, wanted, asked.limit + 1)
+        rows = await views.numbered(work.log, number_in(asked.number) or asked.number, wanted, asked.limit + 1)
     else:
         rows = await views.listed(work.log, wanted, asked.limit + 1)
     return await page_shown(work, rows, asked.limit, wanted.order, language)
@@ -68,7 +68,7 @@ async def search(
         rows = await views.numbered(work.log, number, wanted, asked.limit + 1)
     elif person := person_in(asked.sought):
         account = await accounts.by_number(work, secret_of(request), person)
-        filed = (*account.applications, *account.represented) if account and not account.erased else ()
+        filed = (*account.applications, *account.represented, *account.lists) if account and not account.erased else ()
         rows = await views.filed(work.log, filed, wanted, asked.limit + 1)
     else:
         rows = await views.worded(work.log, asked.sought, wanted, asked.limit + 1)

@@ -50,6 +50,7 @@ class Search(Filter):
     model_config = ConfigDict(extra="forbid")
 
     sought: Annotated[str, Field(min_length=1, max_length=200, pattern=KEEPABLE)] = Field(
-        description="An application's number, the applicant's IIN or BIN, or words of their name or of the title",
+        description="An application's number, the IIN or BIN of its applicant or of somebody on its list, or words of the"
+        " applicant's name or of the title",
         examples=["Серікқызы наубайхана"],
     )

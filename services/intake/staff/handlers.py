@@ -23,7 +23,7 @@ async def hold_roles(work: UnitOfWork, acting: Acting, account: UUID, command: H
     if account == acting.account and any(g.role is Role.OPERATOR and g not in command.grants for g in offices):
         raise OwnRole
     for place, grant in enumerate(command.grants):
-        if grant not in offices:
+        if grant not in offices and grant.role not in OF_CASES:
             await must_say_for_whom(work.log, grant, f"/grants/{place}")
             found.grant(grant)
     for grant in offices:
