@@ -17,6 +17,7 @@ from shared.identity.roles import Grant, Role
 from shared.identity.tokens import issue
 from shared.kernel import openings
 from shared.kernel.node import Node
+from shared.web.operations.openings import in_words
 from tests.support.stores import FixedClock, fresh_log, fresh_vault
 
 KEY = Ed25519PrivateKey.generate()
@@ -50,6 +51,21 @@ class TestWhenAnOfficialHasOpenedTwoApplications:
         assert [o["subject"] for o in second.json()["items"]] == [str(applications[1])]
         await log.close()
         await vault.pool.close()
+
+
+@pytest.mark.parametrize(
+    ("route", "what"),
+    [
+        ("WEBSOCKET /live", "changes on a page that stood open"),
+        ("/api/commission/v1/contracts/{application}/scan", "the contract"),
+        ("/api/commission/v1/results/{application}/papers/{paper}", "a paper to print"),
+        ("/api/intake/v1/papers/codes/{code}/file", "a paper opened by its code"),
+        ("/api/intake/v1/applications/{application}/people/repeated", "the list of people"),
+        ("/somewhere/{application}", "other data"),
+    ],
+)
+def test_what_was_opened_is_told_in_words_and_never_as_a_route(route: str, what: str) -> None:
+    assert in_words(route, "en") == what
 
 
 def bearer(role: Role) -> dict[str, str]:

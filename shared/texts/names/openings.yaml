@@ -1,6 +1,6 @@
-# What of a person's data an official opened, by the last word of the address.
+# What of a person's data an official opened, by the last word of the address that stands here.
 accounts: {kk: есептік жазба, ru: учётная запись, en: the account}
-searches: {kk: ЖСН бойынша іздеу, ru: поиск по ИИН, en: a search by IIN}
+searches: {kk: іздеу нәтижесіндегі аты-жөні, ru: имя в результатах поиска, en: the name among what a search found}
 applications: {kk: өтінім, ru: заявка, en: the application}
 documents: {kk: құжаттың сканы, ru: скан документа, en: a scan}
 receipt: {kk: қолхат, ru: расписка, en: the receipt}
@@ -9,7 +9,6 @@ expertises: {kk: сарапшылардың пікірлері, ru: мнения
 conclusions: {kk: сараптама қорытындысы, ru: заключение экспертизы, en: the expertise's conclusion}
 sittings: {kk: комиссия отырысы, ru: заседание комиссии, en: the sitting}
 protocol: {kk: хаттама, ru: протокол, en: the protocol}
-paper: {kk: басып шығарылатын құжат, ru: документ для печати, en: a paper to print}
 contracts: {kk: шарт, ru: договор, en: the contract}
 results: {kk: нәтиже құжаттары, ru: документы о решении, en: the papers of the decision}
 entitlements: {kk: тағайындалған көмек, ru: назначенная помощь, en: what was granted}
@@ -18,3 +17,8 @@ pay-list.xlsx: *pay-list
 people: &people {kk: адамдар тізімі, ru: список людей, en: the list of people}
 struck: *people
 letters: {kk: тізімдегі адамдарға хаттар, ru: письма людям из списка, en: letters to the people on the list}
+papers: &paper {kk: басып шығарылатын құжат, ru: документ для печати, en: a paper to print}
+paper: *paper
+codes: {kk: коды бойынша ашылған құжат, ru: "документ, открытый по его коду", en: a paper opened by its code}
+live: {kk: ашық беттегі өзгерістер, ru: изменения на открытой странице, en: changes on a page that stood open}
+other: {kk: басқа деректер, ru: другие данные, en: other data}

@@ -40,12 +40,12 @@ async def _openings(
     work = await node_of(request).work()
     page = await openings.listed(work.log.pool, subject, cursor, limit)
     called = await named(work, {opening.account for opening in page.items})
-    items = [OpeningShown(**dict(o), name=called[o.account].name, what=_what(o.route, language)) for o in page.items]
+    items = [OpeningShown(**dict(o), name=called[o.account].name, what=in_words(o.route, language)) for o in page.items]
     return Page(items=items, next=page.next)
 
 
-def _what(route: str, language: Language) -> str:
-    """By the last word of its address that isn't a parameter."""
-    word = next((part for part in reversed(route.split("/")) if not part.startswith("{")), "")
-    told = names("openings").get(word)
-    return told.say(language, {}) if told else route
+def in_words(route: str, language: Language) -> str:
+    """By the last word of its address that has a name: nobody reads a route."""
+    called = names("openings")
+    word = next((part for part in reversed(route.split("/")) if part in called), "other")
+    return called[word].say(language, {})
