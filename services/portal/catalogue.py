@@ -3,12 +3,16 @@
 from starlette.responses import Response
 
 from services.portal.interface import INTAKE
+from services.portal.telling import Teller
 from services.portal.visit import Visit
 
 
 async def services(visit: Visit) -> Response:
+    """Those that have ended are folded away: a real installation has all that came along, of other regions too."""
     found = await visit.interface.get(f"{INTAKE}/procedures")
-    return visit.page("services.html", found=found)
+    say = Teller(visit.language, visit.interface.now, {})
+    over = [] if visit.demonstration else [p for p in found if not (p["in_force"] or say.is_ahead(p))]
+    return visit.page("services.html", found=[p for p in found if p not in over], over=over)
 
 
 async def service(visit: Visit) -> Response:

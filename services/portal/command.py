@@ -32,6 +32,7 @@ ABOUT = {
 """Where the interfaces have what the pages below each address are about; an application is with several services."""
 MADE = dict.fromkeys(("register", "give-code"), "/cases/{id}/receipt") | {
     "take-over-act": "/acts/{id}",
+    "announce-call": "/acts/{act}",
     "set-figure": "/acts/{id}",
     "open-account": "/people/{id}",
     "form-body": "/bodies/{id}",
@@ -174,7 +175,7 @@ async def _give(visit: Visit, back: str, typed: dict[str, list[Any]]) -> Respons
         return JSONResponse({})
     if "code" in done:  # it stands in the answer and in no address
         return visit.page("operator/code.html", code=done, says=found["says"], back=back)
-    leads_to, _, query = MADE.get(found["name"], back).format(**done).partition("?")
+    leads_to, _, query = MADE.get(found["name"], back).format_map(visit.request.path_params | done).partition("?")
     return visit.did(_told(visit, found, done), leads_to, after=done.get("after", ""), **QueryParams(query))
 
 

@@ -3,6 +3,7 @@
 import pytest
 from starlette.responses import JSONResponse
 
+from tests.portal.test_operator import WELL
 from tests.portal.test_pages import browser, interface, token
 
 NAMES = dict.fromkeys(("kk", "ru", "en"), "Абай")
@@ -65,3 +66,24 @@ async def test_an_act_that_was_published_is_shown_with_what_is_still_to_be_decid
     assert "Осталось решить: 1" in text
     assert 'href="/services/abai-2027/ideas/announce-call"' in text
     assert (await visitor.get("/acts/abai-2028")).status_code == 404
+
+
+def today(answer):
+    return JSONResponse(answer, headers={"Reglament-Now": "2027-01-20T10:00:00+05:00"})
+
+
+async def test_an_act_that_begins_next_month_is_set_up_now():
+    ahead = ACT | {"figures": [], "procedures": [PROCEDURE | {"in_force": False}]}
+    visitor, _ = operator(**WELL | {"acts": today([ahead])})
+    text = (await visitor.get("/system", headers=RUSSIAN)).text
+    assert ("Приём заявок не объявлен" in text, "с 1 февраля 2027" in text) == (True, True)
+    assert "Выбрать регламент" not in text
+
+
+async def test_services_that_have_ended_are_folded_away_and_those_to_come_are_not():
+    ahead = PROCEDURE | {"provider": "abai", "in_force": False}
+    over = ahead | {"code": "old-2019/ideas", "interval": {"since": "2019-08-10", "until": "2020-08-08"}}
+    visitor, _ = operator(procedures=today([over, ahead]))
+    shown, folded = (await visitor.get("/services", headers=RUSSIAN)).text.split("<details>")
+    assert ("/services/abai-2027/ideas" in shown, "/services/old-2019/ideas" in shown) == (True, False)
+    assert "/services/old-2019/ideas" in folded

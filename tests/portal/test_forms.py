@@ -160,3 +160,10 @@ async def test_a_scan_that_isnt_taken_says_which_one_or_whose_number_is_wrong(to
     with pytest.raises(Problem) as problem:
         await body_of(schema, fields, {"documents.plan.scan": [Scan()]}, None, refused)
     assert mark(fields, problem.value.told) == marked
+
+
+async def test_fields_that_are_called_alike_are_told_apart_by_their_groups():
+    names = {"type": "object", "properties": {"kk": {"type": "string", "title": "На казахском"}}}
+    schema = {"properties": {"name": names | {"title": "Отдел"}, "akimat": names | {"title": "Акимат"}}}
+    wrong = {"errors": [{"pointer": "/akimat/kk", "what": "Пусто"}]}
+    assert mark(await fields_of(schema, no_options), wrong) == [("akimat.kk", "Акимат. На казахском: Пусто.")]

@@ -1,5 +1,7 @@
 """What the pages of those who run an installation make of the interfaces' answers."""
 
+import re
+
 import httpx
 import pytest
 
@@ -141,6 +143,45 @@ async def test_a_service_that_is_gone_is_told_on_the_systems_page():
     assert (answer.status_code, answer.text.count("Не работает<")) == (200, 1)
 
 
+PARKED = {
+    "reader": "cabinet",
+    "subject": ACCOUNT,
+    "fact": "admitted",
+    "error": "KeyError",
+    "since": "2026-12-01T10:00:11Z",
+}
+
+
+async def test_what_is_parked_is_taken_up_again_by_its_button():
+    async def only_in_notification(request):
+        if request.url.path == "/api/notification/v1/parked":
+            request.url = request.url.copy_with(path="/held")
+
+    to, asked = interface(**WELL, held=[PARKED], retry={})
+    to.event_hooks["request"] = [only_in_notification]
+    operator = browser(to, session=token(role="operator"))
+    form = (await operator.get("/system")).text.split('<form method="post">')[1].partition("</form>")[0]
+    answer = await operator.post("/system", data=dict(re.findall(r'name="(\w+)" value="([^"]+)"', form)))
+    assert answer.headers["location"] == "/system"
+    assert [path for method, path, _ in asked if method == "POST"] == [
+        f"/api/notification/v1/parked/cabinet/{ACCOUNT}/retry"
+    ]
+
+
+@pytest.mark.parametrize(
+    ("error", "mark", "says"),
+    [("KeyError", "failed", "failed on it (KeyError)"), (None, "waits", "waits for other facts")],
+)
+async def test_a_trace_marks_the_fact_that_failed_or_waits(error, mark, says):
+    known = {"stream": "intake:1", "type": "", "readers": []}
+    facts = [fact("registered", 0) | known, fact("admitted", 10, cause="registered") | known]
+    to, _ = interface(parked=[PARKED | {"error": error}], **{ACCOUNT: facts})
+    operator = browser(to, session=token(role="operator"))
+    text = (await operator.get(f"/traces/{ACCOUNT}", headers={"Accept-Language": "en"})).text
+    assert re.findall(r'<li class="(\w+)"', text) == ["done", mark]
+    assert (says in text, "Stands still: 1" in text) == (True, True)
+
+
 async def test_however_much_stands_still_the_page_stays_small():
     late = [{"kind": "gap", "name": str(n), "since": None} for n in range(200)]
     to, _ = interface(**WELL | {"late": {"late": late}})
@@ -159,3 +200,9 @@ async def test_every_opening_can_be_reached_with_the_application_that_it_was_of(
     assert "from=100" in (await auditor.get(f"{at}?by=clerk")).text
     last = (await auditor.get(f"{at}?by=clerk&from=100")).text
     assert (last.count("a scan, ABA/2026/000001"), "05:00" in last) == (1, True)
+
+
+async def test_nothing_that_an_auditor_looks_for_is_sent_in_an_address():
+    to, _ = interface()
+    text = (await browser(to, session=token(role="auditor")).get("/audit")).text
+    assert text.count("<form") == text.count('method="post"') == 3  # an application, a person, to log out

@@ -12,6 +12,7 @@ from services.portal.interface import ALL_SERVICES, INTAKE
 from services.portal.operator.answering import if_answered
 from services.portal.operator.bodies import BODIES, incomplete
 from services.portal.operator.people import vacant
+from services.portal.telling import Teller
 from services.portal.visit import Visit
 
 Told = dict[str, Any]
@@ -28,7 +29,8 @@ async def system(visit: Visit) -> Response:
     )
     acts, posts, bodies, to_form = (found or [] for found in lists)
     standing = sorted((one for s in services for one in s["standing"]), key=lambda one: one["since"] or "")
-    current = [procedure for act in acts for procedure in act["procedures"] if procedure["in_force"]]
+    say = Teller(visit.language, visit.interface.now, {})
+    current = [p for act in acts for p in act["procedures"] if p["in_force"] or say.is_ahead(p)]
     lacking = {
         "figures": [(act, figure) for act in acts for figure in act["figures"] if figure["lacking_from"]],
         "vacant": vacant(posts),

@@ -31,7 +31,7 @@ async def find(visit: Visit) -> Response:
         if not found and None in answers:
             raise Problem(503, {})
     elif of:
-        cases = await visit.interface.get(f"{INTAKE}/applications", number=of.upper())
+        cases = await visit.interface.get(f"{INTAKE}/applications", number=of)
         found = [case["id"] for case in cases["items"]]
     if len(found) == 1:
         return visit.to(f"/traces/{found[0]}", **({"trace": named[1]} if named and named[1] else {}))

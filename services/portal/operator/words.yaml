@@ -77,6 +77,7 @@ audit-how:
   ru: Почему решено так и кто открывал данные, видно на странице дела или человека.
   en: The page of a case or a person tells why it was decided so, and who opened the data.
 find-person: {kk: "Адамды табу", ru: "Найти человека", en: "Find a person"}
+find-person-how: {kk: "ЖСН; лауазымды адамды аты-жөні бойынша да", ru: "ИИН; должностное лицо можно и по имени", en: "By IIN; an official by name too"}
 applications: {kk: "Өтінімдері", ru: "Заявки", en: "Applications"}
 looked-into: {kk: "Тексеруге", ru: "Для проверки", en: "To look into it"}
 why-so: {kk: "Неге осылай шешілді", ru: "Почему решено так", en: "Why it was decided so"}
@@ -100,6 +101,7 @@ begin-here:
   en: "No regulation is in force now. Publish your own, or open one of those at hand and introduce it in your region."
 of-day: {kk: "№ {0}, {1}", ru: "№ {0}, {1}", en: "No. {0}, {1}"}
 in-force: {kk: "Күшінде", ru: "Действует", en: "In force"}
+comes-into-force: {kk: "Қолданысқа енеді", ru: "Вступит в силу", en: "Comes into force"}
 no-more-from: {kk: "{0} дейін", ru: "до {0}", en: "until {0}"}
 publish-act: {kk: "Регламентті жариялау", ru: "Опубликовать регламент", en: "Publish a regulation"}
 publish-act-how:
