@@ -46,14 +46,14 @@ def to_begin(
             },
             example={"period": period, "bodies": [str(body)], "parts": list(parts())},
         )
-    yield Offer("register-body", bodies.register, {}, given={"only_new": True})
+    yield Offer("register-body", bodies.register, {}, given={"must_be_new": True})
     for each in known:
         named = {code: {"type": "string", "default": name} for code, name in each.name.by_language.items()}
         yield Offer(
             "rename-body",
             bodies.register,
             {},
-            given={"bin": each.bin, "kind": each.kind, "only_new": False},
+            given={"bin": each.bin, "kind": each.kind, "must_be_new": False},
             schema={"name": {"type": "object", "required": list(named), "properties": named}},
             item=each.bin,
             says={"bin": each.bin},

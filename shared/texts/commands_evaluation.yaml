@@ -21,7 +21,6 @@ commands:
         title: {kk: "БСН", ru: "БИН", en: "BIN"}
         hint: {kk: "12 цифр", ru: "12 цифр", en: "12 digits"}
         format: digits
-      only_new: {title: {kk: "Тек жаңа орган", ru: "Только новый орган", en: "Only a new body"}}
       kind: {title: {kk: "Органның түрі", ru: "Вид органа", en: "What kind of body"}}
       name:
         title: {kk: "Ресми атауы", ru: "Официальное наименование", en: "Official name"}

@@ -38,4 +38,4 @@ class RegisterBody(Command):
     bin: Bin
     name: GivenNames
     kind: BodyKind
-    only_new: bool = Field(False, description="One that has this BIN already isn't renamed, and that is told")
+    must_be_new: bool = Field(False, description="One that has this BIN already isn't renamed, and that is told")
