@@ -35,10 +35,12 @@ class Means(Sourced):
 
 
 class Stop(Sourced):
-    """Why something that is given month by month ends before its time."""
+    """Why something that is given month by month ends before its time. `for_good`: it can't be over, as a death: so it
+    stops all that the person has, what is applied for later too."""
 
     code: Code
     title: Names
+    for_good: bool = False
 
 
 class What(Sourced):
@@ -94,6 +96,9 @@ class Gives(Data):
 
     def one(self, code: str | None) -> What | None:
         return next((what for what in self.what if what.code == code), None)
+
+    def stop(self, code: str) -> Stop | None:
+        return next((stop for stop in self.stops if stop.code == code), None)
 
     def known(self, code: str) -> What:
         """That which was proposed or given by this data itself."""

@@ -69,6 +69,9 @@ commands:
       ru: Этот человек войдёт в следующий платёжный список. До этого уточните его счёт.
       en: They stand on the next pay list. Check their account before that.
 fields:
+  each: {title: {kk: "Бір адамға", ru: "На одного человека", en: "For one person"}}
+  for_day: {title: {kk: "Қай күнге", ru: "К какому дню", en: "For the day"}}
+  recorded: {title: {kk: "Өтініш беруші туралы тоқтату негізі жазылған", ru: "О заявителе записано основание прекращения", en: "A ground to stop is recorded of the applicant"}}
   budget_year: {title: {kk: "Қай жылға", ru: "На какой год", en: "For the year"}}
 values:
   mistaken: {kk: "Қате жазылған: тоқтатылғаны қайта төленеді", ru: "Записано по ошибке: прекращённое выплатят", en: "It was a mistake: what was stopped is paid"}

@@ -208,6 +208,16 @@ amount:
     kk: "Цифрмен жазыңыз, тиынды нүктеден кейін: 1500000.00."
     ru: "Напишите цифрами, тиыны после точки: 1500000.00."
     en: "Write it in digits, with a point before the tiyn: 1500000.00."
+thousands:
+  types: [thousands_marked]
+  what:
+    kk: Мыңдықтар нүктемен не үтірмен бөлінген
+    ru: Тысячи отделены точкой или запятой
+    en: A point or a comma stands between the thousands
+  how:
+    kk: "Бөлмей жазыңыз, мысалы 500000. Нүктеден кейін тек тиын тұрады."
+    ru: "Напишите слитно, например 500000. После точки стоят только тиыны."
+    en: "Write it in one piece, such as 500000. Only tiyn stand after a point."
 amount-as-text:
   types: [no_decimal_text]
   what:

@@ -1,11 +1,13 @@
 """What commands share: their body's form, the legal instant that they may state, and who gives them."""
 
+import re
 from dataclasses import dataclass
 from datetime import UTC, date, datetime
 from typing import Annotated
 from uuid import UUID
 
-from pydantic import AwareDatetime, BaseModel, ConfigDict, Field, StringConstraints
+from pydantic import AwareDatetime, BaseModel, BeforeValidator, ConfigDict, Field, StringConstraints
+from pydantic_core import PydanticCustomError
 
 from shared.case.assigned import in_whose_place
 from shared.case.case import Case
@@ -38,6 +40,16 @@ Signature = Annotated[
     ),
 ]
 """An electronic signature of the text that the command has its sender sign."""
+
+
+def _without_thousands(written: object) -> object:
+    if isinstance(written, str) and re.fullmatch(r"[1-9][0-9]{0,2}([.,][0-9]{3})+", written.strip()):
+        raise PydanticCustomError("thousands_marked", "Write it without a mark between the thousands")
+    return written
+
+
+NO_THOUSANDS = BeforeValidator(_without_thousands)
+"""For a sum: 500.000 would be read as five hundred."""
 
 
 class Command(BaseModel):

@@ -22,8 +22,9 @@ from tests.commission.office import EXECUTOR, HEAD, SECRET, Office
 NUMBERS = sorted({numbered(f"900101{place:05d}") for place in range(40_000, 40_400)})
 
 
-def _edition(provider: str, of_lists: bool) -> Published:
-    """The procedure for memorial days, or one like it that gives an applicant 1 000 tenge a month, or 5 000 once."""
+def _edition(provider: str, of_lists: bool, **gives: Any) -> Published:
+    """The procedure for memorial days, or one like it that gives an applicant 1 000 tenge a month, to the end of the year or
+    for two years, or 5 000 once."""
     edition = memorial_days().edition.model_dump(mode="json", exclude_unset=True, by_alias=True)
     said = edition["procedure"]
     said["provider"]["code"] = provider
@@ -31,9 +32,10 @@ def _edition(provider: str, of_lists: bool) -> Published:
         what = {"title": said["title"], "assumed": True}
         given = [
             {"code": "monthly", "tenge": "1000", "every": "month", **what},
+            {"code": "long", "tenge": "1000", "every": "month", "times": 24, "family": True, **what},
             {"code": "once", "tenge": "5000", **what},
         ]
-        said["gives"] |= {"what": given, "in_kind": {"assumed": True}}
+        said["gives"] |= {"what": given, "in_kind": {"assumed": True}, **gives}
         said |= {"people": None, "actions": said["actions"][:-1]}
         said["ends"][-1]["after"] = ["determine.granted"]
     return publish(Edition.model_validate(edition))
@@ -45,6 +47,7 @@ class District:
 
     office: Office
     code: str = field(default_factory=lambda: f"district-{uuid4().hex[:8]}")
+    act: str = "first"
     editions: dict[bool, str] = field(default_factory=dict)
 
     @property
@@ -56,12 +59,15 @@ class District:
         self.office.grants[EXECUTOR] = (Grant(role=Role.EXECUTOR, provider=self.code),)
         self.office.grants[HEAD] = tuple(Grant(role=Role.HEAD, provider=code) for code in (self.code, "akimat"))
         for of_lists in (True, False):
-            published = _edition(self.code, of_lists)
-            said = intake.EditionPublished(happened_at=RECEIVED, procedure=CODE, edition=published.text)
-            await self.office.tell("intake", published.digest, said)
-            self.editions[of_lists] = published.digest
+            await self.publish(of_lists)
         await self.budget("1000000.00")
         return self
+
+    async def publish(self, of_lists: bool, **gives: Any) -> None:
+        published = _edition(self.code, of_lists, **gives)
+        said = intake.EditionPublished(happened_at=RECEIVED, procedure=CODE, edition=published.text)
+        await self.office.tell("intake", published.digest, said)
+        self.editions[of_lists] = published.digest
 
     async def budget(self, amount: str, year: int = 2016) -> None:
         assert (await self.office.put(HEAD, f"/budgets/{self.code}/{year}", amount=amount)).is_success
@@ -74,13 +80,13 @@ class District:
         await self.office.do(HEAD, f"/determinations/{application}/grant", what=what, **more)
         return application
 
-    async def applied(self, who: int) -> UUID:
+    async def applied(self, who: int, *household: int) -> UUID:
         application = uuid4()
         said = registration(application, self.code, self.editions[False])
         applicant = said.applicant.model_copy(update=_known(who, application))
-        await self._admitted(
-            application, said.model_copy(update={"applicant": applicant, "procedure": f"{self.code}/help"}), 0
-        )
+        relatives = tuple(intake.Relative(**_known(other, application)) for other in household)
+        own = {"applicant": applicant, "household": relatives, "procedure": f"{self.code}-{self.act}/help"}
+        await self._admitted(application, said.model_copy(update=own), 0)
         return application
 
     async def proposed(self, *parts: list[int], **otherwise: Any) -> UUID:

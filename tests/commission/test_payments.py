@@ -79,6 +79,7 @@ class TestAPayList:
             await house.unseen(EXECUTOR, p)
             for p in (at, f"{at}/entitlements", f"{at}/pay-lists/1", f"/entitlements/{own}")
         ]
+        said += [await house.unseen(EXECUTOR, f"/entitlements/{own}/commands")]
         said += [await house.refused(EXECUTOR, f"{at}/pay-lists"), str(await district.lifted(0, "mistaken"))]
         assert set(said) == {"not-your-provider"}
         assert await house.get(EXECUTOR, "/payments") == []
@@ -128,6 +129,34 @@ class TestACircumstance:
             await district.granted(who)
         assert await district.pay_list() == [(1, "1000.00")]
         assert await district.money() == ("9000.00", "0.00")
+
+    async def test_that_is_for_good_stops_what_was_applied_for_later_too(self, district: District) -> None:
+        await district.told(0, "2016-03-01")
+        for who in (0, 1):
+            await district.granted(who)
+        await district.told(1, "2016-03-01")
+        assert (await district.pay_list(), await district.money()) == ([], ("0.00", "0.00"))
+
+    async def test_is_read_by_whoever_decides(self, house: Office, district: District) -> None:
+        await district.told(0, "2014-06-01", "moved-away")
+        grant, *_ = await house.get(HEAD, f"/applications/{await district.applied(0)}/commands")
+        assert grant["says"][0]["value"].endswith("(01.06.2014)")
+
+    async def test_makes_a_single_sum_owed_that_was_paid_after_it_in_a_later_month(self, district: District) -> None:
+        await district.granted(0, "once")
+        district.on(5, 5)
+        await district.pay_list()
+        await district.told(0, "2016-05-02")
+        assert await district.money() == ("5000.00", "5000.00")
+
+    async def test_is_what_a_death_entered_on_one_grant_becomes(self, house: Office, district: District) -> None:
+        at, _ = f"/entitlements/{await district.granted(0)}", await district.granted(0, "once")
+        await house.do(EXECUTOR, f"{at}/stop", ground="death", since="2016-04-15")
+        assert (await district.pay_list(), await district.list_paid(await district.approved([0]))) == ([], [])
+        await house.do(EXECUTOR, f"{at}/resumption", ground="death", reason="-")
+        district.on(5, 5)
+        assert await district.pay_list() == [(0, "10605.00"), (0, "2000.00"), (0, "5000.00")]
+        assert await district.lifted(0, "mistaken") == "not-stopped"
 
     async def test_that_was_a_mistake_costs_nobody_anything(self, district: District) -> None:
         await district.granted(0)
@@ -183,6 +212,59 @@ class TestACircumstance:
         await district.lifted(0, "no-longer-so", "moved-away")
         assert await district.list_paid(await district.approved([0])) == [(0, "10605.00")]
         assert await district.pay_list() == []
+
+
+class TestNoMonthIsGivenTwice:
+    async def test_to_who_applies_again_while_it_runs(self, house: Office, district: District) -> None:
+        """The first is for April 2016 to March 2018, the second from April 2018."""
+        await district.granted(0, "long")
+        await district.budget("24000.00", 2018)
+        house.clock.at = datetime(2018, 1, 9, 5, tzinfo=UTC)
+        await district.granted(0, "long")
+        assert await district.pay_list() == [(0, "22000.00")]
+
+    async def test_where_the_act_does_not_say_once_a_year(self, house: Office, district: District) -> None:
+        await district.publish(False, once_a_year=None)
+        await district.granted(0)
+        again = f"/determinations/{await district.applied(0)}/grant"
+        assert await house.refused(HEAD, again, what="monthly") == "given-already"
+
+    async def test_to_two_of_a_household_at_once(self, house: Office, district: District) -> None:
+        await district.publish(False, once_a_year=None, budget=None)
+        first, second = [f"/determinations/{await district.applied(*who)}/grant" for who in ((0, 1), (1,))]
+        await overtaken(house.do(HEAD, second, what="long"), lambda: house.do(HEAD, first, what="long"))
+        assert await district.pay_list() == [(0, "1000.00")]
+
+    async def test_by_taking_back_a_stop_after_a_new_grant(self, house: Office, district: District) -> None:
+        await district.publish(False, once_a_year=None)
+        at = f"/entitlements/{await district.granted(0)}"
+        await house.do(EXECUTOR, f"{at}/stop", ground="moved-away", since="2016-04-15")
+        await district.granted(0)
+        assert await house.refused(EXECUTOR, f"{at}/resumption", ground="moved-away", reason="-") == "months-given-anew"
+
+
+async def test_the_act_that_follows_gives_nothing_again_in_the_same_year(house: Office, district: District) -> None:
+    await district.granted(0, "once")
+    await district.approved([0])
+    district.act = "second"
+    again = f"/determinations/{await district.applied(0)}/grant"
+    assert await house.refused(HEAD, again, what="once") == "given-already"
+    assert await district.list_paid(await district.approved([0, 1], procedure="second/memorial-days")) == [
+        (1, "10605.00")
+    ]
+
+
+async def test_no_goods_stand_for_money_where_the_act_knows_none(house: Office, district: District) -> None:
+    at = f"/determinations/{await district.proposed([0])}/grant"
+    assert await house.refused(HEAD, at, in_kind="Екі тонна көмір") == "not-in-kind"
+
+
+@pytest.mark.parametrize("amount", ["500.000", "500,000", "4.000.000"])
+async def test_a_mark_between_thousands_is_not_taken_for_that_of_tiyn(
+    house: Office, district: District, amount: str
+) -> None:
+    [wrong] = (await house.put(HEAD, f"/budgets/{district.code}/2016", amount=amount)).json()["errors"]
+    assert (wrong["pointer"], "500000" in str(wrong)) == ("/amount", True)
 
 
 class TestARegistrysTable:

@@ -6,6 +6,7 @@ from services.commission.circumstance.commands import LiftCircumstance
 from services.commission.circumstance.registry import Entry
 from services.commission.entitlement.changing import changing, recipients
 from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.earlier import must_be_alone
 from services.commission.entitlement.payee import payee_of
 from services.commission.entitlement.payer import Payer, payer_of
 from services.commission.entitlement.paying import as_executor, with_case
@@ -29,26 +30,36 @@ async def tell(
     marks = [mark_of(secret, entry.iin) for entry in entries]
     known = await recipients(work, provider, marks)
     for mark, entry in zip(marks, entries, strict=True):
-        circumstance = Circumstance(ground, entry.since, acting.account)
-        if known[mark].tell(circumstance, work.now):
-            work.save(known[mark])
-            async for case, entitlement in _held(work, known[mark]):
-                await stop_where_known(work, case, entitlement, [circumstance])
+        await stop_all(work, known[mark], Circumstance(ground, entry.since, acting.account))
     return provider
+
+
+async def stop_all(work: UnitOfWork, recipient: Recipient, circumstance: Circumstance) -> None:
+    if recipient.tell(circumstance, work.now):
+        work.save(recipient)
+        async for case, entitlement in _held(work, recipient):
+            await stop_where_known(work, case, entitlement, [circumstance])
 
 
 async def lift(work: UnitOfWork, acting: Acting, secret: bytes, provider: str, command: LiftCircumstance) -> str:
-    """Raises NotStopped, GivenBackAlready, BudgetSpent."""
+    """Raises NotStopped, GivenBackAlready, BudgetSpent, MonthsGivenAnew."""
     await open_for(work, acting, provider, command.ground)
     mark, mistaken = mark_of(secret, command.number), command.why == "mistaken"
     recipient = (await recipients(work, provider, [mark]))[mark]
-    ground, since, _ = recipient.lift(command.ground, mistaken, acting.account, work.now)
+    lifted = recipient.lift(command.ground, mistaken, acting.account, work.now)
     work.save(recipient)
-    async for case, entitlement in _held(work, recipient):
-        if mistaken and (stop := entitlement.stop_for(ground, since)):
-            async with changing(work, entitlement):
-                entitlement.resume(stop, payee_of(case, entitlement).sealed(command.reason), acting.account, work.now)
+    if mistaken:
+        await resume_all(work, recipient, lifted._replace(by=acting.account), command.reason)
     return provider
+
+
+async def resume_all(work: UnitOfWork, recipient: Recipient, mistake: Circumstance, reason: str) -> None:
+    """What it stopped; its `by` is who takes it back."""
+    async for case, entitlement in _held(work, recipient):
+        if stop := entitlement.stop_for(mistake.ground, mistake.since):
+            async with changing(work, entitlement):
+                entitlement.resume(stop, payee_of(case, entitlement).sealed(reason), mistake.by, work.now)
+            await must_be_alone(work, case, entitlement)
 
 
 async def open_for(work: UnitOfWork, acting: Acting, provider: str, ground: str) -> Payer:

@@ -11,7 +11,7 @@ from services.commission.determination.domain import Determination
 from services.commission.determination.refusals import WhichRightIsRenewed
 from services.commission.entitlement.handlers import give, take_back
 from services.commission.entitlement.reckoning import proposed
-from services.commission.entitlement.refusals import AmountPrinted, FoundUnneeded, UnknownHelp
+from services.commission.entitlement.refusals import AmountPrinted, FoundUnneeded, NotInKind, UnknownHelp
 from services.commission.entitlement.renewal import Right, renewable
 from services.commission.people.giving import give_to_all
 from shared.case.case import Case
@@ -34,7 +34,7 @@ Instead = GrantInstead | RefuseInstead
 
 
 async def grant(work: UnitOfWork, acting: Acting, application: UUID, command: GrantService, press: Press) -> str:
-    """Raises what `give` does, FoundUnneeded and WhichRightIsRenewed."""
+    """Raises what `give` does, FoundUnneeded, NotInKind and WhichRightIsRenewed."""
     at, case, official = await _open(work, acting, application, command)
     gives, in_kind = await _given(work, case, command, at), _about(case, command.in_kind)
     paper = decision(case, command.reasons, gives, command.in_kind, official, at, press.specimens)
@@ -85,9 +85,12 @@ async def _signed(
 
 
 async def _given(work: UnitOfWork, case: Case, command: GrantService, at: datetime) -> Giving | None:
-    if (gives := case.procedure.gives) is None:
+    gives = case.procedure.gives
+    said = gives and _agreed(case, gives, command)
+    if command.in_kind and not (gives and said and gives.in_kind and not gives.known(said.what).valid):
+        raise NotInKind
+    if gives is None or said is None:
         return None
-    said = _agreed(case, gives, command)
     if case.procedure.people:
         return await give_to_all(work, case, gives, said)
     return await give(work, case, gives, said, at, await _renewed(work, case, said, command.renews))

@@ -9,15 +9,18 @@ from services.commission.determination import api
 from services.commission.determination.handlers import SEPARATE, STEP, found_by_body
 from services.commission.entitlement import api as entitlements
 from services.commission.entitlement.budget import Budget
-from services.commission.entitlement.handlers import budget_of, counted_from
+from services.commission.entitlement.changing import recipients
+from services.commission.entitlement.earlier import counted_from, given_before
+from services.commission.entitlement.handlers import budget_of
 from services.commission.entitlement.reckoning import giving, missed, proposed
 from services.commission.entitlement.renewal import Right, renewable
 from services.commission.people.giving import day_of
 from shared.case.case import Case
 from shared.case.figures import entered_for
-from shared.case.giving import proposal, to_choose, unit_of
+from shared.case.giving import proposal, to_choose, told, unit_of
 from shared.case.grounds import titled_grounds
-from shared.contracts.commission import ApplicationDetermined
+from shared.case.standing import stop_titles
+from shared.contracts.commission import ApplicationDetermined, Proposed
 from shared.contracts.intake import ApplicationAdmitted
 from shared.kernel.work import UnitOfWork
 from shared.procedure.figures import MissingFigure
@@ -85,23 +88,42 @@ def _needed(*fields: str) -> dict[str, Any]:
 
 
 async def _found(work: UnitOfWork, case: Case, gives: Gives, day: date, language: Language) -> dict[str, object]:
-    """What whoever decides has to know: the rest of the budget, and what they confirm of a list or a body. `day`: by which it
-    is counted."""
+    """What whoever decides has to know: what they confirm of a list or a body, what is recorded of the applicant, and the rest
+    of the budget. `day`: by which it is counted."""
     stream = budget_of(case, day.year)
     budget = await work.find(Budget, stream) if stream else None
-    left: dict[str, object] = {"left": f"{budget.left:.2f}"} if budget else {}
     found = proposed(gives, case.registered.what, None) if case.procedure.people else found_by_body(case)
-    if found is None:
-        return left
+    said = {
+        **(await _confirmed(work, case, gives, found, day, language) if found else {}),
+        "recorded": await _recorded(work, case, language),
+        "left": budget and f"{budget.left:.2f}",
+    }
+    return {name: value for name, value in said.items() if value}
+
+
+async def _confirmed(
+    work: UnitOfWork, case: Case, gives: Gives, found: Proposed, day: date, language: Language
+) -> dict[str, object]:
     what, admitted = gives.known(found.what), case.newest(ApplicationAdmitted)
     people = admitted.people if admitted and case.procedure.people else None
     said: dict[str, object] = {
         "what": proposal(what.title.by_language, unit_of(what), found.count)[language],
+        "for_day": people and day,
         "recipients": people,
         "apply_by": missed(case, gives, found),
     }
     with suppress(MissingFigure):
-        applied = await counted_from(work, case, gives, found, day.year)
-        total = giving(gives, found, applied, day, people, await entered_for(work, case.edition.act.code)).total
-        said["total"] = None if what.valid else total
-    return {name: value for name, value in said.items() if value} | left
+        applied = counted_from(case, await given_before(work, case, what))
+        given = giving(gives, found, applied, day, people, await entered_for(work, case.edition.act.code))
+        if given.payments:
+            each = told(case.procedure, given)["sum"][language] if people or what.every else None
+            said |= {"each": each, "total": given.total}
+    return said
+
+
+async def _recorded(work: UnitOfWork, case: Case, language: Language) -> tuple[str, ...]:
+    """The grounds to stop that the provider was told of the applicant, each with its day."""
+    if (mark := case.registered.applicant.mark) is None:
+        return ()
+    known, titles = (await recipients(work, case.registered.provider, [mark]))[mark], stop_titles(case, language)
+    return tuple(f"{titles[one.ground]} ({one.since:%d.%m.%Y})" for one in known.circumstances if one.ground in titles)

@@ -6,6 +6,7 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Path, Request
 
 from services.commission.access import OF_PROVIDER, PREFIX, ByHead, must_serve
+from services.commission.circumstance import by_hand
 from services.commission.entitlement import handlers, paying
 from services.commission.entitlement.budget import Budget
 from services.commission.entitlement.commands import (
@@ -55,7 +56,7 @@ async def send_back(entitlement: Key, by: ByExecutor, command: RecordSentBack) -
 
 @granted.post("/stop", status_code=201, summary="Stop the payments from the month in which the ground arose")
 async def stop(entitlement: Key, by: ByExecutor, command: StopPayments) -> Accepted:
-    return await by.perform(paying.stop, entitlement, command)
+    return await by.perform(by_hand.stop, entitlement, command)
 
 
 @granted.post("/returns", status_code=201, summary="Record that overpaid money came back")
@@ -65,7 +66,7 @@ async def give_back(entitlement: Key, by: ByExecutor, command: RecordReturn) -> 
 
 @granted.post("/resumption", status_code=201, summary="Take back a stop that was a mistake")
 async def resume(entitlement: Key, by: ByExecutor, command: ResumePayments) -> Accepted:
-    return await by.perform(paying.resume, entitlement, command)
+    return await by.perform(by_hand.resume, entitlement, command)
 
 
 @granted.put("/account", summary="Say into which account it is paid")

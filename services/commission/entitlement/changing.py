@@ -36,32 +36,30 @@ async def heed(work: UnitOfWork, case: Case, entitlement: Entitlement, known: It
     for circumstance in known:
         if stops(case, entitlement, circumstance):
             async with changing(work, entitlement):
-                entitlement.stop(*circumstance, work.now)
+                entitlement.stop(*circumstance, work.now, case.calendar.zone)
 
 
 async def heed_known(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
     """After the bank sent a single sum back: what left it alone as paid may stop it now."""
-    mark = entitlement.share.of.mark if entitlement.share else case.registered.applicant.mark
-    if mark and not entitlement.gives.every:
+    if (mark := mark_of_payee(case, entitlement)) and not entitlement.gives.every:
         recipient = (await recipients(work, case.registered.provider, [mark]))[mark]
         recipient.miss(entitlement.key)
         work.save(recipient)
         await heed(work, case, entitlement, recipient.circumstances)
 
 
+def mark_of_payee(case: Case, entitlement: Entitlement) -> str | None:
+    return entitlement.share.of.mark if entitlement.share else case.registered.applicant.mark
+
+
 def stops(case: Case, entitlement: Entitlement, circumstance: Circumstance) -> bool:
-    """Where the procedure's data know the ground. Assumed: not what somebody applied for afterwards, when it was looked into
-    anew, nor a single sum that was paid by then."""
-    (ground, since, _), gives, day_of = circumstance, case.procedure.gives, case.calendar.day_of
-    if gives is None or all(stop.code != ground for stop in gives.stops):
+    """Where the procedure's data know the ground. Assumed: not a single sum that was paid by then, nor what somebody applied for
+    afterwards, when it was looked into anew, unless the ground is for good."""
+    (ground, since, _), gives, zone = circumstance, case.procedure.gives, case.calendar.zone
+    if (known := gives and gives.stop(ground)) is None:
         return False
-    if not entitlement.share and since < day_of(case.registered.moments["receipt"]):
+    if not (known.for_good or entitlement.share) and since < case.calendar.day_of(case.registered.moments["receipt"]):
         return False
-    if (
-        not entitlement.gives.every
-        and entitlement.paid
-        and entitlement.paid_at
-        and day_of(entitlement.paid_at) <= since
-    ):
+    if not entitlement.gives.every and entitlement.paid_by(since, zone):
         return False
-    return entitlement.stops_from(since) <= entitlement.last and not entitlement.stop_for(ground, since)
+    return entitlement.stops_from(since, zone) <= entitlement.last and not entitlement.stop_for(ground, since)

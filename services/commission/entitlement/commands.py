@@ -6,7 +6,7 @@ from typing import Annotated
 from pydantic import AfterValidator, BeforeValidator, Field
 
 from shared.identity.number import DIGITS, parse_iin
-from shared.web.commands import Command, Day, Text
+from shared.web.commands import NO_THOUSANDS, Command, Day, Text
 
 
 def _with_a_point(written: object) -> object:
@@ -15,9 +15,9 @@ def _with_a_point(written: object) -> object:
 
 
 Count = Annotated[
-    Decimal, BeforeValidator(_with_a_point), Field(gt=0, max_digits=12, decimal_places=2, examples=["60"])
+    Decimal, BeforeValidator(_with_a_point), Field(gt=0, max_digits=12, decimal_places=2, examples=["60"]), NO_THOUSANDS
 ]
-Tenge = Annotated[Decimal, Field(ge=0, max_digits=17, decimal_places=2, examples=["4000000.00"])]
+Tenge = Annotated[Decimal, Field(ge=0, max_digits=17, decimal_places=2, examples=["4000000.00"]), NO_THOUSANDS]
 
 
 class SetBudget(Command):

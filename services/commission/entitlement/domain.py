@@ -3,7 +3,7 @@
 # ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
 
 from collections.abc import Collection
-from datetime import date, datetime
+from datetime import UTC, date, datetime, tzinfo
 from decimal import Decimal
 from typing import NamedTuple
 from uuid import UUID, uuid5
@@ -23,12 +23,14 @@ from services.commission.entitlement.refusals import (
     ReturnedTooMuch,
     StoppedAlready,
 )
+from shared.calendar.due import same_day_later
 from shared.case.standing import months_of
 from shared.contracts.commission import Giving
 from shared.contracts.money import Standing
 from shared.contracts.people import ListedPerson
 from shared.contracts.personal import Personal
 from shared.kernel.events import Aggregate, DomainEvent
+from shared.procedure.gives import EVERY
 
 
 class Share(BaseModel):
@@ -160,6 +162,12 @@ class Entitlement(Aggregate):
         return date.min if self.annulled else self.gives.last or self.months[-1]
 
     @property
+    def covers(self) -> set[date]:
+        """The months that its payments are for, made or still to be made: a quarter's is for three."""
+        span = range(EVERY[self.gives.every] if self.gives.every else 0)
+        return {same_day_later(month, later) for month in self.paid + self.due(date.max) for later in span}
+
+    @property
     def cost(self) -> Decimal:
         """What it takes of the budget: all that went out and didn't come back, and all that is still to be paid."""
         return self.sum_of(self.paid + self.due(date.max)) - self.returned
@@ -169,11 +177,18 @@ class Entitlement(Aggregate):
         ground = min(self.stops).ground if self.stops else None
         return Standing(due=self.due(date.max), owed=f"{self.overpaid:.2f}", ground=ground, since=self.stopped)
 
-    def stops_from(self, arose: date) -> date:
-        """A right from that day on, money from its month. Assumed: a single sum that isn't paid yet, whatever month it is of."""
+    def paid_by(self, day: date, zone: tzinfo) -> bool:
+        """Of a single sum."""
+        return bool(self.paid and self.paid_at and self.paid_at.astimezone(zone).date() <= day)
+
+    def stops_from(self, arose: date, zone: tzinfo) -> date:
+        """A right from that day on, money from its month. Assumed: a single sum that wasn't paid by then, whatever month it is
+        of."""
         if self.gives.last:
             return arose
-        return min(arose.replace(day=1), date.max if self.gives.every or self.paid else self.gives.first)
+        return min(
+            arose.replace(day=1), date.max if self.gives.every or self.paid_by(arose, zone) else self.gives.first
+        )
 
     def stop_for(self, ground: str, arose: date | None = None) -> Stop | None:
         """Of that day, or else the earliest on this ground."""
@@ -195,9 +210,9 @@ class Entitlement(Aggregate):
             raise ReturnedTooMuch(owed=f"{self.overpaid:.2f}")
         self._sent_back(month, reason, by, at)
 
-    def stop(self, ground: str, since: date, by: UUID, at: datetime) -> None:
+    def stop(self, ground: str, since: date, by: UUID, at: datetime, zone: tzinfo = UTC) -> None:
         """Raises StoppedAlready, for the same ground and day, and NothingToStop."""
-        first = self.stops_from(since)
+        first = self.stops_from(since, zone)
         if same := self.stop_for(ground, since):
             raise StoppedAlready(since=same.since)
         if first > self.last:
@@ -261,6 +276,7 @@ STORED: dict[str, type[DomainEvent]] = {
     "claim.taken-again": Claim.TakenAgain,
     "recipient.met": Recipient.Met,
     "recipient.entitled": Recipient.Entitled,
+    "recipient.included": Recipient.Included,
     "recipient.listed": Recipient.Listed,
     "recipient.missed": Recipient.Missed,
     "recipient.told": Recipient.Told,

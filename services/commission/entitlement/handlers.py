@@ -8,16 +8,17 @@ from services.commission.entitlement.changing import changing, heed, recipients
 from services.commission.entitlement.claim import Claim
 from services.commission.entitlement.commands import SetBudget
 from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.earlier import Earlier, counted_from, given_before, marks_of
 from services.commission.entitlement.reckoning import giving
 from services.commission.entitlement.refusals import GivenAlready, NoBudget
 from services.commission.entitlement.renewal import Right
-from shared.calendar.due import DAY, same_day_later
+from shared.calendar.due import DAY
 from shared.case.case import Case
 from shared.case.figures import entered_for
 from shared.contracts.commission import Giving, Proposed
 from shared.identity.roles import Role
 from shared.kernel.work import UnitOfWork
-from shared.procedure.gives import EVERY, Gives
+from shared.procedure.gives import Gives, What
 from shared.web.commands import Acting
 
 
@@ -38,11 +39,11 @@ async def give(
 ) -> Giving:
     """In one commit with the determination, so that two at once can't both win. `at`: when it is decided, which may have been
     on paper last year. Raises GivenAlready, NoBudget, BudgetSpent, MissingFigure."""
-    day = case.calendar.day_of(at)
-    applied = await counted_from(work, case, gives, said, day.year)
-    entered = await entered_for(work, case.edition.act.code)
-    given = giving(gives, said, applied, renewed.last + DAY if renewed else day, entered=entered)
+    day, what = case.calendar.day_of(at), gives.known(said.what)
+    before, entered = await given_before(work, case, what), await entered_for(work, case.edition.act.code)
+    given = giving(gives, said, counted_from(case, before), renewed.last + DAY if renewed else day, entered=entered)
     given = given.model_copy(update={"renews": renewed and renewed.number})
+    _must_be_new(gives, given, before, day.year)
     if gives.once_a_year:
         await _claim(work, case, gives, given, day.year)
     await reserve(work, case, gives, given, day.year)
@@ -53,11 +54,7 @@ async def give(
     else:
         entitlement = Entitlement(case.application, given, at, budget_of(case, day.year))
     work.save(entitlement)
-    if mark := case.registered.applicant.mark:
-        recipient = (await recipients(work, case.registered.provider, [mark]))[mark]
-        recipient.entitle(case.application)
-        work.save(recipient)
-        await heed(work, case, entitlement, recipient.circumstances)
+    await _entitle(work, case, what, entitlement)
     return given
 
 
@@ -67,7 +64,7 @@ async def take_back(work: UnitOfWork, case: Case, gives: Gives, at: datetime) ->
     async with changing(work, entitlement):
         entitlement.annul()
     if gives.once_a_year:
-        for stream in _claimed(case, gives, entitlement.gives, case.calendar.day_of(at).year).values():
+        for stream in _claimed(case, gives.known(entitlement.gives.what), case.calendar.day_of(at).year).values():
             claim = await work.load(Claim, stream)
             claim.release()
             work.save(claim)
@@ -99,25 +96,34 @@ async def free(work: UnitOfWork, case: Case, gives: Gives, sum_: Decimal, year: 
     work.save(budget)
 
 
-def _claimed(case: Case, gives: Gives, given: Proposed, year: int) -> dict[str, str]:
-    """The claims' streams by mark: of the applicant, or of everybody in the household that it is given to."""
-    what, registered = gives.known(given.what), case.registered
-    marks = [registered.applicant.mark, *(relative.mark for relative in registered.household if what.family)]
-    return {mark: Claim.create_id(registered.procedure, what.code, year, mark) for mark in marks if mark}
+def _claimed(case: Case, what: What, year: int) -> dict[str, str]:
+    """The claims' streams by mark."""
+    return {mark: Claim.create_id(case.registered.procedure, what.code, year, mark) for mark in marks_of(case, what)}
 
 
-async def counted_from(work: UnitOfWork, case: Case, gives: Gives, said: Proposed, year: int) -> date:
-    """The day of applying, or the first month after the same grant of the year before: one may apply while that still runs."""
-    ends = [case.calendar.day_of(case.registered.moments["receipt"])]
-    for stream in _claimed(case, gives, said, year - 1).values() if gives.known(said.what).every else ():
-        if (claim := await work.find(Claim, stream)) and claim.held:
-            had = await work.load(Entitlement, Entitlement.create_id(claim.application))
-            ends += [same_day_later(month, EVERY[had.gives.every or "month"]) for month in had.paid + had.due(date.max)]
-    return max(ends)
+def _must_be_new(gives: Gives, given: Giving, before: list[Earlier], year: int) -> None:
+    """Raises GivenAlready: this year, under whichever act, or for all the months that it would be for."""
+    what = gives.known(given.what)
+    if gives.once_a_year and (same := next((one for one in before if one.year == year), None)):
+        raise GivenAlready(number=same.number, what=what.title, paragraph=gives.once_a_year.paragraph)
+    if what.every and not given.payments:
+        raise GivenAlready(
+            number=max(before, key=lambda one: max(one.covers, default=date.min)).number, what=what.title
+        )
+
+
+async def _entitle(work: UnitOfWork, case: Case, what: What, entitlement: Entitlement) -> None:
+    """Everybody whom it is for is written to, so that of two grants at once the second knows of the first."""
+    for mark, recipient in (await recipients(work, case.registered.provider, marks_of(case, what))).items():
+        own = mark == case.registered.applicant.mark
+        (recipient.entitle if own else recipient.include)(case.application)
+        work.save(recipient)
+        await heed(work, case, entitlement, recipient.circumstances if own else ())
 
 
 async def _claim(work: UnitOfWork, case: Case, gives: Gives, given: Giving, year: int) -> None:
-    what, registered, named = gives.known(given.what), case.registered, _claimed(case, gives, given, year)
+    what, registered = gives.known(given.what), case.registered
+    named = _claimed(case, what, year)
     assert gives.once_a_year
     await work.expect((), named.values())
     for mark, stream in named.items():

@@ -10,15 +10,12 @@ from services.commission.entitlement.commands import (
     RecordPayment,
     RecordReturn,
     RecordSentBack,
-    ResumePayments,
-    StopPayments,
 )
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import payee_of
-from services.commission.entitlement.refusals import NoBankAccount, NotArisenYet, NothingDue
+from services.commission.entitlement.refusals import NoBankAccount, NothingDue
 from shared.case.case import Case
 from shared.case.read_case import case_of
-from shared.case.refusals import UnknownGround
 from shared.identity.roles import Role
 from shared.kernel.work import UnitOfWork
 from shared.refusal import NotFound
@@ -28,7 +25,7 @@ from shared.web.commands import Acting
 
 async def pay(work: UnitOfWork, acting: Acting, key: UUID, _: RecordPayment) -> str:
     """Nothing is paid before the applicant was told. Raises NothingDue."""
-    async with _granted(work, acting, key) as (case, entitlement):
+    async with granted(work, acting, key) as (case, entitlement):
         if case.progress.ended is None and not entitlement.share:
             raise NothingDue
         entitlement.pay(case.calendar.day_of(work.now), acting.account, work.now)
@@ -37,7 +34,7 @@ async def pay(work: UnitOfWork, acting: Acting, key: UUID, _: RecordPayment) -> 
 
 async def name_account(work: UnitOfWork, acting: Acting, key: UUID, command: NameAccount) -> str:
     """Raises NoBankAccount."""
-    async with _granted(work, acting, key) as (case, entitlement):
+    async with granted(work, acting, key) as (case, entitlement):
         try:
             account = people.account(command.iban)
         except (people.NoAccount, people.WrongAccount) as wrong:
@@ -49,35 +46,15 @@ async def name_account(work: UnitOfWork, acting: Acting, key: UUID, command: Nam
 
 
 async def send_back(work: UnitOfWork, acting: Acting, key: UUID, command: RecordSentBack) -> str:
-    async with _granted(work, acting, key) as (case, entitlement):
+    async with granted(work, acting, key) as (case, entitlement):
         reason = payee_of(case, entitlement).sealed(command.reason)
         entitlement.send_back(command.month.replace(day=1), reason, acting.account, work.now)
     await heed_known(work, case, entitlement)
     return str(key)
 
 
-async def stop(work: UnitOfWork, acting: Acting, key: UUID, command: StopPayments) -> str:
-    """Raises UnknownGround, NotArisenYet."""
-    async with _granted(work, acting, key) as (case, entitlement):
-        gives = case.procedure.gives
-        if command.ground not in [known.code for known in (gives.stops if gives else ())]:
-            raise UnknownGround
-        if command.since > case.calendar.day_of(work.now):
-            raise NotArisenYet
-        entitlement.stop(command.ground, command.since, acting.account, work.now)
-    return str(key)
-
-
-async def resume(work: UnitOfWork, acting: Acting, key: UUID, command: ResumePayments) -> str:
-    """Raises BudgetSpent where what the stop freed was given to others."""
-    async with _granted(work, acting, key) as (case, entitlement):
-        reason = payee_of(case, entitlement).sealed(command.reason)
-        entitlement.resume(entitlement.stop_for(command.ground), reason, acting.account, work.now)
-    return str(key)
-
-
 async def give_back(work: UnitOfWork, acting: Acting, key: UUID, command: RecordReturn) -> str:
-    async with _granted(work, acting, key) as (_, entitlement):
+    async with granted(work, acting, key) as (_, entitlement):
         entitlement.give_back(command.sum, acting.account, work.now)
     return str(key)
 
@@ -95,7 +72,7 @@ async def with_case(work: UnitOfWork, key: UUID) -> tuple[Case, Entitlement]:
 
 
 @asynccontextmanager
-async def _granted(work: UnitOfWork, acting: Acting, key: UUID) -> AsyncIterator[tuple[Case, Entitlement]]:
+async def granted(work: UnitOfWork, acting: Acting, key: UUID) -> AsyncIterator[tuple[Case, Entitlement]]:
     """To be changed. Raises NotYourProvider, and NotFound, also where its recipient was erased."""
     case, entitlement = await with_case(work, key)
     as_executor(work, acting, case.registered.provider)

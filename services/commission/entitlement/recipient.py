@@ -39,6 +39,11 @@ class Recipient(Aggregate):
     class Entitled(Aggregate.Event):
         application: UUID
 
+    class Included(Aggregate.Event):
+        """In the household that somebody else's application got something for."""
+
+        application: UUID
+
     class Listed(Aggregate.Event):
         on: OnList
 
@@ -67,11 +72,13 @@ class Recipient(Aggregate):
     def __init__(self, provider: str, mark: str) -> None:
         self.mark = mark
         self.applications: set[UUID] = set()
+        self.households: set[UUID] = set()
         self.lists: list[OnList] = []
         self.circumstances: list[Circumstance] = []
 
     def list_for(self, procedure: str, day: date) -> OnList | None:
-        return next((on for on in self.lists if (on.procedure, on.day) == (procedure, day)), None)
+        """`procedure`: its code without the act's, since the act that follows gives for the same day."""
+        return next((on for on in self.lists if (on.procedure.rpartition("/")[2], on.day) == (procedure, day)), None)
 
     def known(self, ground: str) -> list[Circumstance]:
         return [one for one in self.circumstances if one.ground == ground]
@@ -90,6 +97,16 @@ class Recipient(Aggregate):
         for one in known[-1:] if mistaken else known:
             self._lifted(one, mistaken, by, at)
         return known[-1]
+
+    def take_back(self, ground: str, since: date, by: UUID, at: datetime) -> None:
+        """As a mistake, if it was told."""
+        for one in self.known(ground):
+            if one.since == since:
+                self._lifted(one, True, by, at)
+
+    @event(Included)
+    def include(self, application: UUID) -> None:
+        self.households.add(application)
 
     @event(Entitled)
     def entitle(self, application: UUID) -> None:

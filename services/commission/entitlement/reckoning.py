@@ -97,4 +97,4 @@ def _payments(what: What, applied: date, decided: date) -> int:
     if not what.every or what.times:
         return what.times or 1
     months = (decided.year - applied.year) * 12 + 12 - applied.month
-    return months // EVERY[what.every] + 1
+    return max(months // EVERY[what.every] + 1, 0)

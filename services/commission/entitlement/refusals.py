@@ -52,6 +52,19 @@ class GivenAlready(Refused):
     takes = ("number", "what")
 
 
+class MonthsGivenAnew(Refused):
+    """Months that the stop took away were given by the later application `number`."""
+
+    takes = ("number",)
+
+
+class NotInKind(Refused):
+    """The act knows no goods in the place of this."""
+
+    status = 422
+    field = "/in_kind"
+
+
 class NoBudget(Refused):
     """The provider has no budget for the year yet."""
 

@@ -32,4 +32,5 @@ async def of_one_entitlement(
 ) -> list[CommandShown]:
     work = await reading(request, caller)
     case, found = await with_case(work, entitlement)
+    must_serve(caller, case.registered.provider, *OF_PROVIDER)
     return await possible(request, of_entitlement(case, found, case.calendar.day_of(work.now), language), case)

@@ -55,7 +55,7 @@ async def _give_part(work: UnitOfWork, application: UUID, part: int, so_far: int
         return
     people, day, registered = await _people_in(work, case, part), day_of(case), case.registered
     known = await recipients(work, registered.provider, [one.mark for one in people])
-    had = {one.person: known[one.mark].list_for(registered.procedure, day) for one in people}
+    had = {one.person: known[one.mark].list_for(case.procedure.code, day) for one in people}
     doubled = {person: other.number for person, other in had.items() if other and gives.once_a_year}
     granted = {one.person: known[one.mark] for one in people if one.person not in doubled}
     if doubled:

@@ -6,7 +6,7 @@ from typing import Annotated
 from pydantic import Field
 
 from services.expertise.report.domain import Finding
-from shared.web.commands import Signature, Stated, Text
+from shared.web.commands import NO_THOUSANDS, Signature, Stated, Text
 
 
 class FileReport(Stated):
@@ -30,7 +30,7 @@ class Inquire(Stated):
     asked: Text | None = None
 
 
-Money = Annotated[Decimal, Field(ge=0, max_digits=14, decimal_places=2, examples=["57000.00"])]
+Money = Annotated[Decimal, Field(ge=0, max_digits=14, decimal_places=2, examples=["57000.00"]), NO_THOUSANDS]
 
 
 class ComputeIncome(Stated):

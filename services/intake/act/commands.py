@@ -11,7 +11,7 @@ from services.intake.act.units import units_in
 from shared.calendar.calendar import UnknownZone as NoZone
 from shared.calendar.calendar import zone_of
 from shared.procedure.basics import Code, Names
-from shared.web.commands import KEEPABLE, Command, Day, Instant, Text
+from shared.web.commands import KEEPABLE, NO_THOUSANDS, Command, Day, Instant, Text
 
 
 def _known(zone: str) -> str:
@@ -83,6 +83,6 @@ class SetFigure(Command):
     """How much it is from a day on, and what says so."""
 
     figure: Code = Field(examples=["mci"])
-    tenge: Decimal = Field(gt=0, max_digits=11, decimal_places=2, examples=["4325"])
+    tenge: Annotated[Decimal, Field(gt=0, max_digits=11, decimal_places=2, examples=["4325"]), NO_THOUSANDS]
     since: Day = Field(examples=["2026-01-01"])
     source: Annotated[Text, Field(max_length=300)] = Field(examples=["Law on the republican budget"])

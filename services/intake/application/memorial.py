@@ -22,9 +22,9 @@ def what_of(code: str | None, procedure: Procedure) -> What | None:
 
 
 def day_of(what: What, receipt: datetime, calendar: Calendar) -> datetime:
-    """When the next day of that name begins, where those concerned live."""
+    """When the day of that name begins, where those concerned live: this year's, for which a list may come late, unless next
+    year's is nearer."""
     month, day = map(int, (what.day or "01-01").split("-"))
     received = calendar.day_of(receipt)
-    this_year = date(received.year, month, day)
-    on = this_year if this_year >= received else date(received.year + 1, month, day)
+    on = min((date(received.year + later, month, day) for later in (0, 1)), key=lambda one: abs(one - received))
     return datetime.combine(on, time(), calendar.zone)

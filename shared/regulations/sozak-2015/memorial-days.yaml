@@ -28,7 +28,7 @@ gives:
   budget: {paragraph: "§25"}
   recovery: {paragraph: "§27"}
   stops:
-    - {code: death, paragraph: "§26.1", title: {kk: "Алушының қайтыс болуы", ru: "Смерть получателя", en: "Death"}}
+    - {code: death, for_good: true, paragraph: "§26.1", title: {kk: "Алушының қайтыс болуы", ru: "Смерть получателя", en: "Death"}}
     - {code: moved-away, paragraph: "§26.2", title: {kk: "Тиісті әкімшілік-аумақтық бірліктен тыс тұрақты тұруға кету", ru: "Выезд на постоянное жительство за пределы административно-территориальной единицы", en: "Moved away for good"}}
     - {code: institution, paragraph: "§26.3", title: {kk: "Мемлекеттік медициналық-әлеуметтік мекемеге тұруға жіберілу", ru: "Направление на проживание в государственное медико-социальное учреждение", en: "Placed in a state institution"}}
     - {code: unreliable-data, paragraph: "§26.4", title: {kk: "Ұсынылған мәліметтердің дәйексіздігі", ru: "Недостоверность представленных сведений", en: "Unreliable data"}}

@@ -27,3 +27,10 @@ grant-runs:
   title: {kk: "Тағайындалғаны әлі күшінде немесе есеп айырысу аяқталмаған", ru: "Назначенное ещё действует или расчёты не закончены", en: "What was granted still runs, or money is still owed"}
   detail: {kk: "Істер: {numbers}.", ru: "Дела: {numbers}.", en: "Cases: {numbers}."}
   fix: {kk: "Бәрі төленгеннен немесе тоқтатылғаннан және артық төленгені қайтарылғаннан кейін қайталаңыз.", ru: "Повторите, когда всё будет выплачено или прекращено, а излишне выплаченное возвращено.", en: "Try again when all is paid or stopped, and what was overpaid is back."}
+months-given-anew:
+  title: {kk: "Бұл айлар жаңа өтініш бойынша тағайындалып қойған", ru: "Эти месяцы уже назначены по новому заявлению", en: "These months were granted on a later application"}
+  detail: {kk: "Өтінім нөмірі: {number}.", ru: "Номер заявки: {number}.", en: "In application {number}."}
+  fix: {kk: "Бір ай екі рет төленбейді: тоқтатуды сол күйі қалдырыңыз немесе алдымен жаңасын тоқтатыңыз.", ru: "Один месяц дважды не платят: оставьте прекращение в силе или сначала прекратите новые выплаты.", en: "No month is paid twice: leave the stop as it is, or stop the later payments first."}
+not-in-kind:
+  title: {kk: "Мұны заттай беруге болмайды", ru: "Это нельзя выдать в натуральной форме", en: "No goods can be given for this"}
+  fix: {kk: "Бұл жерді бос қалдырыңыз.", ru: "Оставьте это поле пустым.", en: "Leave this field empty."}

@@ -9,7 +9,7 @@ documents:
 refusal_grounds:
   - {code: no-care, paragraph: "§13", title: {kk: "Күтім қажет емес", ru: "Уход не нужен", en: "No care is needed"}}
 gives:
-  stops: [{code: death, paragraph: "§14", title: {kk: "Қайтыс болуы", ru: "Смерть", en: "Death"}}]
+  stops: [{code: death, for_good: true, paragraph: "§14", title: {kk: "Қайтыс болуы", ru: "Смерть", en: "Death"}}]
   what: [{code: care, mci: "4.5", every: month, times: 12, paragraph: "§10", title: {kk: "Күтім жәрдемақысы", ru: "Пособие по уходу", en: "Carer's benefit"}}]
 actions:
   - {code: register, paragraph: "§12", actor: chancellery, term: {minutes: 20}, from: {moment: receipt}, title: {kk: "Қабылдау", ru: "Приём", en: "Accepting"},

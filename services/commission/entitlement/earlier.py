@@ -1,0 +1,56 @@
+"""What the same people were given for the same thing, by this act or an earlier one of the provider: no month is given twice."""
+
+from datetime import date
+from typing import NamedTuple
+
+from services.commission.entitlement.changing import recipients
+from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.paying import with_case
+from services.commission.entitlement.refusals import MonthsGivenAnew
+from shared.calendar.due import same_day_later
+from shared.case.case import Case
+from shared.case.giving import what_of
+from shared.contracts.commission import ApplicationDetermined
+from shared.kernel.work import UnitOfWork
+from shared.procedure.gives import What
+
+
+class Earlier(NamedTuple):
+    """`number`: of its application; `year`: in which it was decided."""
+
+    number: str
+    year: int
+    covers: set[date]
+
+
+def marks_of(case: Case, what: What) -> list[str]:
+    """Of the applicant, or of everybody in the household that it is given to."""
+    relatives = case.registered.household if what.family else ()
+    return [one.mark for one in (case.registered.applicant, *relatives) if one.mark]
+
+
+async def given_before(work: UnitOfWork, case: Case, what: What) -> list[Earlier]:
+    """By other applications than this one."""
+    known = (await recipients(work, case.registered.provider, marks_of(case, what))).values()
+    others = {key for one in known for key in one.applications | (one.households if what.family else set())}
+    found = [await with_case(work, key) for key in sorted(others - {case.application})]
+    return [
+        Earlier(old.registered.number, old.calendar.day_of(decided.happened_at).year, had.covers)
+        for old, had in found
+        if (old.procedure.code, had.gives.what) == (case.procedure.code, what.code)
+        and not had.annulled
+        and (decided := old.newest(ApplicationDetermined))
+    ]
+
+
+def counted_from(case: Case, before: list[Earlier]) -> date:
+    """The day of applying, or the first month after those that are given already: one may apply while they still run."""
+    ends = [same_day_later(month, 1) for one in before for month in one.covers]
+    return max([case.calendar.day_of(case.registered.moments["receipt"]), *ends])
+
+
+async def must_be_alone(work: UnitOfWork, case: Case, resumed: Entitlement) -> None:
+    """What a stop freed may have been applied for again since. Raises MonthsGivenAnew."""
+    for other in await given_before(work, case, what_of(case.procedure, resumed.gives)) if resumed.covers else ():
+        if other.covers & resumed.covers:
+            raise MonthsGivenAnew(number=other.number)
