@@ -9,7 +9,7 @@ from xml.parsers.expat import ExpatError, ParserCreate
 from zipfile import ZipFile, ZipInfo
 
 from shared.tables.refusals import BrokenTable, NoTable, StrictWorkbook, Unimportable, UnsafeWorkbook
-from shared.tables.sheets import MOST_PROBLEMS
+from shared.tables.sheets import MOST_PROBLEMS, MOST_ROWS
 
 MEGABYTE = 1_000_000
 MOST_UNPACKED, MOST_IN_MEMORY, MOST_PARTS = 600 * MEGABYTE, 80 * MEGABYTE, 500
@@ -23,13 +23,16 @@ _STRICT = b"http://purl.oclc.org/ooxml/spreadsheetml/main"
 _CHUNK, _OVERLAP = 1 << 20, 200
 _ROW = re.compile(rb"<(?:\w{1,20}:)?row[ >/]")
 _MERGED = re.compile(rb"<(?:\w{1,20}:)?mergeCell [^<>]{0,150}?ref=\"([A-Z]{1,3}[0-9]{1,7}(?::[A-Z]{1,3}[0-9]{1,7})?)\"")
+_HIDDEN = re.compile(rb"<(?:\w{1,20}:)?row(?=[^<>]{0,170}? hidden=\"(?:1|true)\")[^<>]{0,170}? r=\"([0-9]{1,7})\"")
 
 
 class SheetContent(NamedTuple):
-    """What a sheet's text holds: how many rows, and which ranges are merged, MOST_PROBLEMS at most."""
+    """What a sheet's text holds: how many rows, and which ranges are merged, MOST_PROBLEMS at most. `hidden`: the
+    numbers of rows that are, by hand or by a filter."""
 
     rows: int
     merged: tuple[str, ...]
+    hidden: frozenset[int]
 
 
 @contextmanager
@@ -62,13 +65,15 @@ def weigh(file: Path) -> None:
 
 def survey(file: Path, part: str) -> SheetContent:
     """Count a sheet's rows and find its merged ranges without reading its cells. Raises BrokenTable."""
-    rows, merged = 0, set[str]()
+    rows, merged, hidden = 0, set[str](), set[int]()
     with from_anywhere():
         for text in _chunks(file, part):
             rows += len(_ROW.findall(text[:-_OVERLAP]))
             if len(merged) < MOST_PROBLEMS:
                 merged |= {found.decode() for found in _MERGED.findall(text)}
-    return SheetContent(rows, tuple(sorted(merged)[:MOST_PROBLEMS]))
+            if len(hidden) < MOST_ROWS and b" hidden=" in text:
+                hidden.update(map(int, _HIDDEN.findall(text)))
+    return SheetContent(rows, tuple(sorted(merged)[:MOST_PROBLEMS]), frozenset(hidden))
 
 
 def _too_heavy(parts: list[ZipInfo]) -> bool:

@@ -15,6 +15,8 @@ LONGEST = 32_767
 HELD = 15
 """How many significant digits spreadsheet programs count with and show; they write 17."""
 _CONTROL = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]")
+_AFTER_A_DAY = re.compile(r" ?([гж]\.?| 0?0:00(:00)?)$")
+"""What accounting programs and people write behind one."""
 _FRACTION_OF_A_PROGRAM = re.compile(r"-?(?=[0-9.]{17})[0-9]+\.[0-9]{3,}")
 
 
@@ -54,7 +56,7 @@ def day(cell: Cell) -> date:
         return cell
     if not isinstance(cell, str):  # 44926 may be a day or anything else
         raise refusals.NoDay
-    return written_day(cell.strip())
+    return written_day(_AFTER_A_DAY.sub("", cell.strip()))
 
 
 def written_day(written: str) -> date:

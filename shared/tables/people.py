@@ -20,6 +20,7 @@ _RUNNING = re.compile(r"[0-9\s.)]+")
 _ACCOUNT = re.compile(r"KZ[0-9]{5}[0-9A-Z]{13}")
 _LATIN = str.maketrans("АВЕКМНОРСТУХІ", "ABEKMHOPCTYXI")
 """Cyrillic letters that were typed for the Latin ones that look the same; an account has no others."""
+_NAME = re.compile(r"(?=.*[^\W_])([^\W_]|[-–.,'’ʼ` ])+")
 _UNSEEN = re.compile("[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufeff]")
 """Marks without width, which come with what is copied from letters and pages."""
 
@@ -40,6 +41,14 @@ class DigitInName(Unimportable):
     """The name has a digit, as when columns were mixed up or something else was written beside it."""
 
 
+class NoName(Unimportable):
+    """It has no letter, or signs that no name has: an error of a program, or a note beside it."""
+
+
+class RowSetAside(Unimportable):
+    """Hidden or struck through: nobody can tell whether this person is meant."""
+
+
 class NoAccount(Unimportable):
     """The cell doesn't hold an account in Kazakhstan: KZ, five digits, thirteen letters or digits."""
 
@@ -56,6 +65,8 @@ def iin(cell: Cell) -> Iin:
 def words(cell: Cell) -> str:
     """Text, each letter one character; nothing for a dash."""
     said = normalize("NFC", text(_UNSEEN.sub("", text(cell))))
+    if re.search(r"\?[^\W\d]", said):
+        raise LettersLost
     return "" if re.fullmatch(r"[-–—]+", said) else said
 
 
@@ -66,6 +77,8 @@ def name(cell: Cell) -> str:
         raise DigitInName
     if "?" in said:
         raise LettersLost
+    if isinstance(cell, bool) or (said and not _NAME.fullmatch(said)):
+        raise NoName
     return said
 
 
@@ -87,7 +100,16 @@ def the_table() -> Table:
     return Table(TypeAdapter(tuple[Column, ...]).validate_python(said), readers, NoIinColumn, NobodyListed)
 
 
-def only_counts(row: Row) -> bool:
+def is_meant(row: Row) -> bool:
+    """Whether a row is to be read as somebody; one that was set aside is refused."""
+    if _only_counts(row):
+        return False
+    if row.row.set_aside:
+        row.refuse("iin", RowSetAside())
+    return not row.row.set_aside
+
+
+def _only_counts(row: Row) -> bool:
     """Whether a row is numbered and not filled in, or numbers the columns, as forms do below their headings."""
     if row.cells.keys() <= {"position"}:
         number = row.cells.get("position")

@@ -57,4 +57,17 @@
    heading: {kk: "№", ru: № п/п, en: "No."},
    also: ["№ р/с", "Р/с №", "Р/с", "Р/н", "Рет №", Рет саны, Реттік нөмірі, Реттік №, "№№", "№ п.п.", П/п, Порядковый номер, "N",
           "N п/п", "#"],
-   hint: {kk: "Оқылмайды", ru: "Не читается", en: "Isn't read"}}
+   hint: &unread {kk: "Оқылмайды", ru: "Не читается", en: "Isn't read"}}
+
+# What else organisations keep in their lists. The sum is the act's, and the IIN tells the day of birth.
+- {code: born, offered: false, hint: *unread,
+   heading: {kk: Туған күні, ru: Дата рождения, en: Date of birth},
+   also: [Туған жылы, Год рождения]}
+- {code: phone, offered: false, hint: *unread,
+   heading: {kk: Телефоны, ru: Телефон, en: Phone},
+   also: [Телефон нөмірі, Байланыс телефоны, Номер телефона, Контактный телефон]}
+- {code: category, offered: false, hint: *unread, heading: {kk: Санаты, ru: Категория, en: Category}, also: [Санат]}
+- {code: sum, offered: false, hint: *unread,
+   heading: {kk: Сомасы, ru: Сумма, en: Sum},
+   also: [Сома, "Сомасы, теңге", "Сумма, тенге", Сомасы (теңге), Сумма (тенге)]}
+- {code: signature, offered: false, hint: *unread, heading: {kk: Қолы, ru: Подпись, en: Signature}, also: [Роспись]}

@@ -21,11 +21,13 @@ class Unreadable(NamedTuple):
 
 
 class TableRow(NamedTuple):
-    """A row by its number, from 1, with its cells from column A on, MOST_COLUMNS at most; `wider`: something stands beyond."""
+    """A row by its number, from 1, with its cells from column A on, MOST_COLUMNS at most; `wider`: something stands beyond.
+    `set_aside`: it is hidden, or something in it is struck through."""
 
     number: int
     cells: tuple[Cell | Unreadable, ...]
     wider: bool = False
+    set_aside: bool = False
 
     @property
     def is_blank(self) -> bool:

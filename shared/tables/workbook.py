@@ -25,7 +25,7 @@ def sheets_of(file: Path) -> Iterator[TableSheet]:
         for sheet in workbook.worksheets:
             if sheet.sheet_state == "visible":
                 content = survey(file, sheet._worksheet_path)
-                yield TableSheet(sheet.title[:LONGEST_NAME], _rows(sheet), content.rows, content.merged)
+                yield TableSheet(sheet.title[:LONGEST_NAME], _rows(sheet, content.hidden), content.rows, content.merged)
     finally:
         workbook.close()
 
@@ -36,13 +36,19 @@ def _opened(file: Path) -> Any:
         return load_workbook(file, read_only=True, data_only=False, keep_links=False)
 
 
-def _rows(sheet: Any) -> Iterator[TableRow]:
+def _rows(sheet: Any, hidden: frozenset[int]) -> Iterator[TableRow]:
     sheet.reset_dimensions()  # what the file says of its size is anybody's word
     rows = sheet.iter_rows()
-    number = 0
+    number, strikes = 0, any(font.strike for font in sheet.parent._fonts)
     while (cells := _next(rows)) is not None:
         number += 1
-        yield row(number, [_value(cell) for cell in cells])
+        found = row(number, [_value(cell) for cell in cells])
+        yield found._replace(set_aside=True) if number in hidden or (strikes and _struck(cells)) else found
+
+
+def _struck(cells: Any) -> bool:
+    with from_anywhere():
+        return any(cell.value is not None and cell.font.strike for cell in cells)
 
 
 def _next(rows: Iterator[Any]) -> Any:

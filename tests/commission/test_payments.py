@@ -302,6 +302,11 @@ class TestARegistrysTable:
         assert wrong == [("/file/B3", "wrong-check-digit"), ("/file/C4", "not-arisen-yet"), ("/file/C5", "empty-cell")]
         assert await district.pay_list() == [(0, "1000.00")]
 
+    async def test_has_its_days_as_accounting_programs_write_them(self, district: District) -> None:
+        assert (
+            await self.sent(district, f"А;{NUMBERS[0]};17.04.2016 0:00", f"Б;{NUMBERS[1]};17.04.2016 г.")
+        ).is_success
+
     async def test_with_a_day_of_birth_for_the_day_of_death_is_refused(self, district: District) -> None:
         [wrong] = (await self.sent(district, f"А;{NUMBERS[0]};01.01.1990")).json()["errors"]
         assert (wrong["pointer"], wrong["code"]) == ("/file/C2", "too-long-ago")

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 from openpyxl import Workbook, load_workbook
+from openpyxl.styles import Font
 
 from services.intake.people.check import check, people
 from services.intake.people.rows import Person
@@ -115,6 +116,10 @@ class TestAPersonOfAList:
         [person] = listed(file, {"ИИН": SERIK, **dict(zip(headings, said, strict=True))})
         assert person.name == name
 
+    def test_may_stand_beside_what_else_organisations_keep(self, file: Path) -> None:
+        more = {"Дата рождения": "01.01.1990", "Телефон": "8 701", "Санаты": "ҰОС", "Сумма, тенге": "1", "Қолы": ""}
+        assert listed(file, row(**more)) == listed(file, row())
+
     def test_may_have_the_address_in_parts(self, file: Path) -> None:
         [person] = listed(file, row(address="Абай к-сі, 5", **{"Елді мекен": "Таукент", "Ауылдық округ": "—"}))
         assert person.address == "Таукент, Абай к-сі, 5"
@@ -172,6 +177,10 @@ class TestAListIsRefused:
             ("name", "-", "string_too_short"),
             ("name", "Серік, 1990 ж.", "digit-in-name"),
             ("name", "Ахметов Сер?к", "letters-lost"),  # saved by Excel as CSV of Windows
+            ("address", "?ара??р", "letters-lost"),
+            ("name", "#Н/Д", "no-name"),
+            ("name", ".", "no-name"),
+            ("name", "Иванов И.И. (умер)", "no-name"),
             ("name", "Ә" * 201, "string_too_long"),
             ("address", "Ә" * 501, "string_too_long"),
             ("account", "125KZT5004100100", "no-account"),
@@ -184,6 +193,13 @@ class TestAListIsRefused:
         done = Listed(text(file, [row(iin=ALIYA), bad]))
         assert done.wrong == [(f"{place}3", code)]
         assert not done.kept.exists()
+
+    def test_with_rows_that_are_hidden_or_struck_through(self, tmp_path: Path) -> None:
+        made = book(tmp_path / "list.xlsx", [row(), row(iin=UMIT), row(iin=ALIYA)])
+        made.worksheets[0].row_dimensions[2].hidden = True
+        made.worksheets[0]["B4"].font = Font(strike=True)
+        made.save(tmp_path / "list.xlsx")
+        assert Listed(tmp_path / "list.xlsx").wrong == [("A2", "row-set-aside"), ("A4", "row-set-aside")]
 
     def test_where_somebody_is_to_be_paid_in_two_ways(self, file: Path) -> None:
         assert Listed(text(file, [row(), row(account="")])).wrong == [("A3", "listed-twice")]
@@ -202,7 +218,7 @@ class TestAListIsRefused:
     @pytest.mark.parametrize(
         ("headings", "wrong"),
         [
-            (["ИИН", "ФИО", "Телефон"], [("C1", "unknown-heading")]),
+            (["ИИН", "ФИО", "Примечание"], [("C1", "unknown-heading")]),
             (["ИИН", "ФИО", "ЖСН"], [("C1", "repeated-heading")]),
             (["ИИН", "ФИО", "Фамилия", "Имя"], [("B1", "also-in-parts")]),
             (["ИИН", "Адрес"], [("A1", "missing-columns")]),

@@ -70,7 +70,7 @@ class TestABomb:
         ranges = b"<worksheet><sheetData/><!--" + b"<mergeCell " * 30_000 + b"--></worksheet>"
         file = rewritten(tmp_path / "parcels.xlsx", SHEET, rb"(?s).+", ranges)
         began = time.process_time()
-        assert archive.survey(file, SHEET) == (0, ())
+        assert archive.survey(file, SHEET) == (0, (), frozenset())
         assert time.process_time() - began < 5
 
     def test_of_many_parts_is_not_opened(self, tmp_path: Path) -> None:

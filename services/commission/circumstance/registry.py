@@ -29,12 +29,10 @@ class Entry(Data):
 @cache
 def the_table() -> Table:
     of_people = people.the_table()
-    since, born = map(
-        Column.model_validate, yaml.safe_load(Path(__file__).with_name("columns.yaml").read_text("utf-8"))
-    )
+    [since] = map(Column.model_validate, yaml.safe_load(Path(__file__).with_name("columns.yaml").read_text("utf-8")))
     iin, *others = of_people.columns
-    unread = {"reads": "", "required": False, "offered": False, "hint": born.hint}
-    columns = (iin, since, born, *(column.model_copy(update=unread) for column in others))
+    unread = {"reads": "", "required": False, "offered": False, "hint": others[-1].hint}
+    columns = (iin, since, *(column.model_copy(update=unread) for column in others))
     return replace(of_people, columns=columns, readers={"iin": people.iin, "day": cells.day})
 
 
@@ -43,7 +41,7 @@ def check(file: Path, today: date, into: Path, progress: tables.Progress = table
 
 
 def _entry_in(today: date, row: Row) -> Entry | None:
-    if people.only_counts(row):
+    if not people.is_meant(row):
         return None
     said = row.values([column for column in the_table().columns if column.reads])
     if (since := said.get("since", today)) > today:

@@ -8,7 +8,7 @@ from pydantic import Field, TypeAdapter
 from services.intake.people import refusals
 from shared.identity.number import Iin, born
 from shared.procedure.basics import Data
-from shared.tables.people import only_counts, the_table
+from shared.tables.people import is_meant, the_table
 from shared.tables.rows import Row
 
 
@@ -38,7 +38,7 @@ class ProposedPeople:
 
     def person_in(self, row: Row) -> Person | None:
         """None for a row that is about nobody, that repeats an earlier one, or in which something is wrong."""
-        if only_counts(row):
+        if not is_meant(row):
             return None
         if "iin" not in row.cells:  # what else is wrong there can't be told: it may be a signature
             row.refuse("iin", refusals.NoIinInRow())

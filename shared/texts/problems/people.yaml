@@ -16,8 +16,14 @@ listed-twice:
 digit-in-name:
   title: {kk: "Аты-жөнінде цифр бар", ru: "В имени есть цифра", en: "The name has a digit"}
   fix: {kk: "Тек аты-жөнін жазыңыз, құжаттағыдай.", ru: "Напишите только имя, как в документе.", en: "Write the name alone, as in the document."}
+no-name:
+  title: {kk: "Бұл аты-жөніне ұқсамайды", ru: "Это не похоже на имя", en: "This isn't a name"}
+  fix: {kk: "Тек аты-жөнін жазыңыз: ескертпесіз, жақшасыз, басқа белгілерсіз.", ru: "Напишите только имя: без пометок, скобок и других знаков.", en: "Write the name alone, without notes, brackets or other signs."}
+row-set-aside:
+  title: {kk: "Жол жасырылған немесе сызылған", ru: "Строка скрыта или зачёркнута", en: "The row is hidden or struck through"}
+  fix: {kk: "Бұл адам кестеде болмауы керек болса, жолды жойыңыз. Әйтпесе сүзгіні немесе сызықты алып тастаңыз.", ru: "Если этого человека не должно быть в таблице, удалите строку. Иначе снимите фильтр или зачёркивание.", en: "Delete it if this person isn't meant. Else take the filter or the line off."}
 letters-lost:
-  title: {kk: "Аты-жөнінде әріптің орнында «?» тұр", ru: "В имени вместо буквы стоит «?»", en: "The name has “?” in place of a letter"}
+  title: {kk: "Әріптің орнында «?» тұр", ru: "Вместо буквы стоит «?»", en: "“?” stands in place of a letter"}
   fix: {kk: "Қазақ әріптері файл сақталғанда жоғалған. Кестені XLSX немесе «CSV UTF-8» түрінде қайта сақтаңыз.", ru: "Казахские буквы потерялись при сохранении файла. Сохраните таблицу заново как XLSX или «CSV UTF-8».", en: "Kazakh letters were lost when the file was saved. Save the table anew as XLSX or “CSV UTF-8”."}
 no-account:
   title: {kk: "Ұяшықта Қазақстандағы банк шоты жоқ", ru: "В ячейке нет счёта в банке Казахстана", en: "The cell holds no bank account in Kazakhstan"}
