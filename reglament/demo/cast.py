@@ -7,9 +7,11 @@ from typing import Any
 from reglament.client.client import Answered, Client
 from reglament.demo.people import MEMBERS, OFFICIALS, PASSWORD, PEOPLE, Person
 from shared.procedure.act import Edition
+from shared.procedure.figures import figures
 from shared.procedure.format import Procedure
 
-BUDGET = "50000000.00"
+BUDGET, MINIMUM, INVENTED = "50000000.00", "40000.00", "Demonstration"
+ACTS = "/api/intake/v1/acts"
 SEATS = {"chair": "chair", "deputy": "deputy", "secretary": "secretary"}
 
 
@@ -44,6 +46,18 @@ async def fund(operator: Client, edition: Edition, day: datetime) -> None:
             if answered.status != 404:
                 raise
             await head.command(budget, {"amount": BUDGET}, method="PUT")
+
+
+async def invent_figures(operator: Client, edition: Edition, day: datetime) -> None:
+    """A region's own subsistence minimum, which the product doesn't know, where nobody has entered it."""
+    means = edition.procedure.means
+    if means is None or figures()[means.at_most.of].since:
+        return
+    known = [one for act in await operator.get(ACTS) if act["code"] == edition.act.code for one in act["figures"]]
+    if not any(one["code"] == means.at_most.of and one["tenge"] for one in known):
+        for year in (day.year, day.year + 1):
+            said = {"figure": means.at_most.of, "tenge": MINIMUM, "since": f"{year}-01-01", "source": INVENTED}
+            await operator.command(f"{ACTS}/{edition.act.code}/figures", said)
 
 
 async def _logs_in(operator: Client, person: Person) -> bool:

@@ -13,7 +13,7 @@ from typing import Any
 import httpx
 
 from reglament.client.client import Client
-from reglament.demo.cast import body_of, engage, fund, where_they_act
+from reglament.demo.cast import body_of, engage, fund, invent_figures, where_they_act
 from reglament.demo.people import OFFICIALS, PASSWORD, numbered
 from reglament.demo.project import project_for
 from shared.procedure.editions import Published
@@ -52,6 +52,7 @@ class Stage:
         if edition.procedure.body:
             self.body = await body_of(self.operator, self.accounts, edition.procedure, day)
         await fund(self.operator, edition, day)
+        await invent_figures(self.operator, edition, day)
         return self
 
     async def as_(self, handle: str) -> Client:

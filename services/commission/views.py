@@ -97,8 +97,8 @@ def _shown(case: Case) -> dict[str, Any]:
         "about": corrected.get("project.title") or project.title,
         "amount": None if gives else case.amount,
         "gives": {
-            w.code: {"title": w.title.by_language, "unit": unit_of(w), "choice": to_choose(w)}
-            for w in (gives.what if gives else ())
+            w.code: {"title": w.title.by_language, "unit": unit_of(w), "choice": to_choose(w), "place": place}
+            for place, w in enumerate(gives.what if gives else ())
         },
         "procedure": {"code": case.registered.procedure, "title": case.procedure.title.by_language},
         "body": case.procedure.sitting_body.title.by_language,
@@ -130,7 +130,7 @@ def terms_text(body: str, terms: SittingTerms) -> str:
     return canonical({"body": body, **terms.model_dump(mode="json")})
 
 
-DOCKET = View("docket", TABLE, about_a_case, prepare, fold, person="person", fold_version=4, made_with=releases)
+DOCKET = View("docket", TABLE, about_a_case, prepare, fold, person="person", fold_version=5, made_with=releases)
 
 
 async def named(log: Log, applications: Iterable[UUID]) -> dict[UUID, DocketEntry]:

@@ -4,12 +4,17 @@ from collections.abc import Mapping
 from datetime import date
 from decimal import Decimal
 
-from shared.calendar.reason import day
+from babel.dates import format_date
+
+from shared.calendar.due import same_day_later
+from shared.calendar.reason import TERRITORIES, day
 from shared.contracts.commission import Giving, Proposed
+from shared.procedure.figures import to_the_tiyn
 from shared.procedure.format import Procedure
-from shared.procedure.gives import What
+from shared.procedure.gives import EVERY, What
 from shared.texts.languages import LANGUAGES, Language
 from shared.texts.paragraphs import paragraph_text
+from shared.texts.sums import money
 from shared.texts.texts import names
 
 Told = dict[str, str]
@@ -21,7 +26,8 @@ def what_of(procedure: Procedure, said: Proposed) -> What:
 
 
 def told(procedure: Procedure, said: Giving) -> dict[str, Told]:
-    """By language: `what`, `sum`, and `reckoning` where the act counts by a figure of the year; of a right its `last` day, and
+    """By language: `what`, `sum`, `limit`, which says why it isn't more, `reckoning` where the act counts by a figure of the
+    year, and `months` where it is paid again and again; of a right its `last` day, and
     `renew`, from when on one can apply again."""
     what = what_of(procedure, said)
     title = {"what": what.title.by_language}
@@ -46,30 +52,53 @@ def told(procedure: Procedure, said: Giving) -> dict[str, Told]:
         **title,
         "sum": {language: _said(form, language, every=every.get(language), **values) for language in LANGUAGES},
         **({"reckoning": counted} if said.figure else {}),
+        **({"months": _months(said)} if said.every and said.payments else {}),
+        "limit": _limit(what, said),
     }
+
+
+def most_of(what: What, said: Giving) -> str:
+    """What the act allows of one payment, in tenge."""
+    return f"{to_the_tiyn(what.most * Decimal(said.figure or 1)):.2f}"
 
 
 def proposal(title: Mapping[str, str], unit: str, count: str) -> dict[Language, str]:
     """What a body votes on; `unit`: mci, tenge or right."""
-    return {language: _said(unit, language, what=title[language], count=count) for language in LANGUAGES}
+    return {
+        language: _said(unit, language, what=title[language], count=_counted(count, unit)) for language in LANGUAGES
+    }
 
 
 def to_choose(what: What) -> Told:
-    """As it is offered: whoever has to say how much reads the limit, and whether that is MCI or tenge."""
-    if not what.up_to:
-        return what.title.by_language
-    said = proposal(what.title.by_language, f"up-to-{unit_of(what)}", money(str(what.most)))
-    return {language: said[language] for language in LANGUAGES}
+    """As it is offered: with how much that is, or its limit, in MCI or tenge, and how often."""
+    unit = f"up-to-{unit_of(what)}" if what.up_to else unit_of(what)
+    said = proposal(what.title.by_language, unit, str(what.most))
+    return {one: f"{said[one]}, {_said(what.every, one)}" if what.every else said[one] for one in LANGUAGES}
 
 
 def unit_of(what: What) -> str:
     return "right" if what.valid else "mci" if what.mci else "tenge"
 
 
-def money(amount: str) -> str:
-    """«118 920», «46 449,90»."""
-    whole, _, part = f"{Decimal(amount):,.2f}".partition(".")
-    return whole.replace(",", "\N{NO-BREAK SPACE}") + (f",{part}" if int(part) else "")
+def _counted(count: str, unit: str) -> str:
+    """«21,9» of MCI, «400 000,50» of tenge."""
+    return money(count) if unit.endswith("tenge") else count.replace(".", ",")
+
+
+def _limit(what: What, said: Giving) -> Told:
+    most = most_of(what, said)
+    why = "printed" if not what.up_to else "decided" if Decimal(said.sum) < Decimal(most) else "the-most"
+    return {language: _said(why, language, most=money(most)) for language in LANGUAGES}
+
+
+def _months(said: Giving) -> Told:
+    """From the first that is paid for to the last: a quarter's payment is for three."""
+    last = same_day_later(said.first, said.payments * EVERY[said.every or "month"] - 1)
+    ends = dict.fromkeys((said.first, last))
+    return {
+        language: " – ".join(format_date(end, "LLLL y", locale=TERRITORIES[language]) for end in ends)
+        for language in LANGUAGES
+    }
 
 
 def _written(on: date) -> Told:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date
+from decimal import Decimal
 from uuid import UUID
 
 from shared.calendar.due import same_day_later
@@ -40,21 +41,34 @@ def in_kind(case: Case) -> bool:
 
 
 def standing(case: Case, gives: Giving) -> Standing:
-    unpaid, owed, ground, since = set(months_of(gives)), NOTHING, None, None
+    unpaid, owed, ground, since = set(months_of(gives)) - paid_for(case), NOTHING, None, None
     for fact in sorted(case.facts.values(), key=lambda f: f.version):
         match said := fact.body:
-            case PaymentMade():
-                unpaid -= set(said.months)
-            case PaymentSentBack():
-                unpaid, owed = unpaid | {said.month}, said.owed
             case GrantStopped():
                 owed, ground, since = said.owed, said.ground, said.since
             case GrantResumed():
                 owed, ground, since = NOTHING, None, None
-            case MoneyReturned():
+            case MoneyReturned() | PaymentSentBack():
                 owed = said.owed
     due = tuple(month for month in sorted(unpaid) if since is None or month < since)
     return Standing(due=due, owed=owed, ground=ground, since=since)
+
+
+def paid_for(case: Case) -> set[date]:
+    """The months whose payments reached the applicant."""
+    paid = set[date]()
+    for fact in sorted(case.facts.values(), key=lambda f: f.version):
+        if isinstance(said := fact.body, PaymentMade):
+            paid |= set(said.months)
+        elif isinstance(said, PaymentSentBack):
+            paid.discard(said.month)
+    return paid
+
+
+def debt(gives: Giving, now: Standing, paid: Iterable[date]) -> dict[str, str]:
+    """In tenge: what was `overpaid` by the payments for these months, how much of it was `returned`, and what is `owed`."""
+    overpaid = Decimal(gives.sum) * sum(now.since is not None and month >= now.since for month in paid)
+    return {"overpaid": f"{overpaid:.2f}", "returned": f"{overpaid - Decimal(now.owed):.2f}", "owed": now.owed}
 
 
 def shares(rows: Iterable[Row]) -> dict[UUID, ShareChanged]:

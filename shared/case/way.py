@@ -41,6 +41,7 @@ class Paper(BaseModel):
     media_type: str | None = Field(examples=["application/pdf"])
     size: int | None = Field(description="Bytes")
     sheets: int | None
+    compared: bool = Field(description="With the original, which was given back")
 
 
 Name = Callable[[str, str], Any]

@@ -9,6 +9,7 @@ from shared.contracts.commission import Giving
 from shared.papers.drawing import Paper
 from shared.papers.values import applicant_of, dated, on_day, pair, signature
 from shared.procedure.words import field_of, who_is, words_of
+from shared.texts.sums import money
 
 
 def refusal(
@@ -39,8 +40,18 @@ def decision(
         ],
         "gives": told(case.procedure, gives) if gives else None,
         "in_kind": in_kind,
+        "list": _list(case, gives) if gives and gives.people else None,
     }
     return Paper("decision", case.edition, _day(case, at), said, specimen)
+
+
+def _list(case: Case, gives: Giving) -> dict[str, Any]:
+    """What the approval of a list comes to."""
+    return {
+        "for_day": on_day(case, case.registered.moments["day"]),
+        "people": gives.people,
+        "total": money(gives.total),
+    }
 
 
 def _said(case: Case, kind: str, reasons: str | None, official: str | None, at: datetime) -> dict[str, Any]:

@@ -43,10 +43,11 @@ def _own(edition: Edition, kind: str) -> dict[str, Any]:
     """What the procedure's data say in the place of the sample's values, so that a template is tried with what it will get."""
     procedure, words = edition.procedure, words_of(edition)
     documents = [pair(word.title) for word in words.documents.values()]
+    received = [{"title": title, "sheets": 2, "compared": bool(procedure.originals)} for title in documents]
     own: dict[str, Any] = {
         "service": pair(words.service),
         "procedure": pair(words.short),
-        "documents": [{"title": title, "sheets": 2} for title in documents] if kind == "receipt" else documents,
+        "documents": received if kind == "receipt" else documents,
     }
     if procedure.refusal_grounds:
         own["ground"] = pair(procedure.refusal_grounds[0].title)
@@ -54,6 +55,8 @@ def _own(edition: Edition, kind: str) -> dict[str, Any]:
         asked = sorted(procedure.form.project.get("properties", {}).keys() - {"title", "amount"})
         own["answers"] = [{"title": pair(field_of(edition, name)), "text": "…"} for name in asked]
         own["gives"] = procedure.gives and told(procedure, _giving(procedure.gives.what[0]))
+    if kind == "notice" and not (procedure.gives and any(not what.valid for what in procedure.gives.what)):
+        own["given"] = []
     if procedure.body is None or procedure.gives:
         own["project"] = words.short.kk
     for action, step in reversed(procedure.steps.values()):

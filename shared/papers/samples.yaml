@@ -34,8 +34,8 @@ receipt:
   received: *hour
   registered: *hour
   documents:
-    - {title: {kk: бизнес-жоспар, ru: бизнес-план}, sheets: 12}
-    - {title: {kk: жеке басты куәландыратын құжат, ru: "документ, удостоверяющий личность"}, sheets: null}
+    - {title: {kk: бизнес-жоспар, ru: бизнес-план}, sheets: 12, compared: true}
+    - {title: {kk: жеке басты куәландыратын құжат, ru: "документ, удостоверяющий личность"}, sheets: null, compared: false}
   terms:
     - {what: {kk: өтінімді тіркеу, ru: регистрация заявки}, due: *hour, paragraph: "§5.1"}
     - {what: null, due: *hour, paragraph: "§3"}
@@ -60,6 +60,7 @@ decision:
     sum: {kk: 118 920 теңге, ru: 118 920 тенге}
     reckoning: {kk: "60 АЕК × 1 982 теңге, 9-тармақ 11)", ru: "60 МРП × 1 982 тенге, подпункт 11) пункта 9"}
   in_kind: null
+  list: null
   answers: []
   number: KRG/2019/000003
   application: KRG/2019/000003
@@ -79,6 +80,7 @@ report: &report
   day: *day
   about: {kk: "Материалдық жағдайды тексеру, акті мен қорытынды", ru: "Обследование материального положения, акт и заключение"}
   applicant: *applicant
+  unit: {kk: Таукент кенті, ru: посёлок Таукент}
   household: [Марат Серікұлы, Әлия Марат]
   received: *dated
   service: *service
@@ -198,6 +200,7 @@ cover-letter:
   encloses: [extract]
   signers: [*head]
 notice:
+  given: [{kk: 118 920 теңге, ru: 118 920 тенге}]
   number: KRG/2019/000001
   day: *day
   applicant: *applicant

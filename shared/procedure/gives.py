@@ -2,8 +2,10 @@
 stops."""
 
 from calendar import monthrange
+from datetime import datetime
 from decimal import Decimal
 from typing import Literal, Self
+from zoneinfo import ZoneInfo
 
 from pydantic import Field, model_validator
 
@@ -105,3 +107,11 @@ class Gives(Data):
         what = self.one(code)
         assert what, f"{code} was never among what is given here"
         return what
+
+
+def day_of_event(said: str, zone: ZoneInfo) -> datetime | None:
+    """What a form's `happened_on` says; None for what is no day of any calendar."""
+    try:
+        return datetime.strptime(said, "%d.%m.%Y").replace(tzinfo=zone)
+    except ValueError:
+        return None

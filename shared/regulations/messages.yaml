@@ -124,12 +124,12 @@ approve-protocol-refused:
     ru: "Вам отказано в предоставлении гранта. Решение принял орган: {body}. Протокол от {protocol_day:day} № {protocol}. Номер заявки: {number}. Причины: {reasons}"
     en: "You were refused the grant. Decided by: {body}. Protocol of {protocol_day:day}, no. {protocol}. Number of the application: {number}. Reasons: {reasons}"
 determine-granted:
-  values: [number, body, ground, reasons, protocol, "protocol_day:day", what, sum, reckoning, goods, last, renew]
+  values: [number, body, ground, reasons, protocol, "protocol_day:day", what, sum, months, reckoning, limit, goods, last, renew]
   title: {kk: Оң шешім қабылданды, ru: Принято положительное решение, en: A positive decision was taken}
   text:
-    kk: "Сізге мемлекеттік қызмет көрсету туралы шешім қабылданды. Көмек: {what}, мөлшері: {sum}. Есебі: {reckoning}. Заттай түрде: {goods}. Берілді: {what}, соңғы күні: {last}. Қайта өтініш қабылдана бастайтын күн: {renew}. Шешім қабылдаған: {body}. Өтінім нөмірі: {number}. Түсіндірме: {reasons}"
-    ru: "Принято решение оказать Вам государственную услугу. Помощь: {what}, размер: {sum}. Расчёт: {reckoning}. В натуральной форме: {goods}. Выдано: {what}, последний день действия: {last}. Снова подать заявление можно с этого дня: {renew}. Решение принял: {body}. Номер заявки: {number}. Объяснение: {reasons}"
-    en: "It was decided to give you the public service. What is given: {what}, how much: {sum}. Worked out as: {reckoning}. In goods: {goods}. You were given: {what}, last day: {last}. You can apply for it again from: {renew}. Decided by: {body}. Number of the application: {number}. Explanation: {reasons}"
+    kk: "Сізге мемлекеттік қызмет көрсету туралы шешім қабылданды. Көмек: {what}, мөлшері: {sum}. Қай айлар үшін: {months}. Есебі: {reckoning}. Неге бұдан көп емес: {limit}. Заттай түрде: {goods}. Берілді: {what}, соңғы күні: {last}. Қайта өтініш қабылдана бастайтын күн: {renew}. Шешім қабылдаған: {body}. Өтінім нөмірі: {number}. Түсіндірме: {reasons}"
+    ru: "Принято решение оказать Вам государственную услугу. Помощь: {what}, размер: {sum}. За какие месяцы: {months}. Расчёт: {reckoning}. Почему не больше: {limit}. В натуральной форме: {goods}. Выдано: {what}, последний день действия: {last}. Снова подать заявление можно с этого дня: {renew}. Решение принял: {body}. Номер заявки: {number}. Объяснение: {reasons}"
+    en: "It was decided to give you the public service. What is given: {what}, how much: {sum}. For the months: {months}. Worked out as: {reckoning}. Why not more: {limit}. In goods: {goods}. You were given: {what}, last day: {last}. You can apply for it again from: {renew}. Decided by: {body}. Number of the application: {number}. Explanation: {reasons}"
 determine-refused:
   values: [number, body, ground, reasons, protocol, "protocol_day:day"]
   title: {kk: Бас тарту туралы дәлелді жауап, ru: Мотивированный ответ об отказе, en: Refusal with its reasons}

@@ -46,6 +46,12 @@ commands:
       en: All that was granted in this case holds again, the months that were missed too.
     fields:
       ground: *ground
+  take-return-back:
+    title: {kk: "Қате жазылған қайтарудың күшін жою", ru: "Отменить ошибочную запись о возврате", en: "Take back a return that was entered wrongly"}
+    effect:
+      kk: Соңғы жазылған қайтару есептелмейді, қарыз сонша өседі. Содан кейін дұрыс соманы жазыңыз.
+      ru: Последний записанный возврат не считается, долг вырастет на эту сумму. Затем запишите верную.
+      en: The return that was entered last counts no more, and so much more is owed. Then enter the right sum.
   name-account:
     title: {kk: "Банк шотын көрсету", ru: "Указать счёт в банке", en: "Enter the bank account"}
     effect:
@@ -69,7 +75,8 @@ commands:
       ru: Этот человек войдёт в следующий платёжный список. До этого уточните его счёт.
       en: They stand on the next pay list. Check their account before that.
 fields:
-  each: {title: {kk: "Бір адамға", ru: "На одного человека", en: "For one person"}}
+  each: {title: {kk: "Алушыға", ru: "Получателю", en: "To the recipient"}}
+  for_months: {title: {kk: "Қай айлар үшін", ru: "За какие месяцы", en: "For the months"}}
   for_day: {title: {kk: "Қай күнге", ru: "К какому дню", en: "For the day"}}
   recorded: {title: {kk: "Өтініш беруші туралы тоқтату негізі жазылған", ru: "О заявителе записано основание прекращения", en: "A ground to stop is recorded of the applicant"}}
   budget_year: {title: {kk: "Қай жылға", ru: "На какой год", en: "For the year"}}

@@ -211,9 +211,9 @@ amount:
 thousands:
   types: [thousands_marked]
   what:
-    kk: Мыңдықтар нүктемен не үтірмен бөлінген
-    ru: Тысячи отделены точкой или запятой
-    en: A point or a comma stands between the thousands
+    kk: Мыңдықтардың арасына нүкте де, үтір де қойылмайды
+    ru: Между тысячами не ставят ни точку, ни запятую
+    en: No point or comma stands between the thousands
   how:
     kk: "Бөлмей жазыңыз, мысалы 500000. Нүктеден кейін тек тиын тұрады."
     ru: "Напишите слитно, например 500000. После точки стоят только тиыны."

@@ -13,6 +13,7 @@ from babel.dates import format_date
 from pydantic import BaseModel, ConfigDict, StringConstraints, TypeAdapter
 
 from shared.texts.languages import Language
+from shared.texts.sums import money
 
 _FOLDER = Path(__file__).parent
 INSTANT = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)")
@@ -134,6 +135,8 @@ def shown(value: object, language: Language, kind: str = "") -> str:
         return format_date(value, "long", locale=_BABEL[language])
     if isinstance(value, Iterable) and not isinstance(value, str):
         return ", ".join(shown(item, language, kind) for item in value) or "–"
+    if kind == "money":
+        return money(str(value))
     if kind == "days":
         return " – ".join(shown(date.fromisoformat(day), language) if day else "…" for day in str(value).split("/"))
     if kind and str(value) in names(kind):

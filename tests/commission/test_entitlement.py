@@ -26,6 +26,7 @@ from services.commission.entitlement.refusals import (
 )
 from shared.case.case import Case
 from shared.case.facts import Fact
+from shared.case.giving import told
 from shared.contracts.commission import Giving, Proposed
 from shared.contracts.intake import RegistrationCorrected
 from shared.contracts.personal import Personal
@@ -72,6 +73,27 @@ class TestTheSum:
         ):
             with pytest.raises(refused):
                 given_for(what, count, date(2015, 11, 23), date(2015, 12, 4))
+
+
+class TestACitizenReads:
+    def read(self, what: str, count: str | None) -> dict[str, str]:
+        given = given_for(what, count, date(2015, 11, 23), date(2015, 12, 4))
+        said = told(load_all()["sozak-2015/hardship"].edition.procedure, given)
+        return {name: text["en"].replace("\N{NO-BREAK SPACE}", " ") for name, text in said.items()}
+
+    def test_for_which_months_it_is(self) -> None:
+        assert self.read("currency-fall", None)["months"] == "November 2015 – January 2016"
+
+    @pytest.mark.parametrize(
+        ("what", "count", "why"),
+        [
+            ("sanatorium", None, "the same for everybody"),
+            ("hardship", "60", "allow up to 594 600 tenge"),  # 300 × 1 982
+            ("hardship", "300", "the most that the rules allow"),
+        ],
+    )
+    def test_why_it_is_not_more(self, what: str, count: str | None, why: str) -> None:
+        assert self.read(what, count)["limit"].endswith(why)
 
 
 def monthly() -> Entitlement:

@@ -318,6 +318,37 @@ async def test_a_ground_of_tomorrow_stops_nothing_today(house: Office, district:
     assert await district.pay_list() == [(0, "5000.00")]
 
 
+async def test_a_slip_in_the_year_of_a_stop_is_refused(house: Office, district: District) -> None:
+    at = f"/entitlements/{await district.granted(0)}"
+    assert await house.refused(EXECUTOR, f"{at}/stop", ground="death", since="2006-04-15") == "before-applying"
+
+
+async def test_a_return_that_was_mistyped_is_taken_back(house: Office, district: District) -> None:
+    at = f"/entitlements/{await district.granted(0, 'once')}"
+    await district.pay_list()
+    await house.do(EXECUTOR, f"{at}/stop", ground="unreliable-data", since="2016-04-15")
+    for sum_ in ("1000.00", "4000.00"):
+        await house.do(EXECUTOR, f"{at}/returns", sum=sum_)
+    await house.do(EXECUTOR, f"{at}/returns/undone", reason="-")
+    assert await district.money() == ("4000.00", "4000.00")
+
+
+async def test_a_list_is_approved_for_the_sum_that_was_read_and_no_other(house: Office, district: District) -> None:
+    """2 × 10 605 = 21 210."""
+    listed = await district.proposed([0, 1])
+    grant, *_ = await house.get(HEAD, f"/applications/{listed}/commands")
+    assert grant["form"]["properties"]["total"] == {"const": "21210.00"}
+    assert await house.refused(HEAD, f"/determinations/{listed}/grant", total="21209.99") == "sum-changed"
+    await house.do(HEAD, f"/determinations/{listed}/grant", total="21210.00")
+
+
+async def test_whoever_pays_a_list_reads_before_to_how_many_and_how_much(house: Office, district: District) -> None:
+    listed = await district.approved([0, 1, 2])
+    await district.told(1, "2016-04-15")
+    [pay] = await house.get(EXECUTOR, f"/applications/{listed}/commands")
+    assert [line["value"] for line in pay["says"]] == ["2", "21210.00"]
+
+
 async def test_a_blank_or_a_dash_wipes_out_no_account(house: Office, district: District) -> None:
     at = f"/entitlements/{await district.granted(0)}/account"
     codes = [(await house.put(EXECUTOR, at, iban=iban)).json().get("code") for iban in (IBAN, " ", "-")]

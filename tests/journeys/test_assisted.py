@@ -4,6 +4,8 @@ import asyncio
 from dataclasses import replace
 from typing import Any
 
+import pytest
+
 from reglament.client.client import Answered
 from reglament.demo.driver import Driver
 from reglament.demo.worked_case import WorkedCase, instant
@@ -11,6 +13,7 @@ from reglament.demo.worked_cases import load
 from shared.identity.roles import Grant, Role
 from tests.journeys.conftest import WITHIN_ONE_SERVICE
 from tests.journeys.town import Town
+from tests.papers.reading import words
 
 CODE = "sozak-2015/hardship"
 
@@ -50,6 +53,7 @@ class TestAMonthlyPayment:
         given = (await case.state(done["after"]))["given"]
         assert [p["sum"] for p in given["payments"]] == ["5946.00"]
         assert (given["stopped"]["since"], given["owed"]) == ("2015-12-01", "2964.00")
+        assert (given["overpaid"], given["returned"], len(given["payments"][0]["months"])) == ("3964.00", "1000.00", 3)
         done = await executor.command(f"{path}/sent-back", {"month": "2016-01-01", "reason": "-"})
         assert (await case.state(done["after"]))["given"]["owed"] == "982.00"
 
@@ -88,6 +92,27 @@ async def test_what_was_decided_on_paper_last_year_counts_by_last_years_index(to
 
 
 @WITHIN_ONE_SERVICE
+async def test_the_site_commission_reads_who_lives_where_and_the_receipt_tells_of_the_originals(town: Town) -> None:
+    case = await driver(town)
+    state = await played(case, until="report")
+    assert (bool(state["unit"]), len(state["household"]), state["documents"][0]["compared"]) == (True, 1, True)
+    _, receipt = await (await case.stage.as_("clerk")).file(
+        f"/api/intake/v1/applications/{case.application}/receipt/paper"
+    )
+    assert "оригиналы возвращены" in words(receipt)
+
+
+@WITHIN_ONE_SERVICE
+@pytest.mark.parametrize("day", ["31.02.2015", "24.11.2015"])
+async def test_nobody_applies_for_what_happened_on_no_day_or_tomorrow(town: Town, day: str) -> None:
+    case = await driver(town)
+    case.applicant = replace(case.applicant, project={**case.applicant.project, "happened_on": day})
+    with pytest.raises(Answered) as refused:
+        await case.act(case.worked.acts[0])
+    assert "no-such-day" in str(refused.value.problem)
+
+
+@WITHIN_ONE_SERVICE
 async def test_a_vote_is_not_closed_before_it_is_said_what_is_to_be_given(town: Town) -> None:
     """Else votes that are put right afterwards would grant what nobody could give."""
     case = await driver(town)
@@ -97,6 +122,9 @@ async def test_a_vote_is_not_closed_before_it_is_said_what_is_to_be_given(town: 
     at, there = f"/api/commission/v1/sittings/{case.sitting}", [case.stage.accounts[one] for one in case.present]
     await case.do("secretary", f"{at}/roll-call", {"present": there})
     await case.do("secretary", f"{at}/items/{case.application}/note", {"note": "-"})
+    offered = await (await case.stage.as_("secretary")).get(f"{at}/commands")
+    [helps] = [one["form"]["properties"]["what"]["oneOf"] for one in offered if one["name"] == "propose-help"]
+    assert [one["title"] for one in helps[:2]] == ["Outdoor wheelchair: 50 MCI", "Indoor wheelchair: 21,5 MCI"]
     secretary, said = await case.stage.as_("secretary"), {"reasons": "-", "silent": there}
     decision = f"{at}/items/{case.application}/decision"
     await town.refused(secretary, decision, said, code="nothing-proposed", status=409)

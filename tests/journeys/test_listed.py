@@ -75,6 +75,9 @@ async def test_who_stands_in_one_table_twice_is_paid_once_and_shown_as_a_double(
     assert (shown["people"], shown["repeated"], [line["name"] for line in shown["lines"]]) == (3, 1, ["Бекзат"])
     await approved(case)
     assert (await paid(case))["people"]["sum"] == "31815.00"
+    decision, *_ = await executor.get(f"{COMMISSION}/applications/{case.application}/papers")
+    told = words((await executor.file(decision["href"]))[1])
+    assert [said in told for said in ("об утверждении списка", "Человек в списке 3", "31 815 ₸")] == [True] * 3
 
 
 @WITHIN_ONE_SERVICE

@@ -10,7 +10,7 @@ from services.commission.entitlement.earlier import must_be_alone
 from services.commission.entitlement.payee import payee_of
 from services.commission.entitlement.paying import granted
 from services.commission.entitlement.recipient import Circumstance, Recipient
-from services.commission.entitlement.refusals import NotArisenYet
+from services.commission.entitlement.refusals import BeforeApplying, NotArisenYet
 from shared.case.case import Case
 from shared.case.refusals import UnknownGround
 from shared.kernel.work import UnitOfWork
@@ -18,12 +18,14 @@ from shared.web.commands import Acting
 
 
 async def stop(work: UnitOfWork, acting: Acting, key: UUID, command: StopPayments) -> str:
-    """Raises UnknownGround, NotArisenYet."""
+    """Raises UnknownGround, NotArisenYet, BeforeApplying."""
     async with granted(work, acting, key) as (case, entitlement):
         if not (case.procedure.gives and case.procedure.gives.stop(command.ground)):
             raise UnknownGround
         if command.since > case.calendar.day_of(work.now):
             raise NotArisenYet
+        if command.since < case.calendar.day_of(case.registered.moments["receipt"]).replace(day=1):
+            raise BeforeApplying
         entitlement.stop(command.ground, command.since, acting.account, work.now, case.calendar.zone)
     if recipient := await _concerned(work, case, entitlement, command.ground):
         await stop_all(work, recipient, Circumstance(command.ground, command.since, acting.account))

@@ -2,20 +2,22 @@
 
 from pydantic import Field
 
-from services.commission.entitlement.commands import Count
+from services.commission.entitlement.commands import Count, Tenge
 from shared.web.commands import Signature, Stated, Text
 
 
 class GrantService(Stated):
     """`what`, `count`: which of the things that the procedure gives, and how much of it, where no body said so before;
     `in_kind`: the goods that are given for the money. `renews`: where the applicant has a right that can be renewed, the
-    number of its application, or `separate`."""
+    number of its application, or `separate`. `total`: in tenge, as it was shown; nothing is granted that comes to
+    another sum by now."""
 
     reasons: Text | None = None
     what: str | None = Field(None, max_length=64)
     count: Count | None = None
     in_kind: Text | None = None
     renews: str | None = Field(None, max_length=64)
+    total: Tenge | None = None
     signature: Signature | None = None
 
 

@@ -8,7 +8,7 @@ from uuid import UUID
 from services.commission.determination.commands import GrantInstead, GrantService, RefuseInstead, RefuseService
 from services.commission.determination.correcting import determinations, to_correct, undetermined
 from services.commission.determination.domain import Determination
-from services.commission.determination.refusals import WhichRightIsRenewed
+from services.commission.determination.refusals import SumChanged, WhichRightIsRenewed
 from services.commission.entitlement.handlers import give, take_back
 from services.commission.entitlement.reckoning import proposed
 from services.commission.entitlement.refusals import AmountPrinted, FoundUnneeded, NotInKind, UnknownHelp
@@ -34,9 +34,12 @@ Instead = GrantInstead | RefuseInstead
 
 
 async def grant(work: UnitOfWork, acting: Acting, application: UUID, command: GrantService, press: Press) -> str:
-    """Raises what `give` does, FoundUnneeded, NotInKind and WhichRightIsRenewed."""
+    """Raises what `give` does, FoundUnneeded, NotInKind, WhichRightIsRenewed, and SumChanged unless it was decided on
+    another day, whose figure counts."""
     at, case, official = await _open(work, acting, application, command)
     gives, in_kind = await _given(work, case, command, at), _about(case, command.in_kind)
+    if gives and command.at is None and command.total not in (None, Decimal(gives.total)):
+        raise SumChanged(total=gives.total)
     paper = decision(case, command.reasons, gives, command.in_kind, official, at, press.specimens)
     said = await _signed(work, case, command, paper, press)
     work.save(
@@ -86,7 +89,7 @@ async def _signed(
 
 async def _given(work: UnitOfWork, case: Case, command: GrantService, at: datetime) -> Giving | None:
     gives = case.procedure.gives
-    said = gives and _agreed(case, gives, command)
+    said = _agreed(case, gives, command) if gives else None
     if command.in_kind and not (gives and said and gives.in_kind and not gives.known(said.what).valid):
         raise NotInKind
     if gives is None or said is None:

@@ -44,6 +44,7 @@ async def of_determination(work: UnitOfWork, case: Case, language: Language) -> 
     day = day_of(case) if case.procedure.people else case.calendar.day_of(work.now)
     says = await _found(work, case, gives, day, language) if gives else {}
     asked = _asked(case.procedure, language)
+    asked["given"] |= {"total": says.get("total")}
     rights, grounds = await renewable(work, case), {"ground": titled_grounds(case, language)}
     if slip:
         grant = Offer("grant-instead", api.grant_instead, about, says=says, **asked)
@@ -116,8 +117,9 @@ async def _confirmed(
         applied = counted_from(case, await given_before(work, case, what))
         given = giving(gives, found, applied, day, people, await entered_for(work, case.edition.act.code))
         if given.payments:
-            each = told(case.procedure, given)["sum"][language] if people or what.every else None
-            said |= {"each": each, "total": given.total}
+            words = {name: text[language] for name, text in told(case.procedure, given).items()}
+            each = words["sum"] if people or what.every else None
+            said |= {"each": each, "for_months": words.get("months"), "total": given.total}
     return said
 
 

@@ -17,3 +17,9 @@ class WhichRightIsRenewed(Refused):
     status = 422
     field = "/renews"
     takes = ("numbers",)
+
+
+class SumChanged(Refused):
+    """A figure, or what is given, has changed since whoever decides read the sum."""
+
+    takes = ("total",)

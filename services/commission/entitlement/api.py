@@ -17,6 +17,7 @@ from services.commission.entitlement.commands import (
     ResumePayments,
     SetBudget,
     StopPayments,
+    UndoReturn,
 )
 from services.commission.entitlement.shown import BudgetShown, budget_shown
 from shared.identity.roles import Role
@@ -62,6 +63,11 @@ async def stop(entitlement: Key, by: ByExecutor, command: StopPayments) -> Accep
 @granted.post("/returns", status_code=201, summary="Record that overpaid money came back")
 async def give_back(entitlement: Key, by: ByExecutor, command: RecordReturn) -> Accepted:
     return await by.perform(paying.give_back, entitlement, command)
+
+
+@granted.post("/returns/undone", status_code=201, summary="Take back the last return, which was entered wrongly")
+async def undo_return(entitlement: Key, by: ByExecutor, command: UndoReturn) -> Accepted:
+    return await by.perform(paying.undo_return, entitlement, command)
 
 
 @granted.post("/resumption", status_code=201, summary="Take back a stop that was a mistake")

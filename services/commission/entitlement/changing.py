@@ -56,7 +56,7 @@ def stops(case: Case, entitlement: Entitlement, circumstance: Circumstance) -> b
     """Where the procedure's data know the ground. Assumed: not a single sum that was paid by then, nor what somebody applied for
     afterwards, when it was looked into anew, unless the ground is for good."""
     (ground, since, _), gives, zone = circumstance, case.procedure.gives, case.calendar.zone
-    if (known := gives and gives.stop(ground)) is None:
+    if gives is None or (known := gives.stop(ground)) is None:
         return False
     if not (known.for_good or entitlement.share) and since < case.calendar.day_of(case.registered.moments["receipt"]):
         return False

@@ -69,3 +69,9 @@ class RecordReturn(Command):
     """What was overpaid came back, all of it or a part."""
 
     sum: Annotated[Tenge, Field(gt=0)]
+
+
+class UndoReturn(Command):
+    """The return that was recorded last was a slip."""
+
+    reason: Text

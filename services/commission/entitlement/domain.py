@@ -18,6 +18,7 @@ from services.commission.entitlement.refusals import (
     GivenBackAlready,
     NeverPaid,
     NothingDue,
+    NothingReturned,
     NothingToStop,
     NotStopped,
     ReturnedTooMuch,
@@ -116,6 +117,13 @@ class Entitlement(Aggregate):
         by: UUID
         at: datetime
 
+    class ReturnUndone(Aggregate.Event):
+        """The last one was entered wrongly."""
+
+        reason: Personal
+        by: UUID
+        at: datetime
+
     @staticmethod
     def create_id(application: UUID, share: Share | None = None) -> str:
         return f"entitlement:{key_of(application, share)}"
@@ -130,7 +138,8 @@ class Entitlement(Aggregate):
         self.paid_at = share.paid_at if share else None
         self.paid = tuple(self.months) if self.paid_at else ()
         self.stops: list[Stop] = []
-        self.returned, self.annulled = Decimal(0), False
+        self.returns: list[Decimal] = []
+        self.annulled = False
 
     # -- reading
 
@@ -138,6 +147,10 @@ class Entitlement(Aggregate):
     def stopped(self) -> date | None:
         """By the earliest stop. The others are kept, since that one may turn out a mistake."""
         return min(self.stops).since if self.stops else None
+
+    @property
+    def returned(self) -> Decimal:
+        return sum(self.returns, Decimal(0))
 
     def due(self, until: date) -> tuple[date, ...]:
         """What is to be paid up to that day: no month twice, and none from the stop on."""
@@ -234,6 +247,12 @@ class Entitlement(Aggregate):
             raise ReturnedTooMuch(owed=f"{self.overpaid:.2f}")
         self._returned(f"{sum_:.2f}", by, at)
 
+    def undo_return(self, reason: Personal, by: UUID, at: datetime) -> None:
+        """Raises NothingReturned."""
+        if not self.returns:
+            raise NothingReturned
+        self._return_undone(reason, by, at)
+
     # -- state
 
     @event(Annulled)
@@ -267,7 +286,11 @@ class Entitlement(Aggregate):
 
     @event(Returned)
     def _returned(self, sum: str, by: UUID, at: datetime) -> None:
-        self.returned += Decimal(sum)
+        self.returns.append(Decimal(sum))
+
+    @event(ReturnUndone)
+    def _return_undone(self, reason: Personal, by: UUID, at: datetime) -> None:
+        self.returns.pop()
 
 
 STORED: dict[str, type[DomainEvent]] = {
@@ -294,4 +317,5 @@ STORED: dict[str, type[DomainEvent]] = {
     "entitlement.resumed": Entitlement.Resumed,
     "entitlement.account-named": Entitlement.AccountNamed,
     "entitlement.returned": Entitlement.Returned,
+    "entitlement.return-undone": Entitlement.ReturnUndone,
 }

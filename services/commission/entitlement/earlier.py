@@ -26,7 +26,7 @@ class Earlier(NamedTuple):
 def marks_of(case: Case, what: What) -> list[str]:
     """Of the applicant, or of everybody in the household that it is given to."""
     relatives = case.registered.household if what.family else ()
-    return [one.mark for one in (case.registered.applicant, *relatives) if one.mark]
+    return [mark for mark in (case.registered.applicant.mark, *(one.mark for one in relatives)) if mark]
 
 
 async def given_before(work: UnitOfWork, case: Case, what: What) -> list[Earlier]:

@@ -32,3 +32,7 @@ def of_entitlement(case: Case, found: Entitlement, today: date, language: Langua
         yield Offer("take-stop-back", api.resume, about, choices=stopped, explained=True)
     if found.overpaid:
         yield Offer("record-return", api.give_back, about, example={"sum": "0.01"})
+    if found.returns:
+        yield Offer(
+            "take-return-back", api.undo_return, about, says={"total": f"{found.returns[-1]:.2f}"}, explained=True
+        )

@@ -10,6 +10,7 @@ from services.commission.entitlement.commands import (
     RecordPayment,
     RecordReturn,
     RecordSentBack,
+    UndoReturn,
 )
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import payee_of
@@ -56,6 +57,13 @@ async def send_back(work: UnitOfWork, acting: Acting, key: UUID, command: Record
 async def give_back(work: UnitOfWork, acting: Acting, key: UUID, command: RecordReturn) -> str:
     async with granted(work, acting, key) as (_, entitlement):
         entitlement.give_back(command.sum, acting.account, work.now)
+    return str(key)
+
+
+async def undo_return(work: UnitOfWork, acting: Acting, key: UUID, command: UndoReturn) -> str:
+    """Raises BudgetSpent where what it freed was given to others."""
+    async with granted(work, acting, key) as (case, entitlement):
+        entitlement.undo_return(payee_of(case, entitlement).sealed(command.reason), acting.account, work.now)
     return str(key)
 
 

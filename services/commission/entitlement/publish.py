@@ -45,7 +45,9 @@ def _said(event: DomainEvent, entitlement: Entitlement) -> PublicFact | None:
             return PaymentMade(happened_at=at, months=months, sum=f"{entitlement.sum_of(months):.2f}")
         case Entitlement.SentBack(month=month, at=at):
             return PaymentSentBack(happened_at=at, month=month, sum=entitlement.gives.sum, owed=now.owed)
-        case Entitlement.Stopped(at=at) | Entitlement.Resumed(at=at) if now.ground and now.since:
+        case Entitlement.Stopped(at=at) | Entitlement.Resumed(at=at) | Entitlement.ReturnUndone(at=at) if (
+            now.ground and now.since
+        ):
             return GrantStopped(happened_at=at, ground=now.ground, since=now.since, owed=now.owed)
         case Entitlement.Resumed(at=at):
             return GrantResumed(happened_at=at)

@@ -1,8 +1,7 @@
 """How much is given: so many times the figure of the day, to the tiyn, once or month by month; or for how long a right holds."""
 
-from datetime import date, datetime
+from datetime import date
 from decimal import Decimal
-from zoneinfo import ZoneInfo
 
 from services.commission.entitlement.refusals import AmountMissing, AmountPrinted, MoreThanAllowed, UnknownHelp
 from shared.calendar.due import DAY, due, same_day_later
@@ -10,7 +9,7 @@ from shared.calendar.term import Term
 from shared.case.case import Case
 from shared.contracts.commission import Giving, Proposed
 from shared.procedure.figures import Entered, figure, to_the_tiyn
-from shared.procedure.gives import EVERY, HAPPENED_ON, MCI, Gives, What
+from shared.procedure.gives import EVERY, HAPPENED_ON, MCI, Gives, What, day_of_event
 
 
 def proposed(gives: Gives, what: str | None, count: Decimal | None) -> Proposed:
@@ -77,19 +76,11 @@ def missed(case: Case, gives: Gives, said: Proposed) -> date | None:
     """The last day on which one had to apply after the event, where the applicant came later. They are registered all the same:
     whoever decides sees it."""
     happened = case.corrected.get(f"project.{HAPPENED_ON}", case.registered.project.other.get(HAPPENED_ON))
-    what, on = gives.known(said.what), _day_in(happened or "", case.calendar.zone)
+    what, on = gives.known(said.what), day_of_event(happened or "", case.calendar.zone)
     if what.within is None or on is None:
         return None
     last = due(on, what.within, case.calendar).at
     return case.calendar.day_of(last) if case.registered.moments["receipt"] > last else None
-
-
-def _day_in(said: str, zone: ZoneInfo) -> datetime | None:
-    """None where nothing was said, or a day that is in no calendar: forms take 31 February too."""
-    try:
-        return datetime.strptime(said, "%d.%m.%Y").replace(tzinfo=zone)
-    except ValueError:
-        return None
 
 
 def _payments(what: What, applied: date, decided: date) -> int:

@@ -142,3 +142,14 @@ class NoBankAccount(Refused):
 
     status = 422
     field = "/iban"
+
+
+class BeforeApplying(Refused):
+    """Nothing was given yet that it could stop from then on: most likely a slip in the year."""
+
+    status = 422
+    field = "/since"
+
+
+class NothingReturned(Refused):
+    """No return stands that could be taken back."""

@@ -14,7 +14,7 @@ from services.commission.payment import views
 from services.commission.payment.handlers import book_of
 from shared.case.case import Case
 from shared.case.giving import told
-from shared.case.standing import in_kind, stop_titles
+from shared.case.standing import debt, in_kind, stop_titles
 from shared.kernel.work import UnitOfWork
 from shared.texts.languages import Language
 
@@ -45,7 +45,7 @@ class PaymentsShown(PayerShown):
 
 class EntitlementShown(BaseModel):
     """Personal texts are empty once somebody was erased. `gives`: what and how much, in words; `goods`: it is given
-    in kind; `due`: by today, for these `months`; `stopped`: why."""
+    in kind; `due`: by today, for these `months`; `next`: the first month that is still to be paid; `stopped`: why."""
 
     id: UUID
     provider: str
@@ -58,9 +58,12 @@ class EntitlementShown(BaseModel):
     goods: bool
     due: str
     months: list[date]
+    next: date | None
     paid: list[date]
     stopped: str | None
     since: date | None
+    overpaid: str
+    returned: str
     owed: str
 
 
@@ -104,5 +107,6 @@ def entitlement_shown(case: Case, found: Entitlement, today: date, language: Lan
         paid=sorted(found.paid),
         stopped=now.ground and stop_titles(case, language)[now.ground],
         since=now.since,
-        owed=now.owed,
+        next=min(now.due, default=None),
+        **debt(found.gives, now, found.paid),
     )

@@ -10,6 +10,7 @@ from services.commission.people.commands import PayList, RecordShareSentBack
 from services.commission.people.domain import GrantedPart
 from services.commission.people.refusals import NotPaidByList, StillGiving
 from services.commission.people.shares import payment_of, share_of
+from shared.case.case import Case
 from shared.case.read_case import case_of
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.people import PeopleProposed
@@ -26,15 +27,22 @@ async def pay(work: UnitOfWork, acting: Acting, application: UUID, command: PayL
     step = case.step_of_kind(STEP)
     case.open_for(step.code, acting.caller, at, work.now)
     await acting.does(work, case, step, at)
-    listed, determined = case.newest(PeopleProposed), case.newest(ApplicationDetermined)
-    last = await work.find(GrantedPart, GrantedPart.create_id(application, listed.parts)) if listed else None
-    if last is None or determined is None or determined.gives is None:
+    if (due := await to_be_paid(work, case)) is None:
         raise StillGiving
     payment = await payment_of(work, case)
-    people = last.so_far - len(payment.withheld)
-    payment.pay(people, f"{Decimal(determined.gives.sum) * people:.2f}", acting.account, at)
+    payment.pay(*due, acting.account, at)
     work.save(payment)
     return str(application)
+
+
+async def to_be_paid(work: UnitOfWork, case: Case) -> tuple[int, str] | None:
+    """To how many people, and how much in all; None until everybody on the list was given it."""
+    listed, determined = case.newest(PeopleProposed), case.newest(ApplicationDetermined)
+    last = await work.find(GrantedPart, GrantedPart.create_id(case.application, listed.parts)) if listed else None
+    if last is None or determined is None or determined.gives is None:
+        return None
+    people = last.so_far - len((await payment_of(work, case)).withheld)
+    return people, f"{Decimal(determined.gives.sum) * people:.2f}"
 
 
 async def send_back(

@@ -34,7 +34,8 @@ def _incomes(case: Case) -> dict[str, Any]:
     members = {str(place): name.text or "–" for place, name in enumerate(members_of(case))}
     each = {place: {"type": "string", "format": "money", "title": name} for place, name in members.items()}
     schema = {"incomes": {"type": "object", "required": list(members), "properties": each}}
-    return {"schema": schema, "example": {"incomes": dict.fromkeys(members, "0")}}
+    says = {"months": case.procedure.means.months} if case.procedure.means else {}
+    return {"schema": schema, "example": {"incomes": dict.fromkeys(members, "0")}, "says": says}
 
 
 def _open(case: Case, caller: Caller, kind: str, language: Language) -> dict[str, str]:

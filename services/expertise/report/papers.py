@@ -4,7 +4,6 @@ from datetime import datetime
 from typing import Any
 
 from shared.case.case import Case
-from shared.case.giving import money
 from shared.case.officials import UNKNOWN
 from shared.contracts.expertise import Income
 from shared.papers.drawing import Paper
@@ -12,6 +11,7 @@ from shared.papers.values import applicant_of, dated, on_day, pair, signature
 from shared.procedure.figures import figures, source_of
 from shared.procedure.format import Step
 from shared.procedure.words import who_is, words_of
+from shared.texts.sums import money
 
 
 def kind_of(income: Income | None) -> str:
@@ -36,6 +36,7 @@ def report(
         "day": on_day(case, at),
         "about": pair(case.action_of(step.code).title),
         "applicant": applicant_of(case),
+        "unit": pair(unit) if (unit := case.edition.act.units.get(case.registered.unit or "")) else None,
         "household": [relative.name.text or UNKNOWN for relative in case.registered.household],
         "received": dated(case, case.registered.moments["receipt"]),
         "service": pair(words_of(case.edition).service),

@@ -76,7 +76,7 @@ def _answer(case: Case, field: str, text: str) -> dict[str, Any]:
 
 def _document(case: Case, document: Document) -> dict[str, Any]:
     titles = words_of(case.edition).documents
-    return {"title": pair(titles[document.code].title), "sheets": document.sheets}
+    return {"title": pair(titles[document.code].title), "sheets": document.sheets, "compared": document.compared}
 
 
 def _terms(case: Case) -> list[dict[str, Any]]:

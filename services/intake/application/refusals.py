@@ -182,3 +182,10 @@ class AnswerTooLate(Refused):
     """The applicant's term for the corrections is over."""
 
     takes = ("until",)
+
+
+class NoSuchDay(Refused):
+    """What somebody applies for can't have happened on that day."""
+
+    status = 422
+    field = "/project/happened_on"

@@ -12,7 +12,7 @@ from services.intake.application.commands import (
     RegisterApplication,
     RepresentativeGiven,
 )
-from services.intake.application.project import against_the_form, project_of
+from services.intake.application.project import against_the_calendar, against_the_form, project_of
 from services.intake.application.refusals import (
     ApplicantNotEligible,
     ChannelNotOffered,
@@ -64,7 +64,9 @@ def _against(command: RegisterApplication, edition: Edition, channel: Channel) -
     yield from counter.against(command.unit, edition)
     yield from household.against(command.household, command.applicant.number, procedure)
     yield from memorial.against(command, procedure)
-    yield from against_the_form(procedure, command.project)
+    yield from [*against_the_form(procedure, command.project)] or against_the_calendar(
+        edition, command.project, command.receipt
+    )
 
 
 def unknown(codes: Iterable[str], edition: Edition) -> Iterator[UnknownDocuments]:

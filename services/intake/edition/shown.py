@@ -5,6 +5,7 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, Field
 
+from shared.case.giving import to_choose
 from shared.procedure.act import Act, Edition, InForce
 from shared.procedure.basics import Names
 from shared.procedure.calls import Call, instant
@@ -62,6 +63,7 @@ class ProcedureShown(ProcedureLine):
     documents: list[Paper]
     fields: dict[str, Word] = Field(description="What the form asks of the project, as far as the act has words for it")
     steps: list[Ahead]
+    gives: list[Names] = Field(description="What a decision can give, each with how much")
     act: Act
     procedure: Procedure
 
@@ -111,6 +113,7 @@ def _in_full(edition: Edition) -> dict[str, Any]:
     return {
         "documents": [{"code": c, "required": needed[c], **w.model_dump()} for c, w in words.documents.items()],
         "fields": words.fields,
+        "gives": [to_choose(what) for what in (procedure.gives.what if procedure.gives else ())],
         "steps": [_ahead(edition, action) for action in procedure.actions],
     }
 

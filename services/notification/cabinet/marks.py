@@ -84,6 +84,7 @@ NAMES: Mapping[str, Callable[[Edition, str], Any]] = {
     "field": lambda edition, code: field_of(edition, code).by_language,
     "ground": lambda edition, code: ground_title(edition.procedure, code),
     "stop": lambda edition, code: stop_title(edition.procedure, code),
+    "unit": lambda edition, code: edition.act.units[code].by_language,
     "what": lambda edition, code: what_title(edition.procedure, code),
     "status": lambda _, code: names("statuses")[code].model_dump(),
     "outcome": lambda _, code: names("outcomes")[code].model_dump(),

@@ -10,7 +10,6 @@ from services.notification.cabinet.decided import notice_params, who_decides
 from services.notification.cabinet.titles import action_title, document_titles, stop_title
 from shared.case.case import Case
 from shared.case.facts import Fact, legal_order
-from shared.case.giving import money
 from shared.case.officials import UNKNOWN
 from shared.case.standing import in_kind
 from shared.case.turns import Turn, turns
@@ -49,6 +48,7 @@ from shared.procedure.messages import house
 from shared.procedure.words import who_is, words_of
 from shared.texts.commands import texts
 from shared.texts.languages import LANGUAGES
+from shared.texts.sums import money
 from shared.texts.texts import names
 
 SIGN_CONTRACT = "sign-contract"

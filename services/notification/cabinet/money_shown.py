@@ -25,6 +25,10 @@ class Gives(BaseModel):
     what: str = Field(examples=["Трудная жизненная ситуация"])
     sum: str | None = Field(None, examples=["118 920 тенге"])
     reckoning: str | None = Field(None, examples=["60 МРП × 1 982 тенге, подпункт 11) пункта 9"])
+    months: str | None = Field(
+        None, description="Where it is paid again and again", examples=["январь 2016 – декабрь 2016"]
+    )
+    limit: str | None = Field(None, description="Why it isn't more")
     last: str | None = Field(None, examples=["25 марта 2027 г."])
     renew: str | None = Field(None, examples=["24 февраля 2027 г."])
 
@@ -35,6 +39,7 @@ class Payment(BaseModel):
     at: AwareDatetime
     sum: str = Field(examples=["46449.90"])
     back: bool
+    months: list[date]
 
 
 class Stopped(BaseModel):
@@ -45,12 +50,15 @@ class Stopped(BaseModel):
 
 
 class Given(BaseModel):
-    """What was granted; `goods`: what is given for the money. `owed`: what was overpaid and isn't back yet, in tenge."""
+    """What was granted; `goods`: what is given for the money. `owed`: what was `overpaid` and isn't `returned`
+    yet, in tenge."""
 
     gives: Gives
     goods: str | None
     payments: list[Payment]
     stopped: Stopped | None
+    overpaid: str = Field(examples=["92899.80"])
+    returned: str = Field(examples=["50000.00"])
     owed: str = Field(examples=["42899.80"])
 
 

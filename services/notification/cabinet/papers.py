@@ -46,5 +46,6 @@ def notice(case: Case, named: str, specimen: bool) -> Paper:
         "applicant": applicant_of(case),
         "title": {"kk": kk["title"], "ru": ru["title"]},
         "text": {"kk": kk["text"], "ru": ru["text"]},
+        "given": [told["params"][name] for name in ("sum", "months") if name in told["params"]],
     }
     return Paper("notice", case.edition, at.astimezone(case.calendar.zone).date(), said, specimen)

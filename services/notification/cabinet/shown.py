@@ -214,6 +214,8 @@ class State(BaseModel):
     zone: str
     channel: str
     applicant: Applicant
+    unit: str | None = Field(description="The settlement whose offices act")
+    household: list[str | None] = Field(description="Who lives with the applicant; each absent once it was erased")
     representative: RepresentedBy | None
     project: dict[str, str | None] = Field(
         description="What the procedure's form asks, as corrected; amounts in tenge",

@@ -123,7 +123,7 @@ def made_with() -> str:
     return f"{releases()}\n{wordings()}"
 
 
-CABINET = View("cabinet", TABLE, about_a_case, prepare, fold, person="person", fold_version=10, made_with=made_with)
+CABINET = View("cabinet", TABLE, about_a_case, prepare, fold, person="person", fold_version=11, made_with=made_with)
 
 
 async def one(log: Log, application: UUID) -> CabinetRow | None:

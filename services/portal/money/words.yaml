@@ -27,9 +27,14 @@ struck-ones: {kk: "Сызылғандар", ru: "Вычеркнуты", en: "Str
 repeated-ones: {kk: "Қайталанғандар", ru: "Повторы", en: "Doubles"}
 repeated-why: {kk: "Бұл адамдар кестеде бірнеше рет жазылған. Бірінші жолы есептеледі, қалғандары сызылды.", ru: "Эти люди указаны в таблице несколько раз. Учтена первая строка, остальные вычеркнуты.", en: "These people stood in the table more than once. The first row counts, the others were struck."}
 no-unit: {kk: "Көрсетілмеген", ru: "Не указано", en: "Not stated"}
-why-so-much: {kk: "Неге осынша: {0}", ru: "Почему столько: {0}", en: "Why so much: {0}"}
-amount-is-fixed: {kk: "Бұл мөлшер қағидада белгіленген, бәріне бірдей.", ru: "Этот размер установлен правилами и одинаков для всех.", en: "The rules set this amount, the same for everybody."}
-amount-is-decided:
-  kk: "Мөлшері өтінішіңіз бойынша шешіммен белгіленді. Қағида бойынша ең көбі: {0}."
-  ru: "Размер определён решением по вашему заявлению. Правила допускают не больше {0}."
-  en: "The amount was set by the decision on your application. The rules allow {0} at most."
+why-so-much: {kk: "Есебі: {0}.", ru: "Расчёт: {0}.", en: "Worked out as: {0}."}
+why-not-more: {kk: "Неге бұдан көп емес: {0}.", ru: "Почему не больше: {0}.", en: "Why not more: {0}."}
+for-months: {kk: "Қай айлар үшін: {0}", ru: "За какие месяцы: {0}", en: "For the months: {0}"}
+to-each: {kk: "Әр адамға: {0}", ru: "Каждому: {0}", en: "To each: {0}"}
+overpaid: {kk: "Артық төленді: {0}. Қайтарылды: {1}.", ru: "Выплачено лишнего: {0}. Возвращено: {1}.", en: "Overpaid: {0}. Given back: {1}."}
+lives-in: {kk: "Тұратын жері", ru: "Где живёт", en: "Lives in"}
+lives-with: {kk: "Отбасы", ru: "Семья", en: "Household"}
+original-returned: {kk: "Түпнұсқамен салыстырылды, түпнұсқа қайтарылды", ru: "Сверено с оригиналом, оригинал возвращён", en: "Compared with the original, which was given back"}
+income-positive: {kk: "табыс шектен аспайды", ru: "доход не выше порога", en: "the income is within the threshold"}
+income-negative: {kk: "табыс шектен асады", ru: "доход выше порога", en: "the income is above the threshold"}
+can-be-given: {kk: "Не берілуі мүмкін", ru: "Что можно получить", en: "What can be given"}

@@ -10,6 +10,14 @@
 #v(0.5em)
 #titled([#said.title.kk], [#said.title.ru])
 
+#if said.given.len() > 0 {
+  block(stroke: 0.8pt, inset: 4mm, width: 100%, align(center, text(size: 14pt, {
+    strong(said.given.map(one => one.kk).join(linebreak()))
+    parbreak()
+    said.given.map(one => one.ru).join(linebreak())
+  })))
+}
+
 #said.text.kk
 
 #ru(said.text.ru)

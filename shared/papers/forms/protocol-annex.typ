@@ -6,7 +6,7 @@
 #titled([№ #said.application өтінімді қарау], [Рассмотрение заявки])
 #values(
   (both([Өтініш беруші], [Заявитель]), [#said.applicant.name, #said.applicant.number.kk]),
-  (both([Жоба], [Проект]), said.project),
+  (if said.proposed == none { both([Жоба], [Проект]) } else { both([Өтініш мәні], [Предмет заявления]) }, said.project),
   ..(if said.sum != none { ((both([Сұралған сома], [Запрошенная сумма]), pair(said.sum)),) }),
   ..(if said.proposed != none { ((both([Ұсынылған көмек], [Предложенная помощь]), pair(said.proposed)),) }),
 )

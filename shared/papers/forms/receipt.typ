@@ -18,6 +18,10 @@
   ..numbered(said.documents.map(d => (pair(d.title),
     if d.sheets == none { both([электрондық көшірме], [электронная копия]) } else { both([#d.sheets парақ], [#d.sheets л.]) }))))
 
+#if said.documents.len() > 0 and said.documents.all(d => d.compared) {
+  both([Әр құжат түпнұсқасымен салыстырылды, түпнұсқалар қайтарылды.], [Каждый документ сверен с оригиналом, оригиналы возвращены.])
+}
+
 #if said.terms.len() > 0 {
   part([Мерзімдер], [Сроки])
   table(columns: (1fr, 64mm, 24mm), align: left,

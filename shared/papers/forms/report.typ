@@ -8,6 +8,7 @@
 
 #values(
   (both([Өтініш беруші], [Заявитель]), [#said.applicant.name #linebreak() #said.applicant.number.kk]),
+  ..(if said.unit != none { ((both([Тұратын жері], [Где живёт]), pair(said.unit)),) }),
   ..(if said.household.len() > 0 { ((both([Отбасының басқа мүшелері], [Другие члены семьи]), said.household.join(linebreak())),) }),
   (both([Өтініш], [Заявление]), both([#said.received.kk № #said.application], [№ #said.application #said.received.ru])),
   (both([Өтініш мәні], [Предмет заявления]), said.project),

@@ -12,3 +12,6 @@ again: {kk: "{sum} теңге, {every}, төлем саны: {payments}", ru: "{
 month: {kk: ай сайын, ru: каждый месяц, en: every month}
 quarter: {kk: тоқсан сайын, ru: каждый квартал, en: every quarter}
 half-year: {kk: жарты жыл сайын, ru: каждые полгода, en: every half-year}
+printed: {kk: "бұл мөлшер қағидада белгіленген, бәріне бірдей", ru: "этот размер установлен правилами и одинаков для всех", en: "the rules set this amount, the same for everybody"}
+decided: {kk: "мөлшері өтінішіңіз бойынша шешіммен белгіленді, қағида бойынша ең көбі {most} теңге", ru: "размер определён решением по вашему заявлению, правила допускают до {most} тенге", en: "the amount was set by the decision on your application, and the rules allow up to {most} tenge"}
+the-most: {kk: "бұл қағидада рұқсат етілген ең үлкен мөлшер", ru: "это наибольший размер, который допускают правила", en: "this is the most that the rules allow"}

@@ -344,14 +344,14 @@ no-budget:
     en: First enter the sum approved for the year.
 budget-spent:
   title: {kk: Бюджетте мұндай қаражат қалмаған, ru: В бюджете столько не осталось, en: The budget hasn't that much left}
-  detail: {kk: "{year} ж. қалғаны: {left} теңге. Керегі: {needed} теңге.", ru: "Остаток {year} г.: {left} тенге. Нужно: {needed} тенге.", en: "Left for {year}: {left} tenge. Needed: {needed} tenge."}
+  detail: {kk: "{year} ж. қалғаны: {left:money} теңге. Керегі: {needed:money} теңге.", ru: "Остаток {year} г.: {left:money} тенге. Нужно: {needed:money} тенге.", en: "Left for {year}: {left:money} tenge. Needed: {needed:money} tenge."}
   fix:
     kk: Бюджет толықтырылғанша күтіңіз; іс ашық қалады.
     ru: Дождитесь пополнения бюджета; дело остаётся открытым.
     en: Wait until the budget is raised; the case stays open.
 less-than-reserved:
   title: {kk: Бұдан көп сома тағайындалып қойған, ru: Уже назначено больше, en: More than that is granted already}
-  detail: {kk: "Тағайындалғаны: {reserved} теңге.", ru: "Назначено: {reserved} тенге.", en: "Granted: {reserved} tenge."}
+  detail: {kk: "Тағайындалғаны: {reserved:money} теңге.", ru: "Назначено: {reserved:money} тенге.", en: "Granted: {reserved:money} tenge."}
   fix: {kk: Үлкенірек сома енгізіңіз., ru: Внесите сумму не меньше этой., en: Enter at least that much.}
 nothing-due:
   title: {kk: Қазір төлейтін ештеңе жоқ, ru: Сейчас нечего выплачивать, en: Nothing is due now}
@@ -368,7 +368,7 @@ nothing-to-stop:
   fix: {kk: Күнді тексеріңіз., ru: Проверьте день., en: Check the day.}
 returned-too-much:
   title: {kk: Артық төленгені бұдан аз, ru: Излишне выплачено меньше, en: Less than that was overpaid}
-  detail: {kk: "Қайтарылуға тиісі: {owed} теңге.", ru: "Осталось вернуть: {owed} тенге.", en: "Still owed: {owed} tenge."}
+  detail: {kk: "Қайтарылуға тиісі: {owed:money} теңге.", ru: "Осталось вернуть: {owed:money} тенге.", en: "Still owed: {owed:money} tenge."}
   fix: {kk: Соманы тексеріңіз., ru: Проверьте сумму., en: Check the sum.}
 still-giving:
   title: {kk: Тізім әлі өңделіп жатыр, ru: Список ещё обрабатывается, en: The list is still being worked through}

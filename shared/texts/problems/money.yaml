@@ -34,3 +34,16 @@ months-given-anew:
 not-in-kind:
   title: {kk: "Мұны заттай беруге болмайды", ru: "Это нельзя выдать в натуральной форме", en: "No goods can be given for this"}
   fix: {kk: "Бұл жерді бос қалдырыңыз.", ru: "Оставьте это поле пустым.", en: "Leave this field empty."}
+sum-changed:
+  title: {kk: "Сома сіз көргеннен бері өзгерді", ru: "Сумма изменилась с тех пор, как вы её видели", en: "The sum has changed since you read it"}
+  detail: {kk: "Қазір: {total:money} теңге.", ru: "Теперь это {total:money} тенге.", en: "It is {total:money} tenge now."}
+  fix: {kk: "Іс бетінен шешімді қайта ашып, соманы тексеріңіз.", ru: "Откройте решение заново со страницы дела и проверьте сумму.", en: "Open the decision anew from the case's page, and check the sum."}
+before-applying:
+  title: {kk: "Бұл күн өтініш берілген айдан ерте", ru: "Этот день раньше месяца обращения", en: "This day is before the month of the application"}
+  fix: {kk: "Жылын тексеріңіз. Негіз одан бұрын туындаса, өтініш берілген күнді жазыңыз.", ru: "Проверьте год. Если основание возникло ещё раньше, укажите день обращения.", en: "Check the year. If the ground arose earlier still, enter the day of the application."}
+nothing-returned:
+  title: {kk: "Қайтару жазылмаған", ru: "Возврат не записан", en: "No return is recorded"}
+  fix: {kk: "Істі тексеріңіз.", ru: "Проверьте, то ли это дело.", en: "Check that this is the right case."}
+no-such-day:
+  title: {kk: "Мұндай күн жоқ немесе ол әлі келген жоқ", ru: "Такого дня нет или он ещё не наступил", en: "There is no such day, or it is still to come"}
+  fix: {kk: "Күнін құжатпен салыстырыңыз.", ru: "Сверьте дату с документом.", en: "Compare the date with the document."}

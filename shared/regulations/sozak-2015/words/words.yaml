@@ -10,8 +10,8 @@ documents:
   proof: {title: {kk: "Қиын жағдайды растайтын құжат", ru: "Документ о трудной ситуации", en: "Proof of the hardship"}, hint: {kk: "Мысалы, өрт туралы акт немесе дәрігердің анықтамасы", ru: "Например, акт о пожаре или справка врача", en: "Such as a report on the fire, or a doctor's certificate"}}
 fields:
   title:
-    title: {kk: "Қандай қиындыққа көмек керек", ru: "В чём нужна помощь", en: "What help is needed for"}
-    hint: {kk: "Қысқаша; ауруды атамаңыз", ru: "Коротко; болезнь не называйте", en: "In a few words; don't name an illness"}
+    title: {kk: "Көмек не үшін керек", ru: "Для чего нужна помощь", en: "What help is needed for"}
+    hint: {kk: "Қысқаша: «өрттен кейін», «Жеңіс күніне». Ауруды атамаңыз", ru: "Коротко: «после пожара», «ко Дню Победы». Болезнь не называйте", en: "In a few words: “after a fire”, “for Victory Day”. Don't name an illness"}
   happened_on:
     title: {kk: "Қай күні болды", ru: "Когда это случилось", en: "On which day it happened"}
     hint: {kk: "Өрт немесе табиғи апат болса, мысалы 15.11.2015", ru: "При пожаре или стихийном бедствии, например 15.11.2015", en: "After a fire or natural disaster, such as 15.11.2015"}
