@@ -268,11 +268,11 @@ async def test_a_mark_between_thousands_is_not_taken_for_that_of_tiyn(
 
 
 class TestARegistrysTable:
-    async def sent(self, district: District, *rows: str, key: str = "") -> httpx.Response:
+    async def sent(self, district: District, *rows: str, key: str = "", ground: str = "death") -> httpx.Response:
         table = "\n".join(["ФИО;ИИН;Дата смерти", *rows]).encode("cp1251")
         headers = district.office._headers(EXECUTOR) | {"Idempotency-Key": key or str(uuid4())}
         at = f"{PREFIX}{district.at}/circumstances/tables"
-        return await district.office.client.post(at, data={"ground": "death"}, files={"table": table}, headers=headers)
+        return await district.office.client.post(at, data={"ground": ground}, files={"table": table}, headers=headers)
 
     async def test_strikes_all_whom_it_names_and_sent_again_nobody_twice(self, district: District) -> None:
         listed = await district.approved([0, 1, 150])
@@ -301,6 +301,10 @@ class TestARegistrysTable:
         wrong = [(e["pointer"], e["code"]) for e in (await self.sent(district, *rows)).json()["errors"]]
         assert wrong == [("/file/B3", "wrong-check-digit"), ("/file/C4", "not-arisen-yet"), ("/file/C5", "empty-cell")]
         assert await district.pay_list() == [(0, "1000.00")]
+
+    async def test_of_deaths_is_not_taken_for_one_of_those_who_left(self, district: District) -> None:
+        [wrong] = (await self.sent(district, f"А;{NUMBERS[0]};17.04.2016", ground="moved-away")).json()["errors"]
+        assert wrong["code"] == "of-another-ground"
 
     async def test_has_its_days_as_accounting_programs_write_them(self, district: District) -> None:
         assert (

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from decimal import Decimal
 from io import BytesIO
 from pathlib import Path
 
@@ -54,6 +55,10 @@ async def paid(case: Driver) -> list[str]:
     return [str(row[1]) for row in table.worksheets[0].values][1:]
 
 
+async def reserved(stage: Stage) -> Decimal:
+    return Decimal((await (await stage.as_("head")).get("/api/commission/v1/budgets/sozak-social/2016"))["reserved"])
+
+
 @pytest.mark.parametrize("mode", ["embedded", "kafka"])
 async def test_everybody_on_a_list_is_given_the_sum_once_whenever_the_system_dies(mode: str, tmp_path: Path) -> None:
     """5 MCI of 2016 are 10 605 tenge. Of 1 204 people three have died, one has moved away and two have it from another list:
@@ -65,6 +70,7 @@ async def test_everybody_on_a_list_is_given_the_sum_once_whenever_the_system_die
             operator = Client(http, Home.open(system.home).operator_token())
             stage = await Stage(http, operator, published).set(instant(worked.acts[0].at, published.edition.act.zone))
             assert await paid(await approved(stage, worked, NUMBERS[200:202], {})) == NUMBERS[200:202]
+            before = await reserved(stage)
             case = await approved(stage, worked, NUMBERS, STRUCK)
             for pause in (0, 0.3, 1):
                 await asyncio.sleep(pause)
@@ -73,5 +79,6 @@ async def test_everybody_on_a_list_is_given_the_sum_once_whenever_the_system_die
                 await system.ready()
             assert await paid(case) == [number for number in NUMBERS if number not in (*STRUCK, *NUMBERS[200:202])]
             people = (await case.state(""))["people"]
+            assert await reserved(stage) - before == Decimal("12704790.00")  # 12 726 000 less the doubles' 21 210
     given = (people["proposed"], people["struck"], people["paid"], people["sum"])
     assert given == (1204, 6, 1198, "12704790.00")

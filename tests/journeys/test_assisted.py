@@ -147,16 +147,18 @@ class TestHusbandAndWife:
         for one in (husband, wife):
             await played(one, until="determine")
         await husband.stage.move_clock(husband.instant("2015-12-04 10:00"))
-        head = await husband.stage.as_("head")
+        head, details = await husband.stage.as_("head"), list[str]()
 
         async def grant(one: Driver) -> str:
             try:
                 await head.command(f"/api/commission/v1/determinations/{one.application}/grant", {})
             except Answered as refused:
+                details.append(refused.problem["detail"])
                 return str(refused.problem["code"])
             return "granted"
 
         answers = await asyncio.gather(grant(husband), grant(wife))
         assert sorted(answers) == ["given-already", "granted"]
+        assert (await (husband, wife)[answers.index("granted")].state(""))["number"] in details[0]
         await husband.stage.move_clock(husband.instant("2016-01-05 10:00"))
         assert await grant((husband, wife)[answers.index("given-already")]) == "granted"

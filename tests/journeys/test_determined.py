@@ -74,7 +74,7 @@ async def test_whoever_says_how_much_reads_whether_that_is_tenge(town: Town) -> 
     form = (await offered(await before(town, GREENHOUSE, "determine"), "head", COMMISSION))["grant-service"]["form"]
     assert form["required"] == ["what", "count"]
     [choice] = form["properties"]["what"]["oneOf"]
-    assert choice["title"] == "Subsidy for a greenhouse (up to 500\N{NO-BREAK SPACE}000 tenge)"
+    assert choice["title"] == "Subsidy for a greenhouse (up to 500\N{NO-BREAK SPACE}000 tenge), every half-year"
 
 
 async def test_the_centre_that_took_the_application_prints_the_permit_and_gives_it_out(town: Town) -> None:
@@ -232,7 +232,9 @@ async def test_whoever_approves_a_list_reads_what_it_comes_to(town: Town) -> Non
     ]
     assert [line["title"] for line in offer["says"]] == [
         "What is given",
+        "For the day",
         "People on the list",
+        "To the recipient",
         "In all, tenge",
         "Left of the year's budget, tenge",
     ]

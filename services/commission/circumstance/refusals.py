@@ -1,6 +1,7 @@
 """Why a circumstance isn't taken."""
 
 from shared.refusal import Refused
+from shared.tables.refusals import Unimportable
 
 
 class TooLongAgo(Refused):
@@ -16,3 +17,7 @@ class WrongRegistry(Refused):
     status = 422
     field = "/table"
     takes = ("problems",)
+
+
+class OfAnotherGround(Unimportable):
+    """The heading of its days tells of deaths and another ground was chosen, or the other way round."""

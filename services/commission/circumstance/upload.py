@@ -9,7 +9,7 @@ from tempfile import TemporaryDirectory
 from fastapi import UploadFile
 
 from services.commission.circumstance import handlers
-from services.commission.circumstance.registry import Entry, check
+from services.commission.circumstance.registry import Entry, against, check
 from shared.kernel.answers import answered
 from shared.kernel.trial import Tried
 from shared.tables.check import WrongTable, in_parts, kept
@@ -33,7 +33,7 @@ async def take(by: By, provider: str, ground: str, sent: UploadFile) -> Accepted
     with TemporaryDirectory(prefix="reglament-registry-") as folder:
         file, rows = Path(folder) / "table.xlsx", Path(folder) / "rows"
         await asyncio.to_thread(received, sent.file, file)
-        checked = await check_apart(partial(check, file, payer.today, rows))
+        checked = await check_apart(partial(check, file, payer.today, against(payer, ground), rows))
         if checked.problems:
             raise WrongTable(checked)
         parts = in_parts(kept(rows, Entry), PART)

@@ -14,13 +14,15 @@ PUBLISHED = "select subject from events where type = 'EditionPublished' order by
 
 @dataclass
 class Payer:
-    """`grounds`: on which any of its procedures stops; `budgeted`: whether any keeps within a budget."""
+    """`grounds`: on which any of its procedures stops, and which of them are `for_good`; `budgeted`: whether any
+    keeps within a budget."""
 
     code: str
     title: Names
     zone: ZoneInfo
     today: date
     grounds: dict[str, Names] = field(default_factory=dict)
+    for_good: set[str] = field(default_factory=set)
     budgeted: bool = False
 
     @property
@@ -39,6 +41,7 @@ async def payers(work: UnitOfWork) -> dict[str, Payer]:
             new = Payer(provider.code, provider.title, zone, work.now.astimezone(zone).date())
             payer = found.setdefault(provider.code, new)
             payer.grounds = {stop.code: stop.title for stop in gives.stops} | payer.grounds
+            payer.for_good |= {stop.code for stop in gives.stops if stop.for_good}
             payer.budgeted |= gives.budget is not None
     return found
 

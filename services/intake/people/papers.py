@@ -1,4 +1,4 @@
-"""Letters to the people on one page of a list: a page each, for those whom no e-mail reaches."""
+"""Letters to the people on one page of a list: a page each, since a list has no e-mail addresses."""
 
 from services.intake.people.domain import Listed
 from shared.case.case import Case

@@ -38,7 +38,7 @@ body:
   title: {kk: "Арнайы комиссия", ru: "Специальная комиссия", en: "Special commission"}
   rules: {quorum: {more_than: "0.5"}, recused_count_for_quorum: true, abstention: true, majority: more-for-than-against, tie: chair, acting_chair: deputy, assumed: true}
   signers: {who: present, assumed: true}
-means: {months: 3, at_most: {percent: 60, of: minimum-south-kazakhstan}, paragraph: "§9"} # the text doesn't say over how many months
+means: {months: 3, at_most: {percent: 60, of: minimum-south-kazakhstan}, paragraph: "§9"}
 gives:
   in_kind: {paragraph: "§4"}
   once_a_year: {paragraph: "§23"}
@@ -223,4 +223,18 @@ contradictions:
       - {value: annexes, paragraph: "§16", says: {kk: "2, 3-қосымшалардағы нысан; олар мәтінде жоқ", ru: "По приложениям 2 и 3, которых в тексте нет", en: "Those of annexes 2 and 3, which the text doesn't have"}}
     in_use: own
     why: {kk: "Қосымшалар жарияланбаған", ru: "Приложения не опубликованы", en: "The annexes weren't published"}
+  - code: income-months
+    about: {kk: "Табыс неше ай үшін есептеледі", ru: "За сколько месяцев считают доход", en: "Over how many months the income is counted"}
+    readings:
+      - {value: three, assumed: true, says: {kk: "Үш ай үшін", ru: "За три месяца", en: "Over three"}}
+      - {value: by-law, paragraph: "§19", says: {kk: "Заңнамаға сәйкес; кезеңі аталмаған", ru: "По законодательству; период не назван", en: "As the law says; no period is named"}}
+    in_use: three
+    why: {kk: "Мәтінде кезең жоқ, сондықтан бір тоқсан алынды", ru: "В тексте периода нет, поэтому взят квартал", en: "The text has no period, so a quarter is taken"}
+  - code: monthly-until
+    about: {kk: "Ай сайынғы көмек қашанға дейін төленеді", ru: "До какого времени платят ежемесячную помощь", en: "Until when monthly assistance is paid"}
+    readings:
+      - {value: year, paragraph: "§25", says: {kk: "Қаржы жылының соңына дейін", ru: "До конца финансового года", en: "To the end of the budget's year"}}
+      - {value: until-stopped, paragraph: "§26", says: {kk: "Тоқтату негізі туындағанша", ru: "Пока не возникнет основание прекращения", en: "Until a ground to stop arises"}}
+    in_use: year
+    why: {kk: "Қаражат бір жылға ғана көзделеді; келесі жылы қайта өтініш беріледі", ru: "Средства выделяют только на год; в следующем обращаются снова", en: "Money is set aside for one year alone; in the next one applies again"}
 demonstration: {starts_on: 2015-11-23}

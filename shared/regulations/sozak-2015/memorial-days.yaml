@@ -43,7 +43,7 @@ gives:
     - {code: home-front, day: "05-09", mci: "5", paragraph: "§7.6", title: {kk: "Тыл еңбеккерлері және §7.6 аталған басқа адамдар", ru: "Труженики тыла и другие лица из подпункта 7.6", en: "Home-front workers, and others of §7.6"}}
     - {code: children, day: "06-01", mci: "3", paragraph: "§7.8", title: {kk: "§7.8 санаты", ru: "Категория §7.8", en: "Category of §7.8"}}
     - {code: semey, day: "08-29", mci: "2.7", paragraph: "§7.7", title: {kk: "Семей ядролық полигонынан зардап шеккендер", ru: "Пострадавшие от Семипалатинского полигона", en: "Victims of the Semey test site"}}
-    - {code: family-day, day: "09-13", mci: "13.5", paragraph: "§7.11", title: {kk: "Атаулы әлеуметтік көмек алатын отбасылар", ru: "Семьи, получающие адресную социальную помощь", en: "Families on targeted assistance"}} # the text says “Family Day”, and prints no date
+    - {code: family-day, day: "09-13", mci: "13.5", paragraph: "§7.11", title: {kk: "Атаулы әлеуметтік көмек алатын отбасылар", ru: "Семьи, получающие адресную социальную помощь", en: "Families on targeted assistance"}}
     - {code: pensioners, day: "10-01", mci: "2", paragraph: "§7.9", title: {kk: "Жалғызілікті зейнеткерлер", ru: "Одинокие пенсионеры", en: "Pensioners living alone"}}
     - {code: disabled, day: "10-10", mci: "2", paragraph: "§7.10", title: {kk: "Мүгедектер", ru: "Инвалиды", en: "Disabled persons"}}
 
@@ -105,4 +105,11 @@ contradictions:
       - {value: by-place, paragraph: "§7.3", says: {kk: "26 сәуірде, мәтіндегі орны бойынша", ru: "26 апреля, по месту в тексте", en: "On 26 April, by their place in the text"}}
     in_use: victory-day
     why: {kk: "9.9-тармақша теңестірілгендерге сол күні төлейді", ru: "Подпункт 9.9 платит приравненным в этот день", en: "§9.9 pays equated persons on that day"}
+  - code: family-day
+    about: {kk: "«Отбасы күні» қай күні", ru: "Когда «День семьи»", en: "When Family Day is"}
+    readings:
+      - {value: fixed, assumed: true, says: {kk: "13 қыркүйек, 2015 жылғыдай", ru: "13 сентября, как в 2015 году", en: "13 September, as in 2015"}}
+      - {value: no-date, paragraph: "§7.11", says: {kk: "Күні аталмаған", ru: "Дата не названа", en: "No date is named"}}
+    in_use: fixed
+    why: {kk: "Күнсіз төлем мерзімі де болмайды", ru: "Без даты у выплаты нет срока", en: "Without a date the payment has no term"}
 demonstration: {starts_on: 2016-04-11}

@@ -47,3 +47,6 @@ nothing-returned:
 no-such-day:
   title: {kk: "Мұндай күн жоқ немесе ол әлі келген жоқ", ru: "Такого дня нет или он ещё не наступил", en: "There is no such day, or it is still to come"}
   fix: {kk: "Күнін құжатпен салыстырыңыз.", ru: "Сверьте дату с документом.", en: "Compare the date with the document."}
+of-another-ground:
+  title: {kk: "Күн бағанының тақырыбы таңдалған негізге сай емес", ru: "Заголовок столбца с датой говорит о другом основании", en: "The heading of the dates tells of another ground"}
+  fix: {kk: "Файлды және таңдалған негізді тексеріңіз.", ru: "Проверьте, тот ли это файл и то ли выбрано основание.", en: "Check the file, and the ground that you chose."}
