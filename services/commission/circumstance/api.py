@@ -6,10 +6,11 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, File, Form, Request, Response, UploadFile
 
 from services.commission.access import OF_PROVIDER, PREFIX, must_serve
-from services.commission.circumstance import handlers, registry, upload
+from services.commission.circumstance import by_hand, handlers, registry, upload
 from services.commission.circumstance.commands import LiftCircumstance, TellCircumstance
 from services.commission.circumstance.refusals import WrongRegistry
-from services.commission.entitlement.api import ByExecutor, Reader
+from services.commission.entitlement.api import ByExecutor, Key, Reader
+from services.commission.entitlement.commands import ResumePayments, StopPayments
 from shared.tables.check import WrongTable
 from shared.tables.xlsx import XLSX
 from shared.web.language import Spoken
@@ -22,6 +23,7 @@ LARGER_BODIES = {f"{PREFIX}/payments/[^/]+/circumstances/tables": 60}
 TURNS = Turns(2, wait=10)
 
 router = APIRouter(prefix=PREFIX + "/payments/{provider}/circumstances", tags=["payments"])
+of_one = APIRouter(prefix=PREFIX + "/entitlements/{entitlement}", tags=["entitlements"])
 
 
 @router.post("", status_code=201, summary="Tell that somebody died, or left: all that they are given stops")
@@ -54,3 +56,13 @@ async def empty_table(provider: str, caller: Reader, language: Spoken) -> Respon
     must_serve(caller, provider, *OF_PROVIDER)
     made = await asyncio.to_thread(registry.empty, language)
     return Response(made, media_type=XLSX, headers={"Content-Disposition": "attachment; filename=registry.xlsx"})
+
+
+@of_one.post("/stop", status_code=201, summary="Stop the payments from the month in which the ground arose")
+async def stop(entitlement: Key, by: ByExecutor, command: StopPayments) -> Accepted:
+    return await by.perform(by_hand.stop, entitlement, command)
+
+
+@of_one.post("/resumption", status_code=201, summary="Take back a stop that was a mistake")
+async def resume(entitlement: Key, by: ByExecutor, command: ResumePayments) -> Accepted:
+    return await by.perform(by_hand.resume, entitlement, command)

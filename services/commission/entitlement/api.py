@@ -6,7 +6,6 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Path, Request
 
 from services.commission.access import OF_PROVIDER, PREFIX, ByHead, must_serve
-from services.commission.circumstance import by_hand
 from services.commission.entitlement import handlers, paying
 from services.commission.entitlement.budget import Budget
 from services.commission.entitlement.commands import (
@@ -14,9 +13,7 @@ from services.commission.entitlement.commands import (
     RecordPayment,
     RecordReturn,
     RecordSentBack,
-    ResumePayments,
     SetBudget,
-    StopPayments,
     UndoReturn,
 )
 from services.commission.entitlement.shown import BudgetShown, budget_shown
@@ -55,11 +52,6 @@ async def send_back(entitlement: Key, by: ByExecutor, command: RecordSentBack) -
     return await by.perform(paying.send_back, entitlement, command)
 
 
-@granted.post("/stop", status_code=201, summary="Stop the payments from the month in which the ground arose")
-async def stop(entitlement: Key, by: ByExecutor, command: StopPayments) -> Accepted:
-    return await by.perform(by_hand.stop, entitlement, command)
-
-
 @granted.post("/returns", status_code=201, summary="Record that overpaid money came back")
 async def give_back(entitlement: Key, by: ByExecutor, command: RecordReturn) -> Accepted:
     return await by.perform(paying.give_back, entitlement, command)
@@ -68,11 +60,6 @@ async def give_back(entitlement: Key, by: ByExecutor, command: RecordReturn) -> 
 @granted.post("/returns/undone", status_code=201, summary="Take back the last return, which was entered wrongly")
 async def undo_return(entitlement: Key, by: ByExecutor, command: UndoReturn) -> Accepted:
     return await by.perform(paying.undo_return, entitlement, command)
-
-
-@granted.post("/resumption", status_code=201, summary="Take back a stop that was a mistake")
-async def resume(entitlement: Key, by: ByExecutor, command: ResumePayments) -> Accepted:
-    return await by.perform(by_hand.resume, entitlement, command)
 
 
 @granted.put("/account", summary="Say into which account it is paid")

@@ -11,9 +11,6 @@ from uuid import UUID, uuid5
 from eventsourcing.domain import event
 from pydantic import BaseModel, ConfigDict
 
-from services.commission.entitlement.budget import Budget
-from services.commission.entitlement.claim import Claim
-from services.commission.entitlement.recipient import Recipient
 from services.commission.entitlement.refusals import (
     GivenBackAlready,
     NeverPaid,
@@ -30,7 +27,7 @@ from shared.contracts.commission import Giving
 from shared.contracts.money import Standing
 from shared.contracts.people import ListedPerson
 from shared.contracts.personal import Personal
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.events import Aggregate
 from shared.procedure.gives import EVERY
 
 
@@ -291,31 +288,3 @@ class Entitlement(Aggregate):
     @event(ReturnUndone)
     def _return_undone(self, reason: Personal, by: UUID, at: datetime) -> None:
         self.returns.pop()
-
-
-STORED: dict[str, type[DomainEvent]] = {
-    "claim.taken": Claim.Taken,
-    "claim.released": Claim.Released,
-    "claim.taken-again": Claim.TakenAgain,
-    "recipient.met": Recipient.Met,
-    "recipient.entitled": Recipient.Entitled,
-    "recipient.included": Recipient.Included,
-    "recipient.listed": Recipient.Listed,
-    "recipient.missed": Recipient.Missed,
-    "recipient.told": Recipient.Told,
-    "recipient.lifted": Recipient.Lifted,
-    "budget.opened": Budget.Opened,
-    "budget.changed": Budget.Changed,
-    "budget.reserved": Budget.Reserved,
-    "budget.freed": Budget.Freed,
-    "entitlement.given": Entitlement.Given,
-    "entitlement.annulled": Entitlement.Annulled,
-    "entitlement.given-anew": Entitlement.GivenAnew,
-    "entitlement.paid": Entitlement.Paid,
-    "entitlement.sent-back": Entitlement.SentBack,
-    "entitlement.stopped": Entitlement.Stopped,
-    "entitlement.resumed": Entitlement.Resumed,
-    "entitlement.account-named": Entitlement.AccountNamed,
-    "entitlement.returned": Entitlement.Returned,
-    "entitlement.return-undone": Entitlement.ReturnUndone,
-}

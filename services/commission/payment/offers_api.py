@@ -4,10 +4,10 @@ from fastapi import APIRouter, Request
 
 from services.commission.access import OF_PROVIDER, PREFIX, must_serve
 from services.commission.entitlement.api import Key, Reader
-from services.commission.entitlement.offers import of_entitlement
 from services.commission.entitlement.payer import payer_of
 from services.commission.entitlement.paying import with_case
 from services.commission.payment.api import FOLDED
+from services.commission.payment.entitlement_offers import of_entitlement
 from services.commission.payment.offers import of_payer
 from services.commission.payment.shown import payer_shown
 from shared.web.language import Spoken

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from datetime import date
 
+from services.commission.circumstance import api as circumstances
 from services.commission.entitlement import api
 from services.commission.entitlement.domain import Entitlement
 from shared.case.case import Case
@@ -24,12 +25,12 @@ def of_entitlement(case: Case, found: Entitlement, today: date, language: Langua
         yield Offer("record-sent-back", api.send_back, about, choices=paid)
     first = {"since": min(found.gives.first, today).isoformat()}
     if grounds and found.months:
-        yield Offer("stop-payments", api.stop, about, choices={"ground": grounds}, example=first)
+        yield Offer("stop-payments", circumstances.stop, about, choices={"ground": grounds}, example=first)
     elif grounds:
-        yield Offer("stop-right", api.stop, about, choices={"ground": grounds}, example=first)
+        yield Offer("stop-right", circumstances.stop, about, choices={"ground": grounds}, example=first)
     if found.stops:
         stopped = {"ground": {stop.ground: grounds[stop.ground] for stop in found.stops}}
-        yield Offer("take-stop-back", api.resume, about, choices=stopped, explained=True)
+        yield Offer("take-stop-back", circumstances.resume, about, choices=stopped, explained=True)
     if found.overpaid:
         yield Offer("record-return", api.give_back, about, example={"sum": "0.01"})
     if found.returns:
