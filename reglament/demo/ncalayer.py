@@ -27,20 +27,26 @@ async def listen(socket: WebSocket, authority: DemonstrationAuthority) -> None:
             now = await authority.clock.now()
             told = await asyncio.to_thread(answer, message, authority, now)
             await socket.send_text(json.dumps(told, ensure_ascii=False))
-    except (WebSocketDisconnect, ValueError):
+    except (WebSocketDisconnect, ValueError, KeyError):  # gone, or no text of JSON
         return
 
 
 def answer(message: Any, authority: DemonstrationAuthority, now: datetime) -> dict[str, Any]:
     if not isinstance(message, dict) or (message.get("module"), message.get("method")) != KNOWN:
         return {"status": False, "code": "MODULE_NOT_FOUND", "message": "MODULE_NOT_FOUND", "details": ""}
-    asked = message["args"]
+    try:
+        return {"status": True, "body": {"result": _result(message["args"], authority, now)}}
+    except (KeyError, TypeError, AttributeError, ValueError):
+        return {"status": False, "code": "INVOCATION_ERROR", "message": "INVOCATION_ERROR", "details": ""}
+
+
+def _result(asked: Any, authority: DemonstrationAuthority, now: datetime) -> str | list[str]:
     whose = asked.get("signerParams", {})
     holder = authority.holder(whose.get("iin"), whose.get("bin"))
     data, how = asked["data"], asked.get("signingParams", {})
     several = data if isinstance(data, list) else [data]
     signed = [_signed(one, how, holder, now) for one in several]
-    return {"status": True, "body": {"result": signed if isinstance(data, list) else signed[0]}}
+    return signed if isinstance(data, list) else signed[0]
 
 
 def _signed(data: str, how: Mapping[str, Any], holder: Holder, now: datetime) -> str:

@@ -50,6 +50,10 @@ def check(
 
     verdicts = asyncio.run(found())
     lines = [f"{'✓' if v['holds'] else '✗'} {v['what']}: {v['says']}" for v in verdicts]
+    if own is None and verdicts[0]["holds"]:
+        lines.append(
+            "– your signature: not tried; only --signed and --signature show that this authority answers for your keys"
+        )
     say(verdicts, as_json, lambda _: "\n".join(lines))
     if not all(v["holds"] for v in verdicts):
         raise typer.Exit(FAILS)
@@ -57,10 +61,8 @@ def check(
 
 async def _tried(path: Path, own: tuple[bytes, bytes] | None) -> AsyncIterator[tuple[str, bool, str]]:
     """`own`: a file and the operator's signature of it."""
-    from shared.eds.check import is_an_answer, question_about
     from shared.eds.trust import read_trust
     from shared.procedure.editions import InvalidRegulation
-    from shared.refusal import Refused
 
     try:
         trust = read_trust(path)
@@ -69,17 +71,28 @@ async def _tried(path: Path, own: tuple[bytes, bytes] | None) -> AsyncIterator[t
         return
     names = ", ".join(issuer.holder.name for issuer in trust.issuers)
     yield "authorities", True, f"{names}; signatures: {trust.signatures}"
-    for one in trust.issuers:
+    for one in dict.fromkeys((*trust.roots, *trust.issuers)):
         if not one.in_term(datetime.now(UTC)):
             yield one.holder.name, False, "its certificate holds only from {:%d.%m.%Y} to {:%d.%m.%Y}".format(*one.term)
-    try:
-        issuer = trust.issuers[0]
-        answers = is_an_answer(await trust.ask(question_about(issuer, issuer)))
-        yield "revocation", answers, "the authority answers" if answers else "what answers at `ocsp` is no authority"
-    except Refused:
-        yield "revocation", False, "nobody answers at the address that `ocsp` names"
+    yield "revocation", *(await _asked(trust))
     if own:
         yield "your signature", *(await _attested(trust, *own))
+
+
+async def _asked(trust: "Trust") -> tuple[bool, str]:
+    from httpx import HTTPStatusError
+
+    from shared.eds.check import is_an_answer, question_about
+    from shared.eds.refusals import RevocationUnknown
+
+    issuer = trust.issuers[0]
+    try:
+        answers = is_an_answer(await trust.ask(question_about(issuer, issuer)))
+    except RevocationUnknown as unknown:
+        if isinstance(cause := unknown.__cause__, HTTPStatusError):
+            return False, f"the address that `ocsp` names answers with HTTP {cause.response.status_code}"
+        return False, "nobody answers at the address that `ocsp` names"
+    return answers, "the authority answers" if answers else "what answers at `ocsp` is no authority"
 
 
 async def _attested(trust: "Trust", signed: bytes, signature: bytes) -> tuple[bool, str]:

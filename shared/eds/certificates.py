@@ -1,6 +1,8 @@
 """Certificates of the National Certification Centre's form: whose one is, what its key signed, and who issued it."""
 
 import re
+from base64 import b64decode
+from codecs import BOM_UTF8
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
@@ -14,6 +16,8 @@ from cryptography.hazmat.primitives.serialization import load_der_public_key
 
 from shared.eds import gost
 
+DER = b"\x30"
+"""How its bytes begin; in base 64 that is an M."""
 GOST = "1.2.398.3.10.1.1.2.2"
 """The kind of key, 34.10-2015 with 512 bits; also as the beginning of longer names."""
 SPEAKS_FOR_ALL = ("1.2.398.3.3.4.1.2.1", "1.2.398.3.3.4.1.2.2")
@@ -44,11 +48,11 @@ class Certificate:
     der: bytes
 
     @classmethod
-    def of_file(cls, content: bytes) -> "Certificate":
-        """From PEM or DER. Raises ValueError."""
+    def of_file(cls, content: bytes) -> list["Certificate"]:
+        """All that it has. Raises ValueError."""
         try:
-            found = cls(pem.unarmor(content)[2] if pem.detect(content) else content)
-            _ = found.holder, found.term
+            found = [cls(der) for der in unpacked(content)]
+            _ = [(one.holder, one.term) for one in found]
         except UNREADABLE:
             raise ValueError("this is no certificate") from None
         return found
@@ -137,6 +141,16 @@ class Certificate:
     def _purposes(self) -> list[str]:
         usage = self.said.extended_key_usage_value
         return list(usage.native) if usage is not None else []
+
+
+def unpacked(content: bytes) -> list[bytes]:
+    """From DER, PEM or base 64 alone, also as Notepad saves them; never none. Raises ValueError."""
+    if content.startswith(DER):
+        return [content]
+    text = content.removeprefix(BOM_UTF8)
+    if pem.detect(text):
+        return [bytes(der) for _, _, der in pem.unarmor(text, multiple=True)]
+    return [b64decode(b"".join(text.split()), validate=True)]
 
 
 def hash_of(algorithm: Any, otherwise: str = "") -> str:

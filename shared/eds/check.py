@@ -4,14 +4,13 @@ First the signature itself, its certificate and who issued that; then, with the 
 """
 
 import hashlib
-from base64 import b64decode
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 from typing import Any, NamedTuple
 
-from asn1crypto import cms, ocsp, pem
+from asn1crypto import cms, ocsp
 
-from shared.eds.certificates import UNREADABLE, Certificate, Holder, hash_of
+from shared.eds.certificates import UNREADABLE, Certificate, Holder, hash_of, unpacked
 from shared.eds.refusals import (
     CertificateExpired,
     CertificateNotForSigning,
@@ -23,8 +22,6 @@ from shared.eds.refusals import (
 )
 from shared.eds.streebog import streebog
 
-DER = b"\x30"
-"""How its bytes begin; in base 64 that is an M."""
 FRESH = timedelta(minutes=10)
 """How old an answer of the authority may be."""
 
@@ -45,10 +42,7 @@ class Signed(NamedTuple):
 def unwrapped(signature: str | bytes) -> bytes:
     """From PEM, as NCALayer gives it, or base 64 alone; from a file as it is. Raises SignatureBroken."""
     try:
-        given = signature.encode("ascii") if isinstance(signature, str) else signature
-        if pem.detect(given):
-            return bytes(pem.unarmor(given)[2])
-        return given if given.startswith(DER) else b64decode(b"".join(given.split()), validate=True)
+        return unpacked(signature.encode("ascii") if isinstance(signature, str) else signature)[0]
     except ValueError as error:
         raise SignatureBroken from error
 

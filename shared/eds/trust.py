@@ -18,7 +18,7 @@ from ssl import SSLContext
 from typing import Annotated, Literal
 
 import httpx
-from pydantic import Field
+from pydantic import AfterValidator, BeforeValidator, Field, HttpUrl
 
 from shared.eds.certificates import UNREADABLE, Certificate
 from shared.eds.refusals import RevocationUnknown
@@ -34,20 +34,35 @@ DEMONSTRATION = "2.25.166314705202637987793591768852030435089"
 PATIENCE = 10.0
 
 
+def _an_address(text: str) -> str:
+    """Raises ValueError."""
+    try:
+        HttpUrl(text)
+    except ValueError:
+        raise ValueError("this is no address; write it as http://ocsp.pki.gov.kz/") from None
+    return text
+
+
+Files = Annotated[
+    tuple[str, ...], BeforeValidator(lambda said: [said] if isinstance(said, str) else said), Field(min_length=1)
+]
+
+
 class EdsFile(Data):
     signatures: Signatures
-    roots: Annotated[tuple[str, ...], Field(min_length=1)]
-    issuers: Annotated[tuple[str, ...], Field(min_length=1)]
-    ocsp: Annotated[str, Field(pattern=r"^https?://\S+$")]
+    roots: Files
+    issuers: Files
+    ocsp: Annotated[str, AfterValidator(_an_address)]
 
 
 @dataclass(frozen=True)
 class Trust:
-    """`issuers`: whose certificates count."""
+    """`issuers`: whose certificates count; `roots`: who vouches for those."""
 
     signatures: Signatures
     issuers: tuple[Certificate, ...]
     ask: Ask
+    roots: tuple[Certificate, ...] = ()
 
 
 async def nobody_answers(_: bytes) -> bytes:
@@ -66,13 +81,16 @@ def trusted() -> Trust:
 def read_trust(path: Path) -> Trust:
     """Raises InvalidRegulation."""
     said = read_file(path, EdsFile)
-    roots, issuers = ([_certificate(path.parent / name) for name in names] for names in (said.roots, said.issuers))
+    roots, issuers = (
+        tuple(one for name in names for one in _certificates(path.parent / name))
+        for names in (said.roots, said.issuers)
+    )
     if wrong := [*_against(path, roots, issuers)]:
         raise InvalidRegulation(wrong)
-    return Trust(said.signatures, tuple(issuers), partial(_asked, said.ocsp))
+    return Trust(said.signatures, issuers, partial(_asked, said.ocsp), roots)
 
 
-def _certificate(path: Path) -> Certificate:
+def _certificates(path: Path) -> list[Certificate]:
     """Raises InvalidRegulation."""
     try:
         return Certificate.of_file(path.read_bytes())

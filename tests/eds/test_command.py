@@ -29,7 +29,7 @@ class Answering(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         question = self.rfile.read(int(self.headers["Content-Length"]))
         answer = ISSUER.answer(question, datetime.now(UTC), GOOD)
-        self.send_response(200)
+        self.send_response(404 if self.path == "/gone" else 200)
         self.end_headers()
         self.wfile.write(answer if self.path == "/" else b"<html>Welcome</html>")
 
@@ -90,7 +90,20 @@ def test_a_web_page_is_no_authority_and_one_whose_term_is_over_is_named(tmp_path
     assert told[1:] == [
         "✗ ЕСКІ: its certificate holds only from 01.01.2015 to 01.01.2020",
         "✗ revocation: what answers at `ocsp` is no authority",
+        "– your signature: not tried; only --signed and --signature show that this authority answers for your keys",
     ]
+
+
+def test_a_root_whose_term_is_over_is_named(tmp_path: Path, ocsp: str) -> None:
+    term = datetime(2010, 1, 1, tzinfo=UTC), datetime(2015, 1, 1, tzinfo=UTC)
+    root = CENTRE.itself.issue({"common_name": "ЕСКІ"}, CENTRE.itself.key, term, OF_AUTHORITIES)
+    code, told = check(written(tmp_path, root, issuing(root), ocsp=ocsp))
+    assert (code, told[1]) == (1, "✗ ЕСКІ: its certificate holds only from 01.01.2010 to 01.01.2015")
+
+
+def test_an_address_that_answers_with_an_error_is_told_from_a_silent_one(tmp_path: Path, ocsp: str) -> None:
+    _, told = check(written(tmp_path, CENTRE.itself, ISSUER, ocsp=f"{ocsp}gone"))
+    assert told[1] == "✗ revocation: the address that `ocsp` names answers with HTTP 404"
 
 
 @pytest.mark.parametrize("way", ["run", "stack"])

@@ -1,5 +1,7 @@
 """The operator's file: which authorities count, and what is said of one that can't."""
 
+from base64 import encodebytes
+from codecs import BOM_UTF8
 from pathlib import Path
 
 import pytest
@@ -41,6 +43,14 @@ def test_names_who_vouches_and_how_steps_are_signed(tmp_path: Path) -> None:
     assert (found.signatures, [one.holder.name for one in found.issuers]) == ("eds", ["ҰЛТТЫҚ КУӘЛАНДЫРУШЫ ОРТАЛЫҚ"])
 
 
+def test_takes_every_certificate_of_a_file_however_it_was_saved(tmp_path: Path) -> None:
+    root = Centre("gost").itself
+    both = [issuing(root).certificate, root.certificate]
+    (tmp_path / "both.pem").write_bytes(BOM_UTF8 + b"".join(pem.armor("CERTIFICATE", one.der) for one in both))
+    (tmp_path / "root.txt").write_bytes(encodebytes(root.certificate.der))
+    assert [*read_trust(written(tmp_path, root, root, roots="root.txt", issuers=["both.pem"])).issuers] == both
+
+
 def test_without_one_accounts_sign(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("REGLAMENT_EDS", raising=False)
     assert trusted() == NOBODY
@@ -68,6 +78,8 @@ def test_a_demonstrations_authority_is_refused(tmp_path: Path) -> None:
         ({"roots": ["nowhere.cer"]}, "nowhere.cer: can't be read: No such file or directory"),
         ({"issuers": ["eds.yaml"]}, "eds.yaml: this is no certificate"),
         ({"signatures": "sometimes"}, "signatures"),
+        ({"ocsp": "http://127.0.0.1:99999/"}, "this is no address"),
+        ({"ocsp": "127.0.0.1/ocsp"}, "this is no address"),
     ],
 )
 def test_what_is_wrong_is_named(tmp_path: Path, changed: dict[str, object], why: str) -> None:
