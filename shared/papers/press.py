@@ -60,16 +60,20 @@ class Press:
     pen: Pen
     specimens: bool = False
 
-    async def keep(self, work: UnitOfWork, owner: UUID, paper: Paper, place: str) -> Kept:
-        """`owner`: under whose key it is kept."""
+    async def drawn(self, work: UnitOfWork, paper: Paper, place: str) -> bytes:
+        """As it would be kept now."""
+        own, code = await papers_of(work, paper.edition.act.code), code_of(self.pen.secret, place)
+        return await asyncio.to_thread(draw, replace(paper, code=code, templates=own.templates))
+
+    async def keep(self, work: UnitOfWork, owner: UUID, paper: Paper | bytes, place: str) -> Kept:
+        """`owner`: under whose key it is kept. `paper`: its bytes, where it was drawn before."""
         code = code_of(self.pen.secret, place)
         if self.pen.use == "trial":
             return Kept("0" * 64, Personal(person=owner, text=code))
         await work.learn_persons([owner])
         if not work.keys.of(owner):  # intake makes a provider's when it starts
             raise Unavailable
-        own = await papers_of(work, paper.edition.act.code)
-        content = await asyncio.to_thread(draw, replace(paper, code=code, templates=own.templates))
+        content = paper if isinstance(paper, bytes) else await self.drawn(work, paper, place)
         file = hashlib.sha256(content).hexdigest()
         work.keep(owner, content)
         work.save(IssuedPaper(digest_of(self.pen.secret, code), place, file, owner))

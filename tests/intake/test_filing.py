@@ -12,13 +12,16 @@ from pypdf import PdfReader
 from reglament.demo.certificates import Holder
 from services.intake.account import drafts
 from services.intake.draft.filing import file_what_waits
+from services.intake.draft.scans import forget_scans
 from shared.eds.evidence import Evidence
 from shared.eds.notary import Notary
 from shared.eds.pen import Pen
 from shared.eds.trust import Trust, nobody_answers
+from shared.papers.enclosed import enclosed_in
 from shared.papers.press import Press
 from tests.intake.counter import IIN, OTHER_IIN, SECRET, package
 from tests.intake.home import NEEDED, OWN, PROJECT, Visitor
+from tests.intake.test_calls_announced import announced
 from tests.papers.reading import words
 
 WEDNESDAY = datetime(2019, 11, 27, 12, 40, tzinfo=UTC)
@@ -56,6 +59,21 @@ class TestADraft:
         await pool.execute("update drafts set saved = now() - $1::interval", timedelta(days=days))
         await drafts.forget_old(pool)
         assert (await visitor.get("")).status_code == status
+
+    @pytest.mark.parametrize(("then", "stay"), [("waits", NEEDED), ("is filed", NEEDED), ("is discarded", ())])
+    async def test_leaves_no_scan_behind_that_nothing_names(self, visitor: Visitor, then: str, stay) -> None:
+        await (await visitor.begin()).fill()
+        scans = {one["digest"]: one["code"] for one in (await visitor.shown())["documents"] if one["digest"]}
+        scans[(await visitor.upload(b"%PDF-1.7 by mistake")).json()["id"]] = "never attached"
+        if then != "waits":
+            await (visitor.file(signs=None) if then == "is filed" else visitor.done("end", {}))
+        node, there = visitor.counter.node, []
+        for hours in (23, 25):
+            await node.log.pool.execute("update draft_scans set seen = now() - $1::interval", timedelta(hours=hours))
+            await forget_scans(node)
+            kept = await node.log.pool.fetch("select digest from documents")
+            there.append({scans[row["digest"]] for row in kept if row["digest"] in scans})
+        assert there == [{*NEEDED, "never attached"}, set(stay)]
 
     async def test_is_nobody_elses(self, visitor: Visitor) -> None:
         await visitor.begin()
@@ -255,12 +273,24 @@ class TestWhileTheAuthorityIsSilent:
 
     async def test_it_counts_as_handed_in_and_waits(self, handed_in: Visitor) -> None:
         assert (await handed_in.shown())["handed_in"] == "2019-11-15T17:59:00+06:00"
+        assert (await handed_in.get("/drafts")).json()[0]["handed_in"] == "2019-11-15T17:59:00+06:00"
         assert (await handed_in.post("project", {"project": PROJECT})).json()["code"] == "draft-handed-in"
 
     async def test_it_is_registered_when_the_authority_answers_after_the_calls_close(self, handed_in: Visitor) -> None:
         await self.answered(handed_in, handed_in.authority.trust)
         shown = await handed_in.counter.get(f"/applications/{handed_in.draft}", provider="shymkent-entrepreneurship")
         assert shown.json()["received_at"] == "2019-11-15T11:59:00Z"
+
+    async def test_it_is_registered_as_it_was_signed_whatever_changes_meanwhile(
+        self, handed_in: Visitor, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        """Another call is another edition, and with another address the paper would be another file."""
+        assert await announced(handed_in.counter) == (200, "")
+        monkeypatch.setenv("ADDRESS", "https://grants.example.kz")
+        await self.answered(handed_in, handed_in.authority.trust)
+        paper = await handed_in.get(f"/applications/{handed_in.draft}/application/paper")
+        found = enclosed_in(paper.content)
+        assert (found.names_pages, [signed.holder.iin for signed, _ in found.signatures]) == (True, [IIN])
 
     async def test_it_comes_back_with_the_reason_when_the_certificate_was_revoked(self, handed_in: Visitor) -> None:
         authority: Holder = handed_in.authority.itself
@@ -273,6 +303,7 @@ class TestWhileTheAuthorityIsSilent:
         shown = await handed_in.shown()
         assert (shown["handed_in"], shown["complete"]) == (None, True)
         assert shown["refused"]["title"] == "The certificate was revoked"
+        assert (await handed_in.get("/drafts")).json()[0]["refused"] == shown["refused"]
 
     async def answered(self, visitor: Visitor, trust: Trust, later: timedelta = LATER) -> None:
         visitor.counter.node.clock.at = self.BEFORE + later

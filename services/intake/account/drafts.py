@@ -24,7 +24,10 @@ ONE = f"{COLUMNS} where id = $1 and not {FILED}"
 THEIRS = f"{COLUMNS} where account = $1 and not {FILED} order by saved desc"
 HANDED_IN = f"select id, account from drafts where handed_in and not {FILED} order by saved"
 DISCARD = "delete from drafts where id = $1 and account = $2"
-FORGET = "delete from drafts where account = $1"
+FORGET = "with scans as (delete from draft_scans where account = $1) delete from drafts where account = $1"
+NOTE_SCAN = (
+    "insert into draft_scans(account, digest) values($1, $2) on conflict (account, digest) do update set seen = now()"
+)
 
 
 class KeptDraft(NamedTuple):
@@ -65,6 +68,11 @@ async def of_account(pool: Any, keys: Keys, account: UUID) -> list[KeptDraft]:
 async def handed_in(pool: Any) -> list[tuple[UUID, UUID]]:
     """Drafts that wait, each with its account."""
     return [(row["id"], row["account"]) for row in await pool.fetch(HANDED_IN)]
+
+
+async def note_scan(pool: Any, account: UUID, digest: str) -> None:
+    """So that it is deleted unless it is filed."""
+    await pool.execute(NOTE_SCAN, account, digest)
 
 
 async def discard(pool: Any, draft: UUID, account: UUID) -> None:

@@ -81,11 +81,13 @@ async def considered(
     command: RegisterApplication,
     caller: Caller | None,
     application: UUID | None = None,
+    under: Published | None = None,
 ) -> tuple[Case, Registration]:
     """The case and its registration, but for the number, when the procedure and its data allow them. `caller`: None where the
-    system registers what came over the portal; `application`: its id, where that is chosen already."""
+    system registers what came over the portal; `application`: its id, where that is chosen already; `under`: its edition,
+    where it was signed before."""
     at = command.at or work.now
-    published = await editions.in_force(work.log, command.procedure, at)
+    published = under or await editions.in_force(work.log, command.procedure, at)
     procedure = published.edition.procedure
     step = next(step for _, step in procedure.steps.values() if step.kind == "register")
     provider, channel = procedure.provider.code, submission.AT_THE_COUNTER if caller else submission.FROM_HOME

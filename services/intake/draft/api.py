@@ -6,7 +6,6 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request, Response, UploadFile
 
 from services.intake.access import PREFIX
-from services.intake.account import drafts
 from services.intake.account.login import secret_of
 from services.intake.application.reading_api import scan
 from services.intake.draft import commands, filing, handlers
@@ -37,10 +36,7 @@ async def begin(by: ByApplicant, command: commands.BeginApplication) -> Accepted
 
 @router.get("", summary="The caller's own drafts, the last changed first")
 async def mine(request: Request, caller: Applicant, language: Spoken) -> list[DraftLine]:
-    work = await node_of(request).work()
-    await work.learn_persons([caller.account])
-    found = await drafts.of_account(work.log.pool, work.keys, caller.account)
-    return [line(kept.id, await handlers.edition_of(work, kept.procedure), kept.saved, language) for kept in found]
+    return [line(found, language) for found in await handlers.all_of(await node_of(request).work(), caller.account)]
 
 
 @router.get("/{draft}", summary="One draft: what it says, and what it lacks")
@@ -107,7 +103,7 @@ async def file(request: Request, draft: UUID, by: ByApplicant, command: commands
     try:
         return await by.perform(filing.file_application, draft, command, at, by.press)
     except RevocationUnknown:
-        return await by.perform(filing.hand_in, draft, command, at)
+        return await by.perform(filing.hand_in, draft, command, at, by.press)
 
 
 @router.post("/{draft}/end", summary="Discard a draft")

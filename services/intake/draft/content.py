@@ -19,10 +19,15 @@ def asked_from_home(procedure: Procedure) -> list[Document]:
 
 
 class HandedIn(BaseModel):
-    """Signed at this legal instant, which is its receipt once the authority says that the certificate stands."""
+    """Signed at this legal instant, which is its receipt once the authority says that the certificate stands. The `edition`'s
+    digest and the `paper` are those that were signed, whatever is published meanwhile; older drafts have neither."""
+
+    model_config = ConfigDict(ser_json_bytes="base64", val_json_bytes="base64")
 
     at: datetime
     signature: str
+    edition: str | None = None
+    paper: bytes | None = None
 
 
 class Content(BaseModel):

@@ -18,6 +18,7 @@ from services.intake.application.registering import considered, registered
 from services.intake.draft.commands import FileApplication
 from services.intake.draft.content import HandedIn
 from services.intake.draft.handlers import Draft, saved, theirs, to_be_changed
+from services.intake.draft.scans import forget_scans
 from shared.contracts.canonical import canonical
 from shared.eds.evidence import AWAITED
 from shared.eds.notary import Notary
@@ -50,21 +51,28 @@ async def file_application(
     return await _register(work, found, command.consent, command.signature, at, press)
 
 
-async def hand_in(work: UnitOfWork, acting: Acting, draft: UUID, command: FileApplication, at: datetime) -> str:
+async def hand_in(
+    work: UnitOfWork, acting: Acting, draft: UUID, command: FileApplication, at: datetime, press: Press
+) -> str:
     """What the authority was silent about: signed at this legal instant. Sent twice, the first one counts. Raises
     DraftChanged."""
     if (await theirs(work, acting.account, draft)).content.handed_in:
         return str(draft)
     found = await to_be_changed(work, acting, draft, seen=command.digest)
-    return await saved(work, found, handed_in=HandedIn(at=at, signature=command.signature or ""))
+    case, _ = await considered(work, press.pen.secret, found.as_command(at), None, draft)
+    paper = await press.drawn(work, papers.application(case, press.specimens), place_of("application", draft))
+    waits = HandedIn(at=at, signature=command.signature or "", edition=case.digest, paper=paper)
+    return await saved(work, found, handed_in=waits)
 
 
 async def keep_filing(node: Node, secret: bytes, notary: Notary) -> None:
-    """A loop of the service, which registers what was handed in once the authority answers, and forgets old drafts."""
+    """A loop of the service, which registers what was handed in once the authority answers, and forgets old drafts
+    with their scans."""
     press = Press(Pen(notary, secret), isinstance(node.clock, DemonstrationClock))
     while True:
         await file_what_waits(node, press)
         await drafts.forget_old(node.log.pool)
+        await forget_scans(node)
         await asyncio.sleep(PAUSE)
 
 
@@ -106,9 +114,10 @@ async def paper_of(work: UnitOfWork, secret: bytes, draft: Draft, specimen: bool
 async def _register(
     work: UnitOfWork, draft: Draft, consent: bool, signature: str | None, at: datetime, press: Press
 ) -> str:
-    command = draft.as_command(at).model_copy(update={"consent": consent})
-    case, registration = await considered(work, press.pen.secret, command, None, draft.id)
-    paper = papers.application(case, press.specimens)
+    command, waits = draft.as_command(at).model_copy(update={"consent": consent}), draft.content.handed_in
+    under = draft.published if waits and waits.edition else None
+    case, registration = await considered(work, press.pen.secret, command, None, draft.id, under)
+    paper = waits.paper if waits and waits.paper else papers.application(case, press.specimens)
     kept = await press.keep(work, case.person, paper, place_of("application", draft.id))
     text = canonical(
         {

@@ -26,18 +26,23 @@ from services.intake.edition.editions import current, editions_of, in_force
 from shared.kernel import documents
 from shared.kernel.work import UnitOfWork
 from shared.procedure.act import Edition
+from shared.procedure.editions import Published
 from shared.refusal import NotFound, Refused, raise_together
 from shared.web.commands import Acting
 
 
 class Draft(NamedTuple):
-    """`edition`: in force now; the registration falls under the one of its own day. `saved`: system time of the last change."""
+    """`published`: in force now, or when it was handed in. `saved`: system time of the last change."""
 
     id: UUID
     account: Account
-    edition: Edition
+    published: Published
     content: Content
     saved: datetime
+
+    @property
+    def edition(self) -> Edition:
+        return self.published.edition
 
     def as_command(self, at: datetime) -> RegisterApplication:
         """What would be registered, received at this instant. Raises DraftIncomplete."""
@@ -62,14 +67,22 @@ async def theirs(work: UnitOfWork, account: UUID, draft: UUID) -> Draft:
     kept = await drafts.find(work.log.pool, work.keys, draft)
     if kept is None or kept.account != account or kept.content is None:
         raise NotFound
-    edition, content = await edition_of(work, kept.procedure), Content.model_validate_json(kept.content)
-    return Draft(draft, holder, edition, content.as_asked_by(edition.procedure), kept.saved)
+    return await _opened(work, holder, kept, kept.content)
 
 
-async def edition_of(work: UnitOfWork, procedure: str) -> Edition:
+async def all_of(work: UnitOfWork, account: UUID) -> list[Draft]:
+    """The last changed first."""
+    await work.learn_persons([account])
+    found = await drafts.of_account(work.log.pool, work.keys, account)
+    return [await _opened(work, await accounts.by_id(work, account), k, k.content) for k in found if k.content]
+
+
+async def _opened(work: UnitOfWork, holder: Account, kept: drafts.KeptDraft, content: bytes) -> Draft:
     """A draft can be read and discarded after its act has ended, too."""
-    published, _ = current(await editions_of(work.log, procedure), work.now)
-    return published.edition
+    editions, said = await editions_of(work.log, kept.procedure), Content.model_validate_json(content)
+    signed = [one for one in editions if said.handed_in and one.digest == said.handed_in.edition]
+    published, _ = current(signed or editions, work.now)
+    return Draft(kept.id, holder, published, said.as_asked_by(published.edition.procedure), kept.saved)
 
 
 async def give_own_data(work: UnitOfWork, acting: Acting, draft: UUID, command: GiveOwnData) -> str:
@@ -112,7 +125,9 @@ async def give_representative(work: UnitOfWork, acting: Acting, draft: UUID, com
 async def keep_scan(work: UnitOfWork, acting: Acting, draft: UUID, content: bytes) -> str:
     """Returns its digest."""
     await to_be_changed(work, acting, draft)
-    return await kept_for(work, acting.account, content)
+    digest = await kept_for(work, acting.account, content)
+    await drafts.note_scan(work.log.pool, acting.account, digest)
+    return digest
 
 
 async def discard(work: UnitOfWork, acting: Acting, draft: UUID, _: DiscardDraft) -> str:

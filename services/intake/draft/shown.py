@@ -1,7 +1,6 @@
 """A draft as its holder reads it: what each part says, and what is still asked for."""
 
 from collections.abc import Iterable
-from datetime import datetime
 from typing import Any, Literal
 from uuid import UUID
 
@@ -30,12 +29,14 @@ PARTS = {
 
 
 class DraftLine(BaseModel):
-    """One of somebody's drafts."""
+    """One of somebody's drafts. `handed_in`: signed at this legal instant, it waits for the authority."""
 
     id: UUID
     procedure: str = Field(examples=["karaganda-2019/new-business-ideas"])
     service: str = Field(description="What people call the procedure", examples=["Grant for a new business idea"])
     saved: AwareDatetime = Field(description="System time of the last change")
+    handed_in: AwareDatetime | None
+    refused: Blocked | None = Field(description="Why it came back after it was handed in")
 
 
 class ScanShown(BaseModel):
@@ -58,7 +59,7 @@ class PartShown(BaseModel):
 
 
 class DraftShown(DraftLine):
-    """`digest`: of all that would be filed. `handed_in`: signed at this legal instant, it waits for the authority."""
+    """`digest`: of all that would be filed."""
 
     digest: str
     parts: list[PartShown]
@@ -68,12 +69,18 @@ class DraftShown(DraftLine):
         description="Of the next call, where applications are taken in calls and none is open"
     )
     closes: AwareDatetime | None = Field(description="Of the call that is open")
-    handed_in: AwareDatetime | None
-    refused: Blocked | None = Field(description="Why it came back after it was handed in")
 
 
-def line(draft: UUID, edition: Edition, saved: datetime, language: Language) -> DraftLine:
-    return DraftLine(id=draft, procedure=edition.code, service=getattr(words_of(edition).short, language), saved=saved)
+def line(draft: Draft, language: Language) -> DraftLine:
+    content, edition = draft.content, draft.edition
+    return DraftLine(
+        id=draft.id,
+        procedure=edition.code,
+        service=getattr(words_of(edition).short, language),
+        saved=draft.saved,
+        handed_in=content.handed_in and content.handed_in.at.astimezone(edition.days.zone),
+        refused=Blocked(**content.refused[language]._asdict()) if content.refused else None,
+    )
 
 
 def draft_shown(
@@ -84,15 +91,13 @@ def draft_shown(
     lacks, zone = content.lacks(edition.procedure), edition.act.zone
     now, following = call
     return DraftShown(
-        **line(draft.id, edition, draft.saved, language).model_dump(),
+        **line(draft, language).model_dump(),
         digest=content.digest(),
         parts=_parts(draft, lacks, language),
         documents=_documents(draft, lacks.get("documents", ()), scans, language),
         complete=not lacks,
         opens=instant(following.opens, zone) if following and not now else None,
         closes=instant(now.closes, zone) if now else None,
-        handed_in=content.handed_in and content.handed_in.at.astimezone(edition.days.zone),
-        refused=Blocked(**content.refused[language]._asdict()) if content.refused else None,
     )
 
 
