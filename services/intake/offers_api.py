@@ -35,7 +35,7 @@ async def of_procedure(
     try:
         edition = (await in_force(work.log, code, work.now)).edition
         now = work.now.astimezone(ZoneInfo(edition.act.zone)).isoformat(timespec="minutes")
-        found += [registration(edition, caller, now, language), to_begin(edition)]
+        found += [registration(edition, caller, now, language), *to_begin(edition)]
     except NotInForce:
         if not operates:
             raise

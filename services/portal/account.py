@@ -20,6 +20,8 @@ async def account(visit: Visit) -> Response:
     if change is None:
         return await _shown(visit)
     make, button = change
+    if make is _password and "old" not in given:
+        button = "choose-password"
     try:
         await make(visit, given)
     except Problem as problem:

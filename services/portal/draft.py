@@ -4,6 +4,7 @@ import asyncio
 
 from starlette.responses import Response
 
+from services.portal.account import ME
 from services.portal.interface import INTAKE, Problem
 from services.portal.visit import Address, Visit
 
@@ -12,12 +13,12 @@ async def draft(visit: Visit) -> Response:
     """Once it is filed, the application has its id."""
     at = _at(visit)
     try:
-        found, commands = await asyncio.gather(visit.interface.get(at), visit.interface.get(f"{at}/commands"))
+        found, commands, me = await asyncio.gather(*map(visit.interface.get, (at, f"{at}/commands", ME)))
     except Problem as problem:
         if problem.status != 404:
             raise
         return visit.to(f"/cases/{visit.request.path_params['draft']}", **visit.request.query_params)
-    return visit.page("draft.html", found=found, commands={c["name"]: c for c in commands})
+    return visit.page("draft.html", found=found, me=me, commands={c["name"]: c for c in commands})
 
 
 async def scan(visit: Visit) -> Response:

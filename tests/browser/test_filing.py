@@ -6,7 +6,6 @@ from playwright.async_api import Page, Route
 
 from reglament.demo.driver import Driver
 from reglament.demo.stage import InventedApplicant
-from reglament.demo.worked_case import CaseAct
 from reglament.demo.worked_cases import load
 from shared.papers.enclosed import enclosed_in
 from tests.browser.hands import Hands
@@ -42,7 +41,7 @@ async def sign(page: Page) -> str:
     """The whole is read and signed; returns the application."""
     await page.click("[data-command=file-application]")
     await page.check("[name=consent]")
-    await page.click("[data-eds]")
+    await page.press("[name=consent]", "Enter")
     await page.wait_for_url("**/cases/*")
     return page.url.partition("?")[0].rsplit("/", 1)[1]
 
@@ -55,6 +54,8 @@ async def test_is_filed_signed_and_followed(town: Town, visitors: Visitors) -> N
         application = await sign(page)
         await page.get_by_text("Өтінім тіркелді").first.wait_for()
         assert "KRG/2019/" in await page.locator(".over").inner_text()
+        paper = await (await page.request.get(f"/cases/{application}/papers/0")).body()
+        assert [signed.holder.iin for signed, _ in enclosed_in(paper).signatures] == [number]
         await town.do("executor", f"/api/intake/v1/applications/{application}/admission", {})
         await page.locator("[aria-current=step]", has_text="Күн тәртібі").wait_for()
         await page.context.clear_cookies()
@@ -78,19 +79,23 @@ async def test_a_file_that_is_no_scan_is_named_and_the_others_stay_chosen(town: 
 async def test_without_javascript_it_is_filed_by_the_account_that_the_counter_proved(
     town: Town, visitors: Visitors
 ) -> None:
-    earlier, plain = (
-        Driver(town.stage, load(PROCEDURE, "refused")[1]),
-        Visitors(visitors.browser, town.url, {"java_script_enabled": False}),
-    )
-    now = (await town.system.nodes["intake"].clock.now()).astimezone(town.stage.published.edition.days.zone)
-    await earlier.settled(await earlier.register(CaseAct(do="register", at=f"{now:%F %R}")))
-    plain.numbers["applicant"] = earlier.applicant.number
-    async with plain.page("applicant", PHONE) as page:
+    number, plain = town.newcomer(), Visitors(visitors.browser, town.url, {"java_script_enabled": False})
+    async with plain.page("clerk", PHONE) as page:
         await page.goto(f"/services/{PROCEDURE}")
-        await fill(page, plain, earlier.applicant.number)
+        await page.click("[data-command=give-first-code]")
+        await Walker(plain, PHONE, Hands(), {"numeric": number}).fill(page.locator("main form"))
+        await page.click("main form button")
+        code = await page.locator(".code").inner_text()
+    async with plain.page("", PHONE) as page:
+        await page.goto("/password")
+        for name, typed in (("number", number), ("code", code), ("password", "үйден беремін")):
+            await page.fill(f"[name={name}]", typed)
+        await page.click("main form button")
+        await page.goto(f"/services/{PROCEDURE}")
+        await fill(page, plain, number)
         await page.click("[data-command=file-application]")
         await page.check("[name=consent]")
-        assert "JavaScript" in await page.locator("main").inner_text()
+        assert "JavaScript қосулы болуы керек. Онсыз да ЭЦҚ-сыз" in await page.locator("main").inner_text()
         await page.get_by_role("button", name="ЭЦҚ-сыз қол қою").click()
         await page.wait_for_url("**/cases/*")
     await plain.leave()

@@ -90,7 +90,12 @@ class TestThePageSaysWhatToDo:
             await page.get_by_text("NCALayer не отвечает. Запустите программу").wait_for()
 
     async def test_where_the_visitor_forbade_it(self, far_away: FarAway) -> None:
-        async with at_log_in(far_away) as (context, page):
+        """Somebody listens, so it is the browser that stands between them."""
+
+        async def cancels(_: Any) -> Any:
+            return {"status": True, "body": {}}
+
+        async with listening(far_away, cancels), at_log_in(far_away) as (context, page):
             session = await context.new_cdp_session(page)
             denied = {"permission": {"name": "loopback-network"}, "setting": "denied"}
             await session.send("Browser.setPermission", denied)

@@ -11,6 +11,7 @@ from shared.identity.roles import Grant, Role
 from shared.identity.tokens import Caller
 from tests.intake.counter import BIN, IIN, OTHER_IIN, PREFIX, PROVIDER, Counter
 from tests.intake.home import Visitor
+from tests.intake.test_accounts import EXECUTOR, log_in
 
 
 async def named(counter: Counter, who: Caller) -> str:
@@ -31,6 +32,23 @@ class TestWhoComesForTheFirstTime:
         renewal = (await visitor.log_in(IIN)).json()["renewal"]
         answer = await visitor.counter.client.post(f"{PREFIX}/sessions/renewals", json={"renewal": renewal})
         assert answer.status_code == 200
+
+    async def test_chooses_a_first_password_for_the_phone_and_needs_that_for_the_next(self, visitor: Visitor) -> None:
+        await visitor.caller(IIN)
+        assert (await visitor.get("/accounts/me")).json()["has_password"] is False
+        await visitor.done("/accounts/me/password", {"new": "телефонға арналған"})
+        assert (await log_in(visitor.counter, password="телефонға арналған")).status_code == 200
+        again = await visitor.post("/accounts/me/password", {"new": "басқа біреудікі"})
+        assert again.json()["code"] == "old-password-wrong"
+
+
+async def test_an_official_without_a_password_doesnt_give_themselves_one(visitor: Visitor) -> None:
+    """Whoever finds their desk open would keep the office."""
+    opened = {"number": IIN, "name": "Ерлан Ахметов", "grants": [EXECUTOR]}
+    await visitor.counter.post("/accounts", opened, Role.OPERATOR)
+    await visitor.caller(IIN)
+    refused = await visitor.post("/accounts/me/password", {"new": "басқа біреудікі"})
+    assert refused.json()["code"] == "old-password-wrong"
 
 
 class TestWhoSignsForAnOrganisation:

@@ -9,7 +9,8 @@ from httpx import Response
 
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import verify
-from tests.intake.counter import IIN, OTHER_IIN, PREFIX, PROVIDER, Counter
+from tests.intake.counter import IDEAS, IIN, OTHER_IIN, PREFIX, PROVIDER, Counter
+from tests.intake.home import Visitor
 from tests.intake.test_accounts import EXECUTOR, log_in
 
 CHOSEN = "менің өз құпиясөзім"
@@ -149,3 +150,31 @@ class TestAtTheCounter:
         await counter.official(IIN, Grant(role=Role.EXECUTOR, provider=PROVIDER))
         assert told(await self.given(counter, application)) == (409, "not-at-the-counter")
         assert told(await choose(counter, code)) == NOT_ACCEPTED  # given before they held an office
+
+
+class TestANewcomerWithoutAnEds:
+    async def given(self, counter: Counter, role: Role = Role.CHANCELLERY, **body: Any) -> Response:
+        asked = {"number": IIN, "name": "Асқар Бейсенов", "identity_seen": True, **body}
+        return await counter.post("/accounts/first-codes", asked, role)
+
+    async def test_files_from_home_by_the_code_of_the_counter(self, counter: Counter, visitor: Visitor) -> None:
+        await choose(counter, (await self.given(counter)).json()["code"])
+        visitor.token = (await log_in(counter, password=CHOSEN)).json()["token"]
+        filed = await (await (await visitor.begin()).fill()).file(signs=None)
+        assert (await counter.shown(filed.json()["id"]))["channel"] == "portal"
+
+    async def test_has_it_from_a_clerk_who_has_seen_who_it_is(self, counter: Counter) -> None:
+        assert told(await self.given(counter, identity_seen=False)) == (422, "identity-not-seen")
+        assert told(await self.given(counter, Role.EXECUTOR)) == (403, "wrong-role")
+
+    @pytest.mark.parametrize("why", ["no-newcomer", "not-at-the-counter"])
+    async def test_is_none_with_a_case_or_an_office_and_an_earlier_code_ends(self, counter: Counter, why: str) -> None:
+        earlier, executor = (await self.given(counter)).json()["code"], Grant(role=Role.EXECUTOR, provider=PROVIDER)
+        await (counter.registered() if why == "no-newcomer" else counter.official(IIN, executor))
+        assert (await self.given(counter)).json()["code"] == why
+        assert told(await choose(counter, earlier)) == NOT_ACCEPTED
+
+    async def test_is_offered_one_where_a_service_is_given_from_home(self, counter: Counter) -> None:
+        await counter.registered()
+        commands = (await counter.get(f"/procedures/{IDEAS}/commands")).json()
+        assert [command["name"] for command in commands] == ["register", "give-first-code"]

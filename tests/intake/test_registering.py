@@ -192,7 +192,7 @@ class TestWhenAPackageMayNotBeRegistered:
         assert (field["pointer"], field["what"]) == ("/project/title", "The text is too long, at most 2000 characters")
 
     async def test_a_page_learns_that_a_sum_is_asked_for(self, counter: Counter) -> None:
-        [command] = (await counter.get(f"/procedures/{IDEAS}/commands")).json()
+        [command, _] = (await counter.get(f"/procedures/{IDEAS}/commands")).json()
         fields = command["form"]["properties"]["project"]["properties"]
         assert (fields["amount"]["format"], "format" in fields["title"]) == ("money", False)
 

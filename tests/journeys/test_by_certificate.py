@@ -3,11 +3,13 @@
 import re
 from collections.abc import AsyncIterator
 from dataclasses import replace
+from io import StringIO
 from pathlib import Path
 from typing import Any
 
 import pytest
 import pytest_asyncio
+from rich.console import Console
 from typer.testing import CliRunner
 
 from reglament.cli import app
@@ -18,6 +20,7 @@ from reglament.demo.driver import Driver
 from reglament.demo.people import EXPERTS, PEOPLE
 from reglament.demo.worked_case import instant
 from reglament.demo.worked_cases import load
+from reglament.embedded import running
 from shared.eds.evidence import Evidence
 from shared.eds.notary import Notary
 from shared.papers.enclosed import enclosed_in
@@ -101,6 +104,13 @@ async def test_what_an_official_finds_or_decides_alone_is_signed(
     case = await begun(town, code, "granted")
     await case.play()
     assert signatures_of(await papers_of(case)).items() >= dict.fromkeys(signed, 1).items()
+
+
+async def test_the_case_that_a_new_demonstration_shows_is_signed_by_certificates(town: Town) -> None:
+    """Here nothing else is taken, so it would be interrupted."""
+    terminal = StringIO()
+    await running._show_first(town.url, town.home, Console(file=terminal))
+    assert "interrupted" not in terminal.getvalue()
 
 
 async def test_counter_and_portal_give_the_same_facts_cabinet_and_papers(town: Town) -> None:

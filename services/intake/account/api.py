@@ -7,7 +7,7 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
 
-from services.intake.access import PREFIX, Anybody, ByAnybody, ByOperator, ByOperatorInEarnest
+from services.intake.access import PREFIX, Anybody, ByAnybody, ByChancellery, ByOperator, ByOperatorInEarnest
 from services.intake.account import accounts, certified, commands, devices, erasure, handlers, sessions
 from services.intake.account.login import desk_of, secret_of
 from services.intake.account.shown import (
@@ -208,6 +208,14 @@ async def open_account(request: Request, by: ByOperator, command: commands.OpenA
 async def give_password_code(request: Request, by: ByOperator, command: commands.GivePasswordCode) -> PasswordCodeShown:
     secret = secret_of(request)
     given = await by.perform(handlers.give_password_code, secret, command)
+    return PasswordCodeShown(code=one_time_code(secret, UUID(given.id)), days=handlers.CODE_GOOD_FOR.days)
+
+
+@router.post("/accounts/first-codes", status_code=201, summary="Give a newcomer a one-time code, to file from home")
+async def give_first_code(request: Request, by: ByChancellery, command: commands.GiveFirstCode) -> PasswordCodeShown:
+    """Their account is opened where there is none."""
+    secret = secret_of(request)
+    given = await by.perform(handlers.give_first_code, secret, command)
     return PasswordCodeShown(code=one_time_code(secret, UUID(given.id)), days=handlers.CODE_GOOD_FOR.days)
 
 

@@ -115,6 +115,14 @@ class GiveCodeAtTheCounter(Command):
     representative: bool = Field(False, description="To the representative, not to the applicant")
 
 
+class GiveFirstCode(Command):
+    """To somebody who wants to file from home, has no EDS, and no application here yet."""
+
+    number: Number
+    name: Name
+    identity_seen: bool = Field(description="The clerk has seen who it is")
+
+
 class ChoosePassword(Command):
     """Choose a password with the one-time code of the operator, or of the counter."""
 
@@ -135,7 +143,7 @@ class SetPassword(Command):
 
 
 class ChangePassword(Command):
-    """Choose a new password; who knows the old one may."""
+    """Choose a new password; who knows the old one may, and an applicant who has none yet."""
 
-    old: str = Field(max_length=200, examples=["correct horse battery"])
+    old: str = Field("", max_length=200, examples=["correct horse battery"])
     new: Password

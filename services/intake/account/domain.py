@@ -5,14 +5,16 @@ id of the person, under whose key everything about them is sealed. Who files aga
 """
 
 from datetime import datetime
-from typing import NamedTuple
 from uuid import UUID
 
 from eventsourcing.domain import event
 
+from services.intake.account.first_operator import FirstOperator
+from services.intake.account.password_code import PasswordCode
 from services.intake.account.refusals import (
     AccountErased,
     AlreadyClaimed,
+    NoNewcomer,
     NotAnExecutor,
     NotAtTheCounter,
     StillInOffice,
@@ -23,15 +25,6 @@ from shared.kernel.events import Aggregate, DomainEvent
 from shared.texts.languages import Language
 
 OF_THE_APPLICANT = Grant(role=Role.APPLICANT)
-
-
-class PasswordCode(NamedTuple):
-    """With which the holder chooses a password, once; what is typed is made of the id and the installation's secret.
-    `application`: of the receipt on which it stands, where it was given at the counter."""
-
-    id: UUID
-    until: datetime
-    application: UUID | None = None
 
 
 class Account(Aggregate):
@@ -61,6 +54,7 @@ class Account(Aggregate):
         code: UUID
         until: datetime
         application: UUID | None = None
+        first: bool = False
 
     class Granted(Aggregate.Event):
         grant: Grant
@@ -81,7 +75,7 @@ class Account(Aggregate):
         application: UUID
 
     class Claimed(Aggregate.Event):
-        """With the code of an application, or by certificate."""
+        """With the code of an application; or without any, by certificate or by a first code."""
 
         application: UUID | None = None
 
@@ -122,6 +116,10 @@ class Account(Aggregate):
         """The roles held beside that of an applicant."""
         return tuple(grant.role for grant in self.grants if grant.role != Role.APPLICANT)
 
+    @property
+    def cases(self) -> tuple[UUID, ...]:
+        return *self.lists, *self.applications, *self.represented
+
     # -- rules
 
     def open_anew(self, account: UUID, number: Personal) -> None:
@@ -150,11 +148,21 @@ class Account(Aggregate):
         self._must_be_there()
         if application and self.offices:
             raise NotAtTheCounter
-        self._password_code_given(code, until, application)
+        self._password_code_given(code, until, application, first=False)
+
+    def give_first_code(self, code: UUID, until: datetime) -> None:
+        """Nobody is told of it, so it is for an account that has no case to show. Raises NotAtTheCounter, NoNewcomer."""
+        if self.offices:
+            raise NotAtTheCounter
+        if self.cases:
+            raise NoNewcomer
+        self._password_code_given(code, until, None, first=True)
 
     def takes(self, code: PasswordCode, now: datetime) -> bool:
-        """Whether it still opens the account: no clerk's code does that of somebody who was given an office since."""
-        return now <= code.until and not (code.application and self.offices)
+        """Whether it still opens the account: no clerk's code does that of somebody who was given an office since, and no
+        first one that of somebody who has a case by now."""
+        outgrown = (code.application and self.offices) or (code.first and (self.offices or self.cases))
+        return now <= code.until and not outgrown
 
     def grant(self, grant: Grant) -> None:
         self._must_be_there()
@@ -194,9 +202,9 @@ class Account(Aggregate):
             raise AlreadyClaimed
         self._claimed(application)
 
-    def prove_by_certificate(self) -> None:
-        """Whoever has the certificate is the number's holder, so the cabinet opens without a code. An official's account is for
-        the office until they file something."""
+    def prove(self) -> None:
+        """The number's holder has shown who they are, by a certificate or at the counter, so the cabinet opens without a
+        receipt. An official's account is for the office until they file something."""
         self._must_be_there()
         if not (self.claimed or self.offices):
             self._claimed(None)
@@ -231,8 +239,8 @@ class Account(Aggregate):
         self.credential, self.password_code = credential, None
 
     @event(PasswordCodeGiven)
-    def _password_code_given(self, code: UUID, until: datetime, application: UUID | None) -> None:
-        self.password_code = PasswordCode(code, until, application)
+    def _password_code_given(self, code: UUID, until: datetime, application: UUID | None, first: bool) -> None:
+        self.password_code = PasswordCode(code, until, application, first)
 
     @event(Granted)
     def _granted(self, grant: Grant) -> None:
@@ -262,21 +270,6 @@ class Account(Aggregate):
     def _erased(self) -> None:
         self.erased, self.claimed, self.grants = True, False, ()
         self.credential = self.password_code = None
-
-
-class FirstOperator(Aggregate):
-    """Who came with the installation's code: it is good once, also where two come at once."""
-
-    class Made(Aggregate.Created):
-        account: UUID
-
-    @staticmethod
-    def create_id() -> str:
-        return "first-operator:"
-
-    @event(Made)
-    def __init__(self, account: UUID) -> None:
-        self.account = account
 
 
 STORED: dict[str, type[DomainEvent]] = {

@@ -11,11 +11,13 @@ from services.intake.account.commands import (
     ClaimAccount,
     GiveCodeAtTheCounter,
     GiveContact,
+    GiveFirstCode,
     GivePasswordCode,
     OpenAccount,
     SetPassword,
 )
-from services.intake.account.domain import Account, FirstOperator
+from services.intake.account.domain import Account
+from services.intake.account.first_operator import FirstOperator
 from services.intake.account.grants import must_say_for_whom
 from services.intake.account.refusals import (
     AccountThere,
@@ -71,7 +73,7 @@ async def open_by_certificate(work: UnitOfWork, secret: bytes, number: str, name
     account = await accounts.open_for(work, secret, number)
     if account.name is None:
         account.call(Personal(person=account.account, text=name), language)
-    account.prove_by_certificate()
+    account.prove()
     work.save(account)
     return str(account.account)
 
@@ -147,6 +149,18 @@ async def give_code_at_the_counter(
     return case.subject
 
 
+async def give_first_code(work: UnitOfWork, _: Acting, secret: bytes, command: GiveFirstCode) -> str:
+    """Returns what the code is made of. Raises IdentityNotSeen, NotAtTheCounter, NoNewcomer."""
+    if not command.identity_seen:
+        raise IdentityNotSeen
+    account, code = await accounts.open_for(work, secret, command.number), uuid4()
+    account.give_first_code(code, work.now + CODE_GOOD_FOR)
+    if not account.claimed:
+        account.call(Personal(person=account.account, text=command.name), account.language)
+    work.save(account)
+    return str(code)
+
+
 async def choose_password(work: UnitOfWork, secret: bytes, command: ChoosePassword) -> str:
     """All sessions end. Who filed has proved who they are, so the cabinet opens too. Raises PasswordCodeNotAccepted."""
     account = await accounts.by_number(work, secret, command.number)
@@ -159,6 +173,8 @@ async def choose_password(work: UnitOfWork, secret: bytes, command: ChoosePasswo
     await _set_password(work, account, command.password)
     if (cases := (*account.applications, *account.represented)) and not account.claimed:
         account.claim(cases[-1])
+    if given.first:
+        account.prove()
     work.save(account)
     return str(account.account)
 
@@ -186,9 +202,10 @@ async def become_operator(work: UnitOfWork, secret: bytes, command: BecomeOperat
 
 
 async def change_password(work: UnitOfWork, acting: Acting, command: ChangePassword) -> str:
-    """The session in which it is changed goes on, all others end. Raises OldPasswordWrong."""
+    """The session in which it is changed goes on, all others end. An applicant who came by certificate and has none chooses the
+    first, with which a phone logs in; an official has that from the operator's code. Raises OldPasswordWrong."""
     found = await accounts.by_id(work, acting.account)
-    if not await _knows_password(work, found, command.old):
+    if (found.credential or found.offices) and not await _knows_password(work, found, command.old):
         raise OldPasswordWrong
     must_not_be_guessable(command.new, "/new")
     await _set_password(work, found, command.new)

@@ -90,6 +90,13 @@ class NotAtTheCounter(Refused):
     """Somebody who holds an office gets codes from the operator alone."""
 
 
+class NoNewcomer(Refused):
+    """Who has a case here gets a code in that case, where they are told of it."""
+
+    status = 422
+    field = "/number"
+
+
 class UnknownAccount(NotFound):
     """There is no account with this id."""
 

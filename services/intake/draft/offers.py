@@ -4,8 +4,10 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from services.intake.access import PREFIX
+from services.intake.account.api import give_first_code
 from services.intake.application.household import counted
 from services.intake.application.offers import HOUSEHOLD, POWER_OF_ATTORNEY, documents_form, project_form, settlements
+from services.intake.application.submission import FROM_HOME
 from services.intake.draft import api
 from services.intake.draft.content import asked_from_home
 from services.intake.draft.handlers import Draft
@@ -17,8 +19,11 @@ from shared.web.offers.form import asked_by
 from shared.web.offers.offer import Offer
 
 
-def to_begin(edition: Edition) -> Offer:
-    return Offer("begin-application", api.begin, {}, {"procedure": edition.code})
+def to_begin(edition: Edition) -> Iterator[Offer]:
+    """For the applicant; and for the clerk, what lets somebody without an EDS do so. That is tried with nobody's account."""
+    if FROM_HOME in edition.procedure.channels:
+        yield Offer("begin-application", api.begin, {}, {"procedure": edition.code})
+        yield Offer("give-first-code", give_first_code, {}, example={"identity_seen": False})
 
 
 def offers(draft: Draft, language: Language) -> Iterator[Offer]:

@@ -167,6 +167,12 @@ not-at-the-counter:
     kk: Кодты жүйе операторы береді.
     ru: Код выдаст оператор системы.
     en: The operator of the system gives it.
+no-newcomer:
+  title: {kk: Бұл адамның мұнда ісі бар, ru: У этого лица здесь уже есть дело, en: This person has a case here already}
+  fix:
+    kk: Өтінімін тауып, кодты сол бетте беріңіз. Таба алмасаңыз, кодты жүйе операторы береді.
+    ru: Найдите его заявку и выдайте код на её странице. Если не находите, код выдаст оператор системы.
+    en: Find their application and give the code on its page. If you can't find it, the system's operator gives one.
 represents-themselves:
   title: {kk: Бұл – өтініш берушінің өз нөмірі, ru: Это номер самого заявителя, en: This is the applicant's own number}
   fix:
