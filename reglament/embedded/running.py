@@ -122,6 +122,8 @@ def _chosen(procedure: str, channel: str, case: str, console: Console) -> tuple[
     if one := evaluation.known(procedure):
         return partial(_show_evaluation, one, console), partial(evaluation.differences, one=one)
     published, worked = load(procedure, case, channel)
+    if channel not in (channels := published.edition.procedure.channels):
+        raise UnknownCase(f"{procedure} isn't given by the channel {channel}, only by: {', '.join(channels)}")
     if worked.channel != channel:
         raise UnknownCase(f"the case {case} goes by the channel {worked.channel}: add --channel {worked.channel}")
     shows = partial(_show_case, published=published, worked=worked, console=console)

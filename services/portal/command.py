@@ -13,7 +13,7 @@ from services.portal import eds, session
 from services.portal.case import commands_of, opinions_of, state_of
 from services.portal.cells import mistakes
 from services.portal.forms import Field, body_of, fields_of, keep, mark
-from services.portal.interface import INTAKE, Problem
+from services.portal.interface import INTAKE, Problem, if_shown
 from services.portal.money.pages import ENTITLEMENTS, PAYMENTS
 from services.portal.visit import Visit
 
@@ -194,6 +194,11 @@ async def _refused(
     """The form again, with what was typed."""
     if problem.status == 401:
         return await session.ask(visit, 401, to=back, kept=typed)
+    if "draft" in visit.request.path_params and problem.status in (404, 409):  # another device was faster
+        fresh = await if_shown(_offered(visit))
+        if fresh is None:
+            return visit.to(back)
+        found = fresh
     if problem.key_reused:
         typed = {name: given for name, given in typed.items() if name != "key"}
     status = eds.TOLD_BY_OTHERS.get(problem.told.get("code", ""), problem.status)

@@ -35,9 +35,9 @@ class Problem(Exception):
 
     def about(self, field: str, what: str) -> "Problem":
         """The same of one thing within a field of a form, named to people."""
-        return Problem(
-            self.status, {**self.told, "errors": [{"pointer": field, "what": f"{what}: {self.told['title']}"}]}
-        )
+        how = " ".join(filter(None, map(self.told.get, ("detail", "fix"))))
+        error = {"pointer": field, "what": f"{what}: {self.told['title']}", "how": how, "code": self.told.get("code")}
+        return Problem(self.status, {**self.told, "errors": [error]})
 
     def within(self, group: str) -> "Problem":
         """The same of fields that a form has within a group."""

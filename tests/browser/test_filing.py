@@ -67,13 +67,43 @@ async def test_a_file_that_is_no_scan_is_named_and_the_others_stay_chosen(town: 
         await page.get_by_role("button", name="Өтінім беру").click()
         await page.click("[data-command=give-documents]")
         scans = page.locator("[type=file]")
-        for place, content in enumerate((b"%PDF-1.4", b"PK")):
+        for place, content in enumerate((b"%PDF-1.4", b"")):
             await scans.nth(place).set_input_files({"name": "a.pdf", "mimeType": "application/pdf", "buffer": content})
         await page.click("main form button")
         told, chosen = await page.locator(".errors").inner_text(), await scans.first.input_value()
         await page.context.clear_cookies()
-    assert "Бизнес-жоспар: Файлдың пішімі танылмады" in told
+    assert "Бизнес-жоспар: Файлдың пішімі танылмады. PDF, JPEG немесе PNG" in told
     assert chosen.endswith("a.pdf")
+
+
+async def test_a_wrong_key_and_a_change_on_another_device_are_told_and_it_is_filed_after_all(
+    town: Town, visitors: Visitors
+) -> None:
+    number = town.newcomer()
+    async with visitors.page("", PHONE) as page, visitors.page("", PHONE) as other:
+        await log_in(page, number)
+        await fill(page, visitors, number)
+        await other.goto(page.url.partition("?")[0] + "/give-project")
+        await page.click("[data-command=file-application]")
+        await page.check("[name=consent]")
+        anothers = {"text": (await _to_sign(page))["text"], "whose": {"iin": town.newcomer()}}
+        await page.route(lambda url: url.endswith("?text"), lambda route: route.fulfill(json=anothers), times=1)
+        await page.click("[data-eds]")
+        await page.get_by_text("ЖСН немесе БСН-ге берілген кілтпен қол қойыңыз").wait_for()
+        await other.fill('[name="project.title"]', "Дүкен")
+        await other.click("main form button")
+        await other.locator("[role=status]").wait_for()
+        await page.click("[data-eds]")
+        await page.get_by_text("өтінім өзгерді").wait_for()
+        await page.click("[data-eds]")
+        await page.get_by_role("heading", name="Дүкен").wait_for()
+        await page.context.clear_cookies()
+
+
+async def _to_sign(page: Page) -> dict[str, str]:
+    return await page.locator("main form").evaluate(
+        "async form => (await fetch(form.action + '?text', {method: 'POST', body: new FormData(form)})).json()"
+    )
 
 
 async def test_without_javascript_it_is_filed_by_the_account_that_the_counter_proved(
@@ -91,7 +121,8 @@ async def test_without_javascript_it_is_filed_by_the_account_that_the_counter_pr
         for name, typed in (("number", number), ("code", code), ("password", "үйден беремін")):
             await page.fill(f"[name={name}]", typed)
         await page.click("main form button")
-        await page.goto(f"/services/{PROCEDURE}")
+        await page.get_by_role("link", name="Қызметті таңдау").click()
+        await page.click(f'[href$="{PROCEDURE}"]')
         await fill(page, plain, number)
         await page.click("[data-command=file-application]")
         await page.check("[name=consent]")

@@ -41,7 +41,7 @@ SCHEMA = {
 
 
 class Scan:
-    size = 8
+    filename, size = "plan.pdf", 8
 
 
 async def no_options(_):

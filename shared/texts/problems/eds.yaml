@@ -75,9 +75,9 @@ other-iin:
     ru: Это сертификат другого человека
     en: The certificate is somebody else's
   fix:
-    kk: Осында кірген ЖСН немесе БСН-ге берілген кілтпен қол қойыңыз.
-    ru: Подпишите ключом, выданным на тот ИИН или БИН, с которым вы вошли.
-    en: Sign with the key that was issued for the IIN or BIN with which you logged in.
+    kk: Осында кіретін ЖСН немесе БСН-ге берілген кілтпен қол қойыңыз.
+    ru: Подпишите ключом, выданным на тот ИИН или БИН, с которым вы входите.
+    en: Sign with the key that was issued for the IIN or BIN with which you log in.
 other-bin:
   title:
     kk: Бұл куәлік басқа ұйымдікі

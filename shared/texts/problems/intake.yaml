@@ -264,13 +264,13 @@ power-of-attorney-missing:
     en: "Add the power of attorney to the package."
 draft-changed:
   title:
-    kk: Өтінім басқа құрылғыда өзгертілген
-    ru: Заявку изменили на другом устройстве
-    en: The application was changed on another device
+    kk: Осы уақытта өтінім өзгерді, бәлкім басқа құрылғыда
+    ru: Заявка тем временем изменилась, возможно на другом устройстве
+    en: The application has changed meanwhile, perhaps on another device
   fix:
-    kk: Бетті қайта ашып, қазір не жазылғанын қараңыз.
-    ru: Откройте страницу заново и посмотрите, что в ней теперь.
-    en: Open the page again and see what it says now.
+    kk: Жазылғанын тексеріп, бәрі дұрыс болса, қайта жіберіңіз.
+    ru: Проверьте написанное и, если всё верно, отправьте ещё раз.
+    en: Check what it says, and send it again if that is right.
 draft-incomplete:
   title:
     kk: Өтінім әлі толық емес
