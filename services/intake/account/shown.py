@@ -12,15 +12,15 @@ from shared.texts.languages import Language
 
 class AccountShown(BaseModel):
     """An account; `name` is none for one that was erased or never named. `email`: where letters to an official go.
-    `claimed`: the cabinet was opened. `number`, `has_password`: told to its holder alone."""
+    `claimed`: the cabinet was opened. `number`: told to its holder alone."""
 
     account: UUID
     number: str | None = Field(None, description="IIN or BIN", examples=["900101300017"])
-    has_password: bool | None = None
     name: str | None
     language: Language
     email: str | None
     grants: tuple[Grant, ...]
+    has_password: bool = Field(description="Without one they log in by certificate alone")
     claimed: bool
     erased: bool
 
@@ -78,11 +78,11 @@ def account_shown(account: Account, *, own: bool = False) -> AccountShown:
     return AccountShown(
         account=account.account,
         number=account.number.text if own else None,
-        has_password=account.credential is not None if own else None,
         name=account.name.text if account.name else None,
         language=account.language,
         email=account.email.text if account.email else None,
         grants=account.token_grants,
+        has_password=account.credential is not None,
         claimed=account.claimed,
         erased=account.erased,
     )

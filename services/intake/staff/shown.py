@@ -39,7 +39,6 @@ class PersonShown(AccountShown):
     """An account as the operator and the auditor see it."""
 
     offices: list[OfficeShown]
-    has_password: bool = Field(description="Without one they can't log in yet")
     applications: list[Filed] = Field(description="What they have filed, or others for them")
     named_in: list[Filed] = Field(description="Where they act for another, or stand on a list")
 
@@ -73,7 +72,6 @@ def person_shown(
     return PersonShown(
         **dict(account_shown(account)),
         offices=offices_shown(account.grants, titles, language),
-        has_password=account.credential is not None,
         applications=[case for case in cases if case.id in account.applications],
         named_in=[case for case in cases if case.id not in account.applications],
     )
