@@ -40,10 +40,10 @@ def playing(pid: int, played: Play, count: int) -> Side:
     return side
 
 
-def costs(scale: Scale, beside: str, *goals: Goal) -> list[Line]:
+def costs(scale: Scale, beside: str, *goals: Goal, earlier: Goal | None = None) -> list[Line]:
     """The lines of what a command costs, beside that and beside the earlier release that was asked for."""
     lines = [Line(_cost(n), "ms", goal, beside=beside) for n, goal in zip(AT_ONCE, goals, strict=True)]
-    return lines + [Line(_cost(n), "ms", beside=scale.beside) for n in AT_ONCE if scale.beside]
+    return lines + [Line(_cost(n), "ms", earlier or Goal(), beside=scale.beside) for n in AT_ONCE if scale.beside]
 
 
 def _cost(at_once: int) -> str:

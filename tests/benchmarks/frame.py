@@ -8,6 +8,7 @@ from statistics import median
 
 Side = Callable[[], Awaitable[Mapping[str, float]]]
 """One round of one side: a value for each measure."""
+FIRST_RELEASE = "d7efafa"
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +28,10 @@ class Scale:
 
     def count(self, whole: int, quick: int) -> int:
         return quick if self.quick else whole
+
+    def beside_the_first(self, goal: "Goal") -> "Goal":
+        """Goals beside an earlier release were set beside the first one."""
+        return goal if self.beside == FIRST_RELEASE else Goal()
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,7 +5,7 @@ from asyncio.subprocess import DEVNULL
 from contextlib import AsyncExitStack
 from pathlib import Path
 
-from tests.benchmarks.frame import FLOOR, Line, Report, Scale, note
+from tests.benchmarks.frame import FLOOR, Goal, Line, Report, Scale, note
 from tests.benchmarks.postgres import home
 from tests.benchmarks.processes import cpu_by_name, started
 from tests.benchmarks.releases import CHECKOUT, released
@@ -26,7 +26,9 @@ async def _idle(stack: AsyncExitStack, release: Path) -> int:
 
 async def measure(scale: Scale) -> Report:
     settled, seconds = scale.of(60, 5), scale.of(30, 5)
-    line = Line(MEASURE, "ms a second", beside=scale.beside or FLOOR)
+    line = Line(
+        MEASURE, "ms a second", scale.beside_the_first(Goal(0.6, 0.3, fewer=True)), beside=scale.beside or FLOOR
+    )
     async with AsyncExitStack() as stack:
         pids = [await _idle(stack, CHECKOUT)]
         if scale.beside:

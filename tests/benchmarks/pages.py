@@ -38,7 +38,7 @@ class Watched(httpx.AsyncClient):
 
 
 async def measure(scale: Scale) -> Report:
-    lines = {name: Line(title, "ms", Goal(2, 1.5, fewer=True)) for name, title in MEASURED.items()}
+    lines = {name: Line(title, "ms", Goal(2, 1.3, fewer=True)) for name, title in MEASURED.items()}
     slowest = Line("the slowest of them, whole", "ms", Goal(300, 150, fewer=True))
     with home() as folder:
         async with installed("embedded", None, folder) as town, Watched(base_url=town.url, timeout=60) as interface:

@@ -45,7 +45,7 @@ def _sides(
 
 async def measure(scale: Scale) -> Report:
     wanted = scale.count(1_000_000, 20_000)
-    line = Line("rebuild", "facts/s", Goal(0.2, 0.5))
+    line = Line("rebuild", "facts/s", Goal(0.3, 0.45))
     with server() as postgres:
         async with town(postgres) as at_work:
             application = await at_work.case()

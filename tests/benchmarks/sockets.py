@@ -62,7 +62,11 @@ class Readers:
 
 async def measure(scale: Scale) -> Report:
     amount = scale.count(8000, 500)
-    lines = [Line("open", "sockets/s"), Line("a change each", "frames/s"), Line(LINES[2], "sockets/s", Goal(0.5, 0.8))]
+    lines = [
+        Line("open", "sockets/s"),
+        Line("a change each", "frames/s", Goal(0.12, 0.2)),
+        Line(LINES[2], "sockets/s", Goal(0.5, 0.8)),
+    ]
     counts = [Line("missed", "frames", Goal(0, 0, fewer=True)), Line("sent away", "sockets")]
     with server() as postgres:
         async with AsyncExitStack() as stack, town(postgres) as at_work:
