@@ -5,11 +5,12 @@ from uuid import UUID
 import pytest
 
 from services.notification.main import notification_app
-from services.notification.queues import live
+from services.notification.queues import live, mine
 from shared.identity.roles import Role
 from shared.web.live import LiveSettings
 from tests.notification.conftest import KEY, SECRET, token
 from tests.support.sockets import closed, frame, watching
+from tests.support.waiting import eventually
 
 ERLAN = UUID(int=93)
 PATH = "/api/notification/v1/work/live"
@@ -31,6 +32,22 @@ async def test_it_comes_at_once_and_again_when_something_new_waits(app, story):
         while "ping" in page:
             page = await frame(socket)
     assert (page["counts"]["all"], page["items"][0]["title"]) == (1, "Проверка документов")
+
+
+async def test_what_comes_while_it_is_counted_is_neither_counted_nor_listed(app, story, house, monkeypatch):
+    count_work = mine.count_work
+
+    async def overtaken(*asked):
+        counted = await count_work(*asked)
+        monkeypatch.setattr(mine, "count_work", count_work)
+        await story.registered()
+        await eventually(lambda: house.node.log.pool.fetchval("select exists(select from views.queue)"))
+        return counted
+
+    monkeypatch.setattr(mine, "count_work", overtaken)
+    async with watching(app, PATH, token=token(ERLAN, Role.EXECUTOR)) as socket:
+        page = await frame(socket)
+    assert (page["counts"]["all"], page["items"]) == (0, [])
 
 
 async def test_where_nothing_changes_there_is_a_sign_of_life(app):

@@ -27,13 +27,14 @@ async def my_work(
     colleagues = await absent(work.log, caller.account, now)
     desk = desk_of(caller.account, caller.grants, colleagues, sittings=False)
     theirs = of_colleagues(caller.grants, colleagues)
-    counts = await count_work(work.log, desk, now, day_ends)
-    for_them = (await count_work(work.log, theirs, now, day_ends)).every if colleagues else 0
     asked = theirs if part == "colleagues" else desk
     after = decode_cursor(cursor, tuple[AwareDatetime, str, str, str]) if cursor else None
     first = (now, "", "", "") if part == "today" else BEGINNING
     until = {"overdue": now, "today": day_ends}.get(part, AFTER_ALL)
-    rows = await open_work(work.log, asked, after or first, until, limit + 1)
+    async with work.log.pool.acquire() as store, store.transaction(isolation="repeatable_read", readonly=True):
+        counts = await count_work(store, desk, now, day_ends)
+        for_them = (await count_work(store, theirs, now, day_ends)).every if colleagues else 0
+        rows = await open_work(store, asked, after or first, until, limit + 1)
     return MyWork(
         items=await work_shown(work, rows[:limit], language),
         next=place_of(rows[limit - 1]) if len(rows) > limit else None,
