@@ -76,7 +76,7 @@ async def test_an_act_that_begins_next_month_is_set_up_now():
     ahead = ACT | {"figures": [], "procedures": [PROCEDURE | {"in_force": False}]}
     visitor, _ = operator(**WELL | {"acts": today([ahead])})
     text = (await visitor.get("/system", headers=RUSSIAN)).text
-    assert ("Приём заявок не объявлен" in text, "с 1 февраля 2027" in text) == (True, True)
+    assert ("Приём заявок не объявлен" in text, "вступит в силу: 1 февраля 2027" in text) == (True, True)
     assert "Выбрать регламент" not in text
 
 
