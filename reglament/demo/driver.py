@@ -7,6 +7,7 @@ from reglament.demo.people import BALLOT, EXPERTS, HANDLES, MEMBERS
 from reglament.demo.playing import Playing
 from reglament.demo.stage import scan
 from reglament.demo.worked_case import CaseAct
+from shared.procedure.gives import MCI
 from shared.procedure.kinds import PARTY_ROLES
 
 
@@ -131,8 +132,14 @@ class Driver(Playing):
         return await self.do(self.by("inquire"), f"/api/expertise/v1/applications/{self.application}/inquiries", asked)
 
     async def compute_income(self, act: CaseAct) -> str:
-        """Of the two in the household one earns: little enough, or far too much."""
-        earned = {"0": "60000.00" if act.outcome == "positive" else "900000.00", "1": "0"}
+        """Of the two in the household one earns: little enough, or far too much, whatever the act's threshold."""
+        means = self.stage.published.edition.procedure.means
+        assert means
+        little = 0 if means.at_most.of == MCI else means.at_most.percent * means.months * 1000 // 3
+        earned = {
+            "0": str(little if act.outcome == "positive" else means.at_most.percent * means.months * 5000),
+            "1": "0",
+        }
         found = {"incomes": earned, "findings": "Үш айдағы табыс туралы анықтамалар бойынша."}
         return await self.sign(
             self.by("compute-income"), f"/api/expertise/v1/applications/{self.application}/income", found

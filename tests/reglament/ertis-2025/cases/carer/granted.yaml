@@ -2,6 +2,7 @@ title: {kk: "Күтім", ru: "Уход", en: "Care, granted"}
 channel: paper
 acts:
   - {do: register, receipt: "2025-04-07 10:00", at: "2025-04-07 10:10"}
+  - {do: compute-income, at: "2025-04-08 10:00", outcome: positive}
   - {do: determine, at: "2025-04-11 10:00", outcome: granted}
 expect:
   outcome: assistance

@@ -2,7 +2,8 @@ title: {kk: "Күтім", ru: "Уход", en: "Care, refused"}
 channel: paper
 acts:
   - {do: register, receipt: "2025-04-07 10:00", at: "2025-04-07 10:10"}
-  - {do: determine, at: "2025-04-11 10:00", outcome: refused, ground: no-care}
+  - {do: compute-income, at: "2025-04-08 10:00", outcome: negative}
+  - {do: determine, at: "2025-04-11 10:00", outcome: refused, ground: income}
 expect:
   outcome: refused
   actions:
