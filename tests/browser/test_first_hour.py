@@ -67,7 +67,7 @@ async def employed(page: Page) -> str:
 async def registered(page: Page) -> None:
     await page.locator("main .button").click()
     await follow(page, SERVICE)
-    await page.locator("main .button").click()
+    await follow(page, "Take an application")
     for choice in ("[value=entrepreneur]", "[name='applicant.language'][value=kk]", "[name=consent]"):
         await page.check(choice)
     for sheets in await page.locator("[name$='.sheets']").all():
