@@ -20,10 +20,11 @@ from shared.contracts.personal import Personal
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import issue
 from shared.kernel.follow import cursor
-from shared.kernel.log import Log, NewRow, copy
+from shared.kernel.log import Log, NewRow
 from shared.kernel.node import Node
 from shared.kernel.vault import Vault, office_of
 from shared.procedure.editions import Published, load_all
+from shared.transport.entering import copy
 from tests.support.stores import FixedClock
 from tests.support.waiting import eventually
 

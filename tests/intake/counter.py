@@ -14,8 +14,9 @@ from httpx import ASGITransport, AsyncClient, Response
 from shared.contracts.commission import ApplicationScheduled, SittingScheduled
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import issue
-from shared.kernel.log import NewRow, copy
+from shared.kernel.log import NewRow
 from shared.kernel.node import Node
+from shared.transport.entering import copy
 
 SECRET = b"a secret of the tests"
 PREFIX = "/api/intake/v1"

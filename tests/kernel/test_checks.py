@@ -5,9 +5,10 @@ import pytest
 from shared.kernel.checks.chains import Link, chains
 from shared.kernel.checks.copies import Fact, Version, section
 from shared.kernel.checks.difference import Wrong
-from shared.kernel.log import Log, copy
+from shared.kernel.log import Log
 from shared.kernel.vault import Vault
 from shared.transport.copying import copied
+from shared.transport.entering import copy
 from tests.kernel.samples import noted, open_loan, put, renew_loan, whole, work_on
 
 TITLES = ("abai", "auezov", "mukagali")

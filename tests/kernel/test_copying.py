@@ -9,10 +9,10 @@ from uuid import uuid4
 import asyncpg
 import pytest
 
-from shared.kernel.log import COPY, Forked, Log, NewRow, Row, copy
+from shared.kernel.log import Log, NewRow, Row
 from shared.kernel.vault import Vault
 from shared.transport.copying import copied, copying
-from shared.transport.entering import COPY_LOCK, enter
+from shared.transport.entering import COPY, COPY_LOCK, Forked, copy, enter
 from shared.transport.parked import Seal, parked
 from tests.kernel.samples import noted, open_loan, put, renew_loan, row, whole, work_on
 from tests.support.waiting import beside, eventually

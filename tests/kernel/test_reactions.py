@@ -10,10 +10,11 @@ import pytest
 
 from shared.kernel import held
 from shared.kernel.follow import Effect, Moved, Waiting, cursor
-from shared.kernel.log import PUBLIC, Conflict, Log, Row, copy
+from shared.kernel.log import PUBLIC, Conflict, Log, Row
 from shared.kernel.reactions import Reaction, Reactor
 from shared.kernel.vault import Vault
 from shared.kernel.work import UnitOfWork
+from shared.transport.entering import copy
 from tests.kernel.samples import (
     MARCH_2019,
     Loan,

@@ -17,10 +17,11 @@ from shared.eds.pen import Pen
 from shared.eds.trust import NOBODY
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import Caller
-from shared.kernel.log import Log, NewRow, copy
+from shared.kernel.log import Log, NewRow
 from shared.kernel.vault import Keys, Vault
 from shared.papers.press import Press
 from shared.procedure.editions import Published, load_all
+from shared.transport.entering import copy
 
 WATERMARK = "insert into watermarks(source, at) values($1, $2) on conflict (source) do update set at = excluded.at"
 PROCEDURE = "karaganda-2019/new-business-ideas"

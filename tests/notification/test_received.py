@@ -14,7 +14,8 @@ from shared.contracts.common import PublicFact
 from shared.contracts.people import ListedPerson, PeopleGranted, PeopleListed, part_of
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
-from shared.kernel.log import NewRow, copy
+from shared.kernel.log import NewRow
+from shared.transport.entering import copy
 from tests.notification.conftest import KEY, SECRET, House, token
 
 AT = datetime(2016, 4, 20, 5, tzinfo=UTC)
