@@ -41,6 +41,12 @@ class TestWhoComesForTheFirstTime:
         again = await visitor.post("/accounts/me/password", {"new": "басқа біреудікі"})
         assert again.json()["code"] == "old-password-wrong"
 
+    async def test_chooses_no_first_password_after_logging_out(self, visitor: Visitor) -> None:
+        await visitor.caller(IIN)
+        await visitor.post("/sessions/current/end", {})
+        late = await visitor.post("/accounts/me/password", {"new": "басқа біреудікі"})
+        assert (late.status_code, late.json()["code"]) == (401, "session-over")
+
 
 async def test_an_official_without_a_password_doesnt_give_themselves_one(visitor: Visitor) -> None:
     """Whoever finds their desk open would keep the office."""

@@ -75,6 +75,15 @@ class TestADraft:
             there.append({scans[row["digest"]] for row in kept if row["digest"] in scans})
         assert there == [{*NEEDED, "never attached"}, set(stay)]
 
+    async def test_takes_no_scan_along_that_was_brought_to_the_counter_since(self, visitor: Visitor) -> None:
+        scan, node = b"%PDF-1.7 a plan", visitor.counter.node
+        digest = (await (await visitor.begin()).upload(scan)).json()["id"]
+        await visitor.done("end", {})
+        await node.log.pool.execute("update draft_scans set seen = now() - interval '25 hours'")
+        await visitor.counter.upload(scan)
+        await forget_scans(node)
+        assert await node.log.pool.fetchval("select count(*) from documents where digest = $1", digest) == 1
+
     async def test_is_nobody_elses(self, visitor: Visitor) -> None:
         await visitor.begin()
         await visitor.caller(OTHER_IIN)

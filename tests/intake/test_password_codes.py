@@ -1,15 +1,18 @@
 """The operator's one-time code, with which somebody chooses a password that nobody else knows."""
 
 from datetime import timedelta
+from functools import partial
 from typing import Any
 from uuid import uuid4
 
 import pytest
 from httpx import Response
 
+from services.intake.account.handlers import open_by_certificate
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import verify
-from tests.intake.counter import IDEAS, IIN, OTHER_IIN, PREFIX, PROVIDER, Counter
+from shared.kernel.work import SYSTEM
+from tests.intake.counter import IDEAS, IIN, OTHER_IIN, PREFIX, PROVIDER, SECRET, Counter
 from tests.intake.home import Visitor
 from tests.intake.test_accounts import EXECUTOR, log_in
 
@@ -173,6 +176,18 @@ class TestANewcomerWithoutAnEds:
         await (counter.registered() if why == "no-newcomer" else counter.official(IIN, executor))
         assert (await self.given(counter)).json()["code"] == why
         assert told(await choose(counter, earlier)) == NOT_ACCEPTED
+
+    async def test_is_none_who_has_a_password_and_keeps_it(self, counter: Counter) -> None:
+        await choose(counter, (await self.given(counter)).json()["code"])
+        assert told(await self.given(counter)) == (422, "account-in-use")
+        assert (await log_in(counter, password=CHOSEN)).is_success
+
+    async def test_is_none_who_came_by_certificate_and_an_earlier_code_ends(self, counter: Counter) -> None:
+        earlier = (await self.given(counter)).json()["code"]
+        comes = partial(open_by_certificate, secret=SECRET, number=IIN, name="Асқар Бейсенов", language="kk")
+        await counter.node.perform(comes, SYSTEM)
+        assert told(await choose(counter, earlier)) == NOT_ACCEPTED
+        assert told(await self.given(counter)) == (422, "account-in-use")
 
     async def test_is_offered_one_where_a_service_is_given_from_home(self, counter: Counter) -> None:
         await counter.registered()

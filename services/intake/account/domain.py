@@ -13,6 +13,7 @@ from services.intake.account.first_operator import FirstOperator
 from services.intake.account.password_code import PasswordCode
 from services.intake.account.refusals import (
     AccountErased,
+    AccountInUse,
     AlreadyClaimed,
     NoNewcomer,
     NotAnExecutor,
@@ -151,17 +152,20 @@ class Account(Aggregate):
         self._password_code_given(code, until, application, first=False)
 
     def give_first_code(self, code: UUID, until: datetime) -> None:
-        """Nobody is told of it, so it is for an account that has no case to show. Raises NotAtTheCounter, NoNewcomer."""
+        """Nobody is told of it, so it is for an account with nothing to show: no case, and nobody who ever came in and may
+        have left a draft. Raises NotAtTheCounter, NoNewcomer, AccountInUse."""
         if self.offices:
             raise NotAtTheCounter
         if self.cases:
             raise NoNewcomer
+        if self.claimed or self.credential:
+            raise AccountInUse
         self._password_code_given(code, until, None, first=True)
 
     def takes(self, code: PasswordCode, now: datetime) -> bool:
         """Whether it still opens the account: no clerk's code does that of somebody who was given an office since, and no
-        first one that of somebody who has a case by now."""
-        outgrown = (code.application and self.offices) or (code.first and (self.offices or self.cases))
+        first one that of somebody who has a case by now, or has come by certificate."""
+        outgrown = (code.application and self.offices) or (code.first and (self.offices or self.cases or self.claimed))
         return now <= code.until and not outgrown
 
     def grant(self, grant: Grant) -> None:

@@ -28,6 +28,7 @@ FORGET = "with scans as (delete from draft_scans where account = $1) delete from
 NOTE_SCAN = (
     "insert into draft_scans(account, digest) values($1, $2) on conflict (account, digest) do update set seen = now()"
 )
+LEAVE_SCAN = "delete from draft_scans where account = $1 and digest = $2"
 
 
 class KeptDraft(NamedTuple):
@@ -73,6 +74,11 @@ async def handed_in(pool: Any) -> list[tuple[UUID, UUID]]:
 async def note_scan(pool: Any, account: UUID, digest: str) -> None:
     """So that it is deleted unless it is filed."""
     await pool.execute(NOTE_SCAN, account, digest)
+
+
+async def leave_scan(pool: Any, account: UUID, digest: str) -> None:
+    """It stays, whatever becomes of the draft that it came for."""
+    await pool.execute(LEAVE_SCAN, account, digest)
 
 
 async def discard(pool: Any, draft: UUID, account: UUID) -> None:

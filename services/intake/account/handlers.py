@@ -150,13 +150,12 @@ async def give_code_at_the_counter(
 
 
 async def give_first_code(work: UnitOfWork, _: Acting, secret: bytes, command: GiveFirstCode) -> str:
-    """Returns what the code is made of. Raises IdentityNotSeen, NotAtTheCounter, NoNewcomer."""
+    """Returns what the code is made of. Raises IdentityNotSeen, NotAtTheCounter, NoNewcomer, AccountInUse."""
     if not command.identity_seen:
         raise IdentityNotSeen
     account, code = await accounts.open_for(work, secret, command.number), uuid4()
     account.give_first_code(code, work.now + CODE_GOOD_FOR)
-    if not account.claimed:
-        account.call(Personal(person=account.account, text=command.name), account.language)
+    account.call(Personal(person=account.account, text=command.name), account.language)
     work.save(account)
     return str(code)
 
@@ -203,10 +202,13 @@ async def become_operator(work: UnitOfWork, secret: bytes, command: BecomeOperat
 
 async def change_password(work: UnitOfWork, acting: Acting, command: ChangePassword) -> str:
     """The session in which it is changed goes on, all others end. An applicant who came by certificate and has none chooses the
-    first, with which a phone logs in; an official has that from the operator's code. Raises OldPasswordWrong."""
+    first, with which a phone logs in; an official has that from the operator's code. Raises OldPasswordWrong,
+    SessionOver."""
     found = await accounts.by_id(work, acting.account)
     if (found.credential or found.offices) and not await _knows_password(work, found, command.old):
         raise OldPasswordWrong
+    if not found.credential:  # the session is the only proof, and a token outlives it
+        await sessions.account_of(work.log.pool, acting.caller.session)
     must_not_be_guessable(command.new, "/new")
     await _set_password(work, found, command.new)
     await sessions.trust(work.log.pool, found.account, acting.caller.session, found.credential)

@@ -97,6 +97,13 @@ class NoNewcomer(Refused):
     field = "/number"
 
 
+class AccountInUse(Refused):
+    """Its holder has a password, or came by certificate."""
+
+    status = 422
+    field = "/number"
+
+
 class UnknownAccount(NotFound):
     """There is no account with this id."""
 

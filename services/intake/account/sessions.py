@@ -69,7 +69,7 @@ def named_by(key: Ed25519PrivateKey, text: str) -> tuple[UUID, int]:
     raise SessionOver
 
 
-async def account_of(pool: Any, session: UUID) -> UUID:
+async def account_of(pool: Any, session: UUID | None) -> UUID:
     """Raises SessionOver."""
     if account := await pool.fetchval(ACCOUNT, session):
         return UUID(str(account))

@@ -4,10 +4,11 @@ from collections.abc import Iterator, Sequence
 from uuid import UUID
 
 from services.intake.application.commands import RegisterApplication, RelativeGiven
-from services.intake.application.refusals import HouseholdNotAsked, NamedTwice
+from services.intake.application.refusals import HouseholdNotAsked, NamedTwice, NotOfTheHousehold
 from services.intake.application.registration import Registration, RelativeFiled
 from shared.contracts.personal import Personal
 from shared.identity.digests import mark_of
+from shared.identity.number import warning
 from shared.procedure.format import Procedure
 from shared.refusal import Refused
 
@@ -18,13 +19,15 @@ def counted(procedure: Procedure) -> bool:
 
 
 def against(relatives: Sequence[RelativeGiven], applicant: str, procedure: Procedure) -> Iterator[Refused]:
-    """What isn't asked isn't kept, and nobody lives there twice. `applicant`: their number."""
+    """What isn't asked isn't kept, and no organisation lives there, nor anybody twice. `applicant`: their number."""
     if relatives and not counted(procedure):
         yield HouseholdNotAsked()
     known = {applicant}
     for place, relative in enumerate(relatives):
         if relative.number in known:
             yield NamedTwice().about(f"/household/{place}/number")
+        elif warning(relative.number, "legal-entity") is None:
+            yield NotOfTheHousehold().about(f"/household/{place}/number")
         known.add(relative.number)
 
 

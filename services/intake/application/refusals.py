@@ -97,6 +97,13 @@ class HouseholdNotAsked(Refused):
     field = "/household"
 
 
+class NotOfTheHousehold(Refused):
+    """A BIN is given for a member of the household, which would lower the income per head."""
+
+    status = 422
+    field = "/household"
+
+
 class NamedTwice(Refused):
     """The same person is named more than once in a household."""
 

@@ -6,7 +6,7 @@ whose key the scan is sealed under. Once there is an application, that says whos
 
 from uuid import UUID
 
-from services.intake.account import accounts
+from services.intake.account import accounts, drafts
 from services.intake.account.refusals import UnknownAccount
 from shared.case.read_case import case_of
 from shared.case.readers import must_see
@@ -36,6 +36,8 @@ async def keep_document_for(work: UnitOfWork, acting: Acting, application: UUID,
 
 
 async def kept_for(work: UnitOfWork, person: UUID, content: bytes) -> str:
-    """Its digest."""
+    """Its digest. The same bytes may be left of a draft, and mustn't be deleted with that before a command names them."""
     await work.learn_persons([person])
-    return (await documents.keep(work.log.pool, work.keys, person, content)).digest
+    digest = (await documents.keep(work.log.pool, work.keys, person, content)).digest
+    await drafts.leave_scan(work.log.pool, person, digest)
+    return digest

@@ -173,6 +173,12 @@ no-newcomer:
     kk: Өтінімін тауып, кодты сол бетте беріңіз. Таба алмасаңыз, кодты жүйе операторы береді.
     ru: Найдите его заявку и выдайте код на её странице. Если не находите, код выдаст оператор системы.
     en: Find their application and give the code on its page. If you can't find it, the system's operator gives one.
+account-in-use:
+  title: {kk: Бұл адамның мұнда кабинеті бар, ru: У этого лица здесь уже есть кабинет, en: This person has a cabinet here already}
+  fix:
+    kk: Ол өз құпиясөзімен немесе ЭЦҚ-мен кіреді. Құпиясөзін ұмытса, кодты жүйе операторы береді.
+    ru: Вход — по своему паролю или с ЭЦП. Если пароль забыт, код выдаст оператор системы.
+    en: They log in with their password or their EDS. If the password is forgotten, the system's operator gives a code.
 represents-themselves:
   title: {kk: Бұл – өтініш берушінің өз нөмірі, ru: Это номер самого заявителя, en: This is the applicant's own number}
   fix:
@@ -234,6 +240,12 @@ unit-missing:
 household-not-asked:
   title: {kk: Бұл қызметте отбасы құрамы сұралмайды, ru: В этой услуге состав семьи не спрашивают, en: This service doesn't ask who lives with the applicant}
   fix: {kk: Отбасы мүшелерін алып тастаңыз., ru: Уберите членов семьи., en: Leave them out.}
+not-of-the-household:
+  title: {kk: Бұл – ұйымның нөмірі, ru: Это номер организации, en: This is an organisation's number}
+  fix:
+    kk: Отбасы мүшесінің ЖСН-ін жазыңыз.
+    ru: Укажите ИИН члена семьи.
+    en: Enter the IIN of the member of the household.
 named-twice:
   title: {kk: Бір адам екі рет аталған, ru: Один человек назван дважды, en: The same person is named twice}
   fix:
