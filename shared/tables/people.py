@@ -20,7 +20,8 @@ _RUNNING = re.compile(r"[0-9\s.)]+")
 _ACCOUNT = re.compile(r"KZ[0-9]{5}[0-9A-Z]{13}")
 _LATIN = str.maketrans("АВЕКМНОРСТУХІ", "ABEKMHOPCTYXI")
 """Cyrillic letters that were typed for the Latin ones that look the same; an account has no others."""
-_NAME = re.compile(r"(?=.*[^\W_])([^\W_]|[-–.,'’ʼ` ])+")
+_NAME = re.compile(r"(?=.*[^\W_])([^\W_]|[-–.,'’` ])+")
+"""No letter may stand among the signs, not ʼ either: what fits both ways is tried both ways, without end."""
 _UNSEEN = re.compile("[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufeff]")
 """Marks without width, which come with what is copied from letters and pages."""
 

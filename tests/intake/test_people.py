@@ -180,6 +180,7 @@ class TestAListIsRefused:
             ("address", "?ара??р", "letters-lost"),
             ("name", "#Н/Д", "no-name"),
             ("name", ".", "no-name"),
+            ("name", "А" + "\N{MODIFIER LETTER APOSTROPHE}" * 60 + "!", "no-name"),
             ("name", "Иванов И.И. (умер)", "no-name"),
             ("name", "Ә" * 201, "string_too_long"),
             ("address", "Ә" * 501, "string_too_long"),
