@@ -10,6 +10,7 @@ import httpx
 import pytest
 
 from services.commission.access import PREFIX
+from services.commission.entitlement.recipient import Recipient
 from shared.identity.roles import Grant, Role
 from shared.kernel.work import UnitOfWork
 from tests.commission.district import NUMBERS, District
@@ -235,6 +236,26 @@ class TestNoMonthIsGivenTwice:
         await overtaken(house.do(HEAD, second, what="long"), lambda: house.do(HEAD, first, what="long"))
         assert await district.pay_list() == [(0, "1000.00")]
 
+    async def test_to_a_relative_of_whom_an_earlier_release_kept_the_claim_alone(
+        self, house: Office, district: District
+    ) -> None:
+        """April 2016 to January 2017 are ten months; the second grant begins in April 2018."""
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(Recipient, "include", lambda *_: None)
+            await house.do(HEAD, f"/determinations/{await district.applied(0, 1)}/grant", what="long")
+        await district.budget("24000.00", 2017)
+        house.clock.at = datetime(2017, 1, 9, 5, tzinfo=UTC)
+        await district.granted(1, "long")
+        assert await district.pay_list() == [(0, "10000.00")]
+
+    async def test_by_taking_back_a_stop_during_a_new_grant(self, house: Office, district: District) -> None:
+        await district.publish(False, once_a_year=None, budget=None)
+        at = f"/entitlements/{await district.granted(0, 'long')}"
+        await house.do(EXECUTOR, f"{at}/stop", ground="moved-away", since="2016-04-15")
+        again = house.do(HEAD, f"/determinations/{await district.applied(0)}/grant", what="long")
+        await overtaken(again, lambda: house.do(EXECUTOR, f"{at}/resumption", ground="moved-away", reason="-"))
+        assert await district.pay_list() == [(0, "1000.00")]
+
     async def test_by_taking_back_a_stop_after_a_new_grant(self, house: Office, district: District) -> None:
         await district.publish(False, once_a_year=None)
         at = f"/entitlements/{await district.granted(0)}"
@@ -325,6 +346,11 @@ async def test_a_ground_of_tomorrow_stops_nothing_today(house: Office, district:
 async def test_a_slip_in_the_year_of_a_stop_is_refused(house: Office, district: District) -> None:
     at = f"/entitlements/{await district.granted(0)}"
     assert await house.refused(EXECUTOR, f"{at}/stop", ground="death", since="2006-04-15") == "before-applying"
+
+
+async def test_a_ground_that_arose_before_applying_is_entered_by_hand(house: Office, district: District) -> None:
+    await house.do(EXECUTOR, f"/entitlements/{await district.granted(0)}/stop", ground="moved-away", since="2016-02-20")
+    assert await district.pay_list() == []
 
 
 async def test_a_return_that_was_mistyped_is_taken_back(house: Office, district: District) -> None:

@@ -1,5 +1,6 @@
 """One entitlement is stopped, or goes on. A ground that is for good is the person's, so it concerns all that they have."""
 
+from datetime import timedelta
 from uuid import UUID
 
 from services.commission.circumstance.handlers import resume_all, stop_all
@@ -16,6 +17,8 @@ from shared.case.refusals import UnknownGround
 from shared.kernel.work import UnitOfWork
 from shared.web.commands import Acting
 
+YEAR = timedelta(days=365)
+
 
 async def stop(work: UnitOfWork, acting: Acting, key: UUID, command: StopPayments) -> str:
     """Raises UnknownGround, NotArisenYet, BeforeApplying."""
@@ -24,7 +27,7 @@ async def stop(work: UnitOfWork, acting: Acting, key: UUID, command: StopPayment
             raise UnknownGround
         if command.since > case.calendar.day_of(work.now):
             raise NotArisenYet
-        if command.since < case.calendar.day_of(case.registered.moments["receipt"]).replace(day=1):
+        if command.since < case.calendar.day_of(case.registered.moments["receipt"]) - YEAR:
             raise BeforeApplying
         entitlement.stop(command.ground, command.since, acting.account, work.now, case.calendar.zone)
     if recipient := await _concerned(work, case, entitlement, command.ground):

@@ -4,11 +4,11 @@ from datetime import date, datetime
 from decimal import Decimal
 
 from services.commission.entitlement.budget import Budget
-from services.commission.entitlement.changing import changing, heed, recipients
+from services.commission.entitlement.changing import changing, heed
 from services.commission.entitlement.claim import Claim
 from services.commission.entitlement.commands import SetBudget
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.earlier import Earlier, counted_from, given_before, marks_of
+from services.commission.entitlement.earlier import Earlier, claims_of, counted_from, given_before, note_with_all
 from services.commission.entitlement.reckoning import giving
 from services.commission.entitlement.refusals import GivenAlready, NoBudget
 from services.commission.entitlement.renewal import Right
@@ -18,7 +18,7 @@ from shared.case.figures import entered_for
 from shared.contracts.commission import Giving, Proposed
 from shared.identity.roles import Role
 from shared.kernel.work import UnitOfWork
-from shared.procedure.gives import Gives, What
+from shared.procedure.gives import Gives
 from shared.web.commands import Acting
 
 
@@ -54,7 +54,8 @@ async def give(
     else:
         entitlement = Entitlement(case.application, given, at, budget_of(case, day.year))
     work.save(entitlement)
-    await _entitle(work, case, what, entitlement)
+    if applicant := await note_with_all(work, case, what):
+        await heed(work, case, entitlement, applicant.circumstances)
     return given
 
 
@@ -64,7 +65,7 @@ async def take_back(work: UnitOfWork, case: Case, gives: Gives, at: datetime) ->
     async with changing(work, entitlement):
         entitlement.annul()
     if gives.once_a_year:
-        for stream in _claimed(case, gives.known(entitlement.gives.what), case.calendar.day_of(at).year).values():
+        for stream in claims_of(case, gives.known(entitlement.gives.what), case.calendar.day_of(at).year).values():
             claim = await work.load(Claim, stream)
             claim.release()
             work.save(claim)
@@ -96,11 +97,6 @@ async def free(work: UnitOfWork, case: Case, gives: Gives, sum_: Decimal, year: 
     work.save(budget)
 
 
-def _claimed(case: Case, what: What, year: int) -> dict[str, str]:
-    """The claims' streams by mark."""
-    return {mark: Claim.create_id(case.registered.procedure, what.code, year, mark) for mark in marks_of(case, what)}
-
-
 def _must_be_new(gives: Gives, given: Giving, before: list[Earlier], year: int) -> None:
     """Raises GivenAlready: this year, under whichever act, or for all the months that it would be for."""
     what = gives.known(given.what)
@@ -112,18 +108,9 @@ def _must_be_new(gives: Gives, given: Giving, before: list[Earlier], year: int) 
         )
 
 
-async def _entitle(work: UnitOfWork, case: Case, what: What, entitlement: Entitlement) -> None:
-    """Everybody whom it is for is written to, so that of two grants at once the second knows of the first."""
-    for mark, recipient in (await recipients(work, case.registered.provider, marks_of(case, what))).items():
-        own = mark == case.registered.applicant.mark
-        (recipient.entitle if own else recipient.include)(case.application)
-        work.save(recipient)
-        await heed(work, case, entitlement, recipient.circumstances if own else ())
-
-
 async def _claim(work: UnitOfWork, case: Case, gives: Gives, given: Giving, year: int) -> None:
     what, registered = gives.known(given.what), case.registered
-    named = _claimed(case, what, year)
+    named = claims_of(case, what, year)
     assert gives.once_a_year
     await work.expect((), named.values())
     for mark, stream in named.items():

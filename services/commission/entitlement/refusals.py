@@ -145,7 +145,7 @@ class NoBankAccount(Refused):
 
 
 class BeforeApplying(Refused):
-    """Nothing was given yet that it could stop from then on: most likely a slip in the year."""
+    """By more than a year: most likely a slip in the year."""
 
     status = 422
     field = "/since"

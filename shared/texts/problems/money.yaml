@@ -39,7 +39,7 @@ sum-changed:
   detail: {kk: "Қазір: {total:money} теңге.", ru: "Теперь это {total:money} тенге.", en: "It is {total:money} tenge now."}
   fix: {kk: "Іс бетінен шешімді қайта ашып, соманы тексеріңіз.", ru: "Откройте решение заново со страницы дела и проверьте сумму.", en: "Open the decision anew from the case's page, and check the sum."}
 before-applying:
-  title: {kk: "Бұл күн өтініш берілген айдан ерте", ru: "Этот день раньше месяца обращения", en: "This day is before the month of the application"}
+  title: {kk: "Бұл күн өтініш берілген күннен бір жылдан астам ерте", ru: "Этот день раньше обращения больше чем на год", en: "This day is more than a year before the application"}
   fix: {kk: "Жылын тексеріңіз. Негіз одан бұрын туындаса, өтініш берілген күнді жазыңыз.", ru: "Проверьте год. Если основание возникло ещё раньше, укажите день обращения.", en: "Check the year. If the ground arose earlier still, enter the day of the application."}
 nothing-returned:
   title: {kk: "Қайтару жазылмаған", ru: "Возврат не записан", en: "No return is recorded"}
