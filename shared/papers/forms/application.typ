@@ -8,7 +8,6 @@
   #v(2mm)
   #strong(said.applicant.name) \ #said.applicant.number.kk / #said.applicant.number.ru \ #said.applicant.phone, #said.applicant.contact
 ])
-#v(6mm)
 #titled([Мемлекеттік қызметке өтінім], [Заявка на оказание государственной услуги])
 
 Маған #named(said.service.kk) мемлекеттік қызметін көрсетуіңізді сұраймын.
