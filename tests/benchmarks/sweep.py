@@ -26,8 +26,8 @@ from tests.benchmarks.town import Town, town
 # The seed's check is due on Wednesday 27 November 2019, 18:30; that of the others, registered a day later, on Thursday.
 DAY, LATER = "2019-11-25T", "2019-11-26T"
 ARM = (
-    "insert into views.queue select (jsonb_populate_record(null::views.queue,"
-    f" $3::jsonb || jsonb_build_object('subject', {uuid_of('application')}::text))).* from generate_series($1::int, $2::int) g"
+    "insert into views.queue select one.* from generate_series($1::int, $2::int) g, jsonb_populate_record(null::views.queue,"
+    f" $3::jsonb || jsonb_build_object('subject', {uuid_of('application')}::text)) one"
 )
 TELL_ALL = (
     "insert into watermarks(source, at) select unnest(array['intake', 'expertise', 'commission']), 'infinity'"
