@@ -86,7 +86,7 @@ WORDS: dict[type[BaseModel], dict[str, str]] = {
         "stops": "ground to stop",
         "recovery": "the return of what was overpaid",
     },
-    gives.Stop: {**SOURCE, **CODED},
+    gives.Stop: {**SOURCE, **CODED, "for_good": "stopping for good"},
     gives.What: {
         **SOURCE,
         **CODED,
