@@ -1,5 +1,6 @@
 """Folding subjects: pure, so that it may be done by several processes."""
 
+import gc
 import multiprocessing
 import os
 import signal
@@ -18,6 +19,9 @@ from shared.kernel.lately import ONCE
 from shared.kernel.log import START, NewRow, Row
 
 NUL = "\\u0000"
+UNCOLLECTED = 500_000
+"""Objects that a helper makes before it looks for garbage. Those of a chunk live until it is folded: looking earlier finds
+nothing, and took a fifth of the time."""
 
 Texts = list[str]
 Fold = Callable[[str, list[Row], Any], list[dict[str, Any]]]
@@ -74,6 +78,7 @@ def fold_carried(fold: Fold, about: Mapping[str, Sequence[tuple[Any, ...]]], con
 def _attend() -> None:
     """End with the process that it helps, however that ends; what is typed at the terminal is for that one."""
     ONCE.set(True)
+    gc.set_threshold(UNCOLLECTED)
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     parent = multiprocessing.parent_process()
     assert parent
