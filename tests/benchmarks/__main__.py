@@ -13,7 +13,7 @@ import uvloop
 from reglament.interpreter import everything_is_loaded
 from shared.telemetry.log import configure_logging
 from tests.benchmarks.frame import Report, Scale
-from tests.benchmarks.machine import machine
+from tests.benchmarks.machine import machine, stolen
 from tests.benchmarks.results import page
 
 ROWS = (
@@ -64,9 +64,11 @@ def _measured(name: str, scale: Scale) -> Report | str:
     try:
         measure = import_module(f"tests.benchmarks.{name}").measure
         everything_is_loaded()  # as in the product's processes
+        begun, before = time.monotonic(), stolen()
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
             report: Report = runner.run(measure(scale))
-            return report
+        report.when += f"; its host gave {(stolen() - before) / (time.monotonic() - begun):.0%} of the cores to others"
+        return report
     except Exception as error:
         traceback.print_exc()
         return f"{name}: not measured ({type(error).__name__})"

@@ -17,6 +17,12 @@ from deploy.postgres.binaries import ENVIRONMENT, binary
 PACKAGES = ("asyncpg", "aiokafka", "fastapi", "uvicorn", "pydantic", "faststream")
 
 
+def stolen() -> float:
+    """Seconds for which the host of a virtual machine has given each of its cores to others since it began."""
+    ticks = int(Path("/proc/stat").read_text().split()[8])
+    return ticks / os.sysconf("SC_CLK_TCK") / (os.cpu_count() or 1)
+
+
 def machine() -> dict[str, str]:
     return {
         "processor": f"{_processor()}, {os.cpu_count()} cores",
