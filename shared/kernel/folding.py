@@ -21,7 +21,7 @@ from shared.kernel.log import START, NewRow, Row
 NUL = "\\u0000"
 UNCOLLECTED = 500_000
 """Objects that a helper makes before it looks for garbage. Those of a chunk live until it is folded: looking earlier finds
-nothing, and took a fifth of the time."""
+nothing, and took a seventh of the time."""
 
 Texts = list[str]
 Fold = Callable[[str, list[Row], Any], list[dict[str, Any]]]

@@ -58,7 +58,7 @@ async def measure(scale: Scale) -> Report:
             facts = await log.pool.fetchval("select count(*) from events where subject is not null")
             await take_turns(1 if wanted > 500_000 else scale.rounds, [line], *_sides(postgres, log, vault, facts))
     return Report(
-        f"Rebuild of the cabinet from {facts:,} facts",
+        f"Rebuild of the cabinet from {wanted:,} facts",
         f"`{GROUPED}`",
         "`Projector(CABINET).rebuild()`: every fact read, its personal fields opened, its body validated, each case folded "
         "by its procedure into the whole state that the cabinet shows, and written beside the live table",

@@ -40,7 +40,7 @@ def ago(minutes: float) -> str:
 
 def given() -> dict[str, Any]:
     """What a clerk types in today."""
-    typed = package(newcomer()).model_dump(mode="json", exclude_none=True)
+    typed = package(newcomer()).model_dump(mode="json", exclude_unset=True)  # earlier releases lack newer fields
     return typed | {"procedure": f"{ACT}/{PROCEDURE}", "receipt": ago(15), "at": ago(12)}
 
 
