@@ -113,7 +113,7 @@ class TestPayments:
         """Paid to May; left on 17 April, known on 20 May: April and May were too much, 2 × 46 449.90."""
         found = monthly()
         found.pay(date(2016, 5, 20), WHO, AT)
-        found.stop("moved-away", date(2016, 4, 17), WHO, AT)
+        found.stop("moved-away", date(2016, 4, 17), WHO, AT, UTC)
         assert found.overpaid == Decimal("92899.80")
         assert found.due(date(2016, 6, 30)) == ()
         found.give_back(Decimal("50000.00"), WHO, AT)
@@ -133,7 +133,7 @@ class TestPayments:
         """Paid for January and February, stopped from February: 46 449.90 were too much, of which 40 000 came back."""
         found = monthly()
         found.pay(date(2016, 2, 1), WHO, AT)
-        found.stop("death", date(2016, 2, 1), WHO, AT)
+        found.stop("death", date(2016, 2, 1), WHO, AT, UTC)
         found.give_back(Decimal("40000.00"), WHO, AT)
         with pytest.raises(ReturnedTooMuch) as refused:
             found.send_back(date(2016, 2, 1), WHY, WHO, AT)
@@ -149,7 +149,7 @@ class TestPayments:
                 found.pay(day, WHO, AT)
                 assert not found.stopped or max({*found.paid} - before) < found.stopped
             elif what == "stop" and not (found.stopped and found.stopped <= day.replace(day=1)):
-                found.stop("death", day, WHO, AT)
+                found.stop("death", day, WHO, AT, UTC)
             elif what == "back" and found.paid:
                 found.send_back(found.paid[0], WHY, WHO, AT)
             assert len(set(found.paid)) == len(found.paid)
@@ -186,8 +186,8 @@ class TestARightForATime:
         with pytest.raises(NothingDue):
             found.pay(date(2027, 3, 25), WHO, AT)
         with pytest.raises(NothingToStop):
-            found.stop("closed", date(2027, 3, 26), WHO, AT)
-        found.stop("closed", date(2025, 5, 20), WHO, AT)
+            found.stop("closed", date(2027, 3, 26), WHO, AT, UTC)
+        found.stop("closed", date(2025, 5, 20), WHO, AT, UTC)
         assert (found.stopped, found.overpaid) == (date(2025, 5, 20), Decimal(0))
 
     @pytest.mark.parametrize(

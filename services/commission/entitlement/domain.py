@@ -3,7 +3,7 @@
 # ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
 
 from collections.abc import Collection
-from datetime import UTC, date, datetime, tzinfo
+from datetime import date, datetime, tzinfo
 from decimal import Decimal
 from typing import NamedTuple
 from uuid import UUID, uuid5
@@ -220,7 +220,7 @@ class Entitlement(Aggregate):
             raise ReturnedTooMuch(owed=f"{self.overpaid:.2f}")
         self._sent_back(month, reason, by, at)
 
-    def stop(self, ground: str, since: date, by: UUID, at: datetime, zone: tzinfo = UTC) -> None:
+    def stop(self, ground: str, since: date, by: UUID, at: datetime, zone: tzinfo) -> None:
         """Raises StoppedAlready, for the same ground and day, and NothingToStop."""
         first = self.stops_from(since, zone)
         if same := self.stop_for(ground, since):
