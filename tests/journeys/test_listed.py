@@ -39,8 +39,12 @@ async def approved(case: Driver) -> None:
         await case.act(act)
 
 
-async def paid(case: Driver) -> dict[str, Any]:
-    return await case.act(case.worked.acts[3])
+async def paid(town: Town, case: Driver) -> dict[str, Any]:
+    """The cabinet may know it before intake, which shows the list and its first part."""
+    state = await case.act(case.worked.acts[3])
+    for subject in (case.application, f"{case.application}:1"):
+        await town.settled(subject)
+    return state
 
 
 async def test_who_is_on_two_lists_is_paid_once_and_the_dead_arent(town: Town) -> None:
@@ -53,7 +57,7 @@ async def test_who_is_on_two_lists_is_paid_once_and_the_dead_arent(town: Town) -
     await executor.command(f"{INTAKE}/applications/{first.application}/people/struck", dead)
     for case in (first, second):
         await approved(case)
-    people = [(await paid(case))["people"] for case in (first, second)]
+    people = [(await paid(town, case))["people"] for case in (first, second)]
     assert [(p["proposed"], p["struck"], p["paid"], p["sum"]) for p in people] == [
         (3, 1, 2, "21210.00"),
         (2, 1, 1, "10605.00"),
@@ -74,7 +78,7 @@ async def test_who_stands_in_one_table_twice_is_paid_once_and_shown_as_a_double(
     shown = await executor.get(f"{INTAKE}/applications/{case.application}/people/repeated")
     assert (shown["people"], shown["repeated"], [line["name"] for line in shown["lines"]]) == (3, 1, ["Бекзат"])
     await approved(case)
-    assert (await paid(case))["people"]["sum"] == "31815.00"
+    assert (await paid(town, case))["people"]["sum"] == "31815.00"
     decision, *_ = await executor.get(f"{COMMISSION}/applications/{case.application}/papers")
     told = words((await executor.file(decision["href"]))[1])
     assert [said in told for said in ("об утверждении списка", "Человек в списке 3", "31 815 ₸")] == [True] * 3
@@ -114,7 +118,7 @@ async def test_whoever_is_given_it_has_a_letter_and_nobody_else(town: Town) -> N
     assert refused.value.status == 404
     await clerk.command(f"{at}/struck", {"number": bekzat[0], "ground": "moved-away"})
     await approved(case)
-    await paid(case)
+    await paid(town, case)
     assert (await clerk.get(at))["letters"] == 1
     _, letters = await clerk.file(f"{at}/letters")
     told = words(letters)
@@ -139,7 +143,7 @@ async def test_who_is_erased_from_a_list_leaves_the_others_readable(town: Town) 
     erased, kept = town.newcomer(), town.newcomer()
     case = await proposed(town, (erased, "Айгүл"), (kept, "Бекзат"))
     await approved(case)
-    await paid(case)
+    await paid(town, case)
     operator = case.stage.operator
     known = {"number": erased, "name": "Айгүл", "grants": [{"role": "applicant"}], "password": PASSWORD}
     account = (await operator.command(f"{INTAKE}/accounts", known))["id"]
@@ -154,7 +158,7 @@ async def test_somebody_on_a_list_sees_what_they_receive_without_having_applied(
     number = town.newcomer()
     case = await proposed(town, (number, "Айгүл Серікқызы"))
     await approved(case)
-    await paid(case)
+    await paid(town, case)
     operator = case.stage.operator
     known = {"number": number, "name": "Айгүл Серікқызы", "grants": [], "password": PASSWORD}
     await operator.command(f"{INTAKE}/accounts", known)
@@ -169,7 +173,7 @@ async def test_who_was_stopped_is_struck_in_everybodys_sight_and_not_erased_whil
     left = town.newcomer()
     case = await proposed(town, (town.newcomer(), "Бекзат"), (left, "Айгүл"))
     await approved(case)
-    await paid(case)
+    await paid(town, case)
     executor, said = await case.stage.as_("executor"), {"number": left, "ground": "moved-away", "since": "2016-04-17"}
     after = (await executor.command(f"{COMMISSION}/payments/sozak-social/circumstances", said))["after"]
     await town.settled(f"{case.application}:1")
@@ -199,7 +203,7 @@ async def test_people_are_read_and_written_to_unit_by_unit(town: Town, monkeypat
     monkeypatch.setattr(InventedApplicant, "list_of_people", lambda _: "\n".join(rows).encode())
     case = await proposed(town, ("", ""))
     await approved(case)
-    await paid(case)
+    await paid(town, case)
     await town.settled(f"{case.application}:2")
     clerk, at = await case.stage.as_("clerk"), f"{INTAKE}/applications/{case.application}/people"
     last = await clerk.get(at, unit=1, page=2)
