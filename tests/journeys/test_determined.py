@@ -226,6 +226,17 @@ class TestASlipInADetermination:
         assert "40\N{NO-BREAK SPACE}000 tenge" in second["text"]
 
 
+async def test_a_payment_that_overtakes_the_notice_is_told_why_it_waits_and_to_come_again(town: Town) -> None:
+    case = await before(town, GREENHOUSE, "notify")
+    executor, path = await case.stage.as_("executor"), f"{COMMISSION}/entitlements/{case.application}/payments"
+    async with town.system.links.cut():
+        await case.notify(case.worked.acts[-1])
+        early = await town.send(executor, path, {})
+    assert (early.status_code, early.json()["code"], early.headers["Retry-After"]) == (409, "not-told-yet", "1")
+    paid = await case.do("executor", path, {})
+    assert [one["sum"] for one in (await case.state(paid))["given"]["payments"]] == ["400000.50"]
+
+
 async def test_whoever_approves_a_list_reads_what_it_comes_to(town: Town) -> None:
     offer = (await offered(await before(town, "sozak-2015/memorial-days", "determine"), "head", COMMISSION))[
         "grant-service"

@@ -24,7 +24,7 @@ from shared.texts.languages import Language
 from tests.journeys.links import Severable
 from tests.support.waiting import PATIENCE
 
-ON_THE_WAY = {"unknown-application", "step-not-open-yet", "not-open-yet", "not-found"}
+ON_THE_WAY = {"unknown-application", "step-not-open-yet", "not-open-yet", "not-told-yet", "not-found"}
 """Codes that a service gives while facts are on their way to it."""
 OF_CASES = ("intake", *READERS["intake"])
 """The services that have to do with cases."""

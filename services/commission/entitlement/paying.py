@@ -14,7 +14,7 @@ from services.commission.entitlement.commands import (
 )
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import payee_of
-from services.commission.entitlement.refusals import NoBankAccount, NothingDue
+from services.commission.entitlement.refusals import NoBankAccount, NotToldYet
 from shared.case.case import Case
 from shared.case.read_case import case_of
 from shared.identity.roles import Role
@@ -25,11 +25,12 @@ from shared.web.commands import Acting
 
 
 async def pay(work: UnitOfWork, acting: Acting, key: UUID, _: RecordPayment) -> str:
-    """Nothing is paid before the applicant was told. Raises NothingDue."""
+    """Nothing is paid before the applicant was told. Raises NothingDue, NotToldYet."""
     async with granted(work, acting, key) as (case, entitlement):
-        if case.progress.ended is None and not entitlement.share:
-            raise NothingDue
-        entitlement.pay(case.calendar.day_of(work.now), acting.account, work.now)
+        today = case.calendar.day_of(work.now)
+        if entitlement.due(today) and not (case.progress.ended or entitlement.share):
+            raise NotToldYet
+        entitlement.pay(today, acting.account, work.now)
     return str(key)
 
 

@@ -91,6 +91,12 @@ class NothingDue(Refused):
     """All that was due by then is paid, or it was stopped."""
 
 
+class NotToldYet(Refused):
+    """The applicant hasn't been told of the decision, or the fact of it is still on its way."""
+
+    wait = 1
+
+
 class NeverPaid(Refused):
     """For this month nothing was paid, so nothing can have come back."""
 

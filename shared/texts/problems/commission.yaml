@@ -356,6 +356,9 @@ less-than-reserved:
 nothing-due:
   title: {kk: Қазір төлейтін ештеңе жоқ, ru: Сейчас нечего выплачивать, en: Nothing is due now}
   fix: {kk: Келесі айды күтіңіз., ru: Дождитесь следующего месяца., en: Wait for the next month.}
+not-told-yet:
+  title: {kk: Өтініш берушіге шешім әлі хабарланған жоқ, ru: Заявителю ещё не сообщили о решении, en: The applicant hasn't been told of the decision yet}
+  fix: {kk: "Алдымен оған хабарлау керек. Жаңа ғана хабарланса, сәлден соң қайталаңыз.", ru: "Сначала его нужно уведомить. Если это только что сделано, повторите чуть позже.", en: "They have to be told first. If that was done just now, try again in a moment."}
 never-paid:
   title: {kk: Бұл ай үшін төлем жасалмаған, ru: За этот месяц не платили, en: Nothing was paid for this month}
   fix: {kk: Басқа айды таңдаңыз., ru: Выберите другой месяц., en: Choose another month.}
