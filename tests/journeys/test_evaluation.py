@@ -96,7 +96,8 @@ class TestAnEvaluation:
     async def test_a_reporter_logs_in_and_sees_the_own_organisation(self, town: Town) -> None:
         there = await evaluated(town)
         await there.imported()
-        first, second, *_ = [o["bin"] for o in (await there.authority.get(there.at("organisations")))["items"]]
+        listed = await there.authority.get(there.at("organisations"), fresh=True)
+        first, second, *_ = [o["bin"] for o in listed["items"]]
         reporter = await _account(town, {"role": "reporter", "body": there.body, "provider": first})
         assert [o["bin"] for o in (await reporter.get(there.at("organisations")))["items"]] == [first]
         at = there.at("organisations", second)
