@@ -286,7 +286,13 @@ def _civil(at: datetime, zone: ZoneInfo) -> str:
 
 
 def because(deadline: Due) -> tuple[Because, ...]:
-    return tuple(Because(code=r.code, params=r.params) for r in deadline.because)
+    return tuple(_because(r.code, *r.params.items()) for r in deadline.because)
+
+
+@lru_cache(10_000)
+def _because(code: str, *params: tuple[str, str]) -> Because:
+    """Most reasons are those of a term, a day or a calendar, the same in many cases."""
+    return Because(code=code, params=dict(params))
 
 
 def reasons(said: Iterable[Because]) -> list[Reason]:

@@ -130,20 +130,19 @@ def _counting(facts: Facts, overtaken: frozenset[Fact]) -> frozenset[Fact]:
     for fact in facts.ordered:
         if fact.step and fact not in overtaken:
             latest[fact.step.step, fact.step.part] = fact
-    newest = {f.id for f in latest.values()}
+    newest = {f.id for f in latest.values()}.difference(facts.waiting)
     verdicts: dict[UUID, bool] = {}
+    return frozenset(f for f in facts.ordered if _counts(f, facts, newest, verdicts))
 
-    def counts(fact: Fact) -> bool:
-        if fact.id not in verdicts:
-            verdicts[fact.id] = False  # facts that rest on each other count for nothing
-            verdicts[fact.id] = fact.step is None or (
-                fact.id in newest
-                and fact.id not in facts.waiting
-                and all(counts(below) and not _undoes(below) for below in facts.rests_on(fact))
-            )
-        return verdicts[fact.id]
 
-    return frozenset(f for f in facts.ordered if counts(f))
+def _counts(fact: Fact, facts: Facts, newest: set[UUID], verdicts: dict[UUID, bool]) -> bool:
+    if fact.id not in verdicts:
+        verdicts[fact.id] = False  # facts that rest on each other count for nothing
+        verdicts[fact.id] = fact.step is None or (
+            fact.id in newest
+            and all(_counts(below, facts, newest, verdicts) and not _undoes(below) for below in facts.rests_on(fact))
+        )
+    return verdicts[fact.id]
 
 
 def _undoes(fact: Fact) -> bool:
@@ -155,7 +154,11 @@ class _Case:
 
     def __init__(self, procedure: Procedure, facts: Facts, counting: frozenset[Fact]) -> None:
         self.procedure, self.facts, self.counting = procedure, facts, counting
-        self._completions: dict[str, Completion | None] = {}
+        self._completions: dict[str, Completion | None] = {
+            code: None
+            for code, (_, step) in procedure.steps.items()
+            if not (step.only or step.parts_from or facts.of_step(code))  # only by a fact of its own: most of them
+        }
 
     def standing(self, code: str) -> list[Fact]:
         """The facts that count for this step, undoings left out."""
