@@ -5,16 +5,16 @@ from uuid import uuid4
 import pytest
 
 from services.intake.account.attempts import Attempts
+from services.intake.application.commands import DocumentGiven
 from services.intake.application.package import Package, package_digest
 from services.intake.application.refusals import SamePackage
-from services.intake.application.registration import DocumentFiled
 from shared.refusal import TooManyRequests
 
-PLAN = DocumentFiled(code="business-plan", digest="a" * 64)
-FORM = DocumentFiled(code="application-form", sheets=2)
+PLAN = DocumentGiven(code="business-plan", digest="a" * 64)
+FORM = DocumentGiven(code="application-form", sheets=2)
 
 
-def digest(*documents: DocumentFiled, number: str = "900101300017", procedure: str = "act/ideas") -> str:
+def digest(*documents: DocumentGiven, number: str = "900101300017", procedure: str = "act/ideas") -> str:
     return package_digest(b"secret", number, procedure, documents)
 
 

@@ -34,9 +34,13 @@ select distinct opened.stream from events granted
   )"""
 
 
+def stream_of(secret: bytes, number: str) -> str:
+    return Account.create_id(holder_of(secret, number))
+
+
 async def by_number(work: UnitOfWork, secret: bytes, number: str) -> Account | None:
     """The account of this IIN or BIN, erased ones included."""
-    return await work.find(Account, Account.create_id(holder_of(secret, number)))
+    return await work.find(Account, stream_of(secret, number))
 
 
 async def by_id(work: UnitOfWork, account: UUID) -> Account:
@@ -94,7 +98,7 @@ async def person_of(work: UnitOfWork, secret: bytes, number: str) -> UUID:
 
 async def open_all(work: UnitOfWork, secret: bytes, numbers: Sequence[str]) -> list[Account]:
     """The accounts of these IINs, each opened if there is none; to be saved by the caller. Raises Conflict as `open_for` does."""
-    streams = [Account.create_id(holder_of(secret, number)) for number in numbers]
+    streams = [stream_of(secret, number) for number in numbers]
     await work.expect((), streams)
     found = [await work.find(Account, stream) for stream in streams]
     persons = [account.account if account and not account.erased else uuid4() for account in found]

@@ -10,14 +10,18 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
+from services.intake.application.commands import DocumentGiven
 from services.intake.application.refusals import SamePackage
-from services.intake.application.registration import DocumentFiled
 from shared.identity.digests import keyed_digest
 from shared.kernel.events import Aggregate, DomainEvent
 
 
 def package_digest(
-    secret: bytes, number: str, procedure: str, documents: Iterable[DocumentFiled], what: str | None = None
+    secret: bytes,
+    number: str,
+    procedure: str,
+    documents: Iterable[DocumentGiven],
+    what: str | None = None,
 ) -> str:
     """What stands for applicant (IIN or BIN), procedure and the set of documents; paper counts by code and sheets. `what`: a
     list is for; an organisation has as many as there are categories."""

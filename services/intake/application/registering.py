@@ -45,7 +45,7 @@ async def registered(
     signed: SignedApplication | None = None,
 ) -> str:
     """What was considered gets its number. Everything that may refuse comes before a number, a key or an account is made."""
-    package = package_digest(secret, command.applicant.number, command.procedure, draft.documents, command.what)
+    package = _package(secret, command)
     holder = await _holder(work, package)
     day = draft.happened_at.astimezone(case.calendar.zone).date()
     number = await next_number(work.log.pool, case.procedure.provider, day)
@@ -94,7 +94,9 @@ async def considered(
     place = counter_of(caller, published.edition, step.role, command) if caller else provider
     work.who = who(caller, step.role, provider=place) if caller else replace(SYSTEM, provider=provider)
     submission.check(command, published.edition, channel)
-    person = await accounts.person_of(work, secret, command.applicant.number)
+    number = command.applicant.number
+    await work.expect((), [accounts.stream_of(secret, number), Package.create_id(_package(secret, command))])
+    person = await accounts.person_of(work, secret, number)
     scans = [d.digest for d in command.documents if d.digest]
     kept = await documents.kept(work.log.pool, person, scans)
     represented_by = await account_of(work, secret, command.representative) if command.representative else None
@@ -105,9 +107,13 @@ async def considered(
     if command.receipt > work.now:
         raise InTheFuture(stated=case.local(command.receipt), now=case.local(work.now)).about("/receipt")
     must_be_near(command.receipt, work.now, "/receipt")
-    must_run(command.representative, command.applicant.number, case.calendar.day_of(at))
+    must_run(command.representative, number, case.calendar.day_of(at))
     case.open_for(step.code, caller, at, work.now)
     return case, draft
+
+
+def _package(secret: bytes, command: RegisterApplication) -> str:
+    return package_digest(secret, command.applicant.number, command.procedure, command.documents, command.what)
 
 
 async def _holder(work: UnitOfWork, package: str) -> Package | None:
