@@ -6,6 +6,7 @@ Seconds and counts. Those that the database has to be asked for are read every f
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime
+from functools import cache
 from time import time
 
 from prometheus_client import (
@@ -130,6 +131,9 @@ def expected_of(service: str) -> None:
     APPENDS.labels(service)
 
 
+_commands = cache(COMMANDS.labels)
+
+
 @contextmanager
 def counted(service: str) -> Iterator[None]:
     """Within it a command is performed: counts what comes of it."""
@@ -143,7 +147,7 @@ def counted(service: str) -> Iterator[None]:
         outcome = "failed"
         raise
     finally:
-        COMMANDS.labels(service, outcome, code).inc()
+        _commands(service, outcome, code).inc()
 
 
 def delivered(facts: Iterable[tuple[str, datetime]]) -> None:

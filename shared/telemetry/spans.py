@@ -12,7 +12,7 @@ from typing import Protocol
 from uuid import UUID
 
 from opentelemetry import trace
-from opentelemetry.trace import INVALID_SPAN, Span, SpanKind, StatusCode, Tracer
+from opentelemetry.trace import Span, SpanKind, StatusCode, Tracer
 
 from shared.telemetry.correlation import correlated
 from shared.telemetry.service import current_service
@@ -54,14 +54,13 @@ def recording() -> bool:
     return _tracers is not None
 
 
-@contextmanager
-def span(name: str, said: Said | None = None, kind: SpanKind = SpanKind.INTERNAL) -> Iterator[Span]:
+def span(name: str, said: Said | None = None, kind: SpanKind = SpanKind.INTERNAL) -> AbstractContextManager[Span]:
     """Within it something is done that belongs to the current trace, or begins a new one."""
-    if _tracers is None:
-        with in_some_trace():
-            yield INVALID_SPAN
-        return
-    tracer = _tracers(current_service())
+    return _recorded(_tracers(current_service()), name, said, kind) if _tracers else in_some_trace()
+
+
+@contextmanager
+def _recorded(tracer: Tracer, name: str, said: Said | None, kind: SpanKind) -> Iterator[Span]:
     with tracer.start_as_current_span(
         name, kind=kind, attributes=said, record_exception=False, set_status_on_exception=False
     ) as opened:

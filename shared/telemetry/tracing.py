@@ -7,13 +7,14 @@ Of what callers send only `traceparent` is read: `tracestate` and baggage might 
 import random
 import re
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 
 from opentelemetry import context, trace
-from opentelemetry.trace import NonRecordingSpan, SpanContext, TraceFlags
+from opentelemetry.trace import INVALID_SPAN, NonRecordingSpan, Span, SpanContext, TraceFlags
 
 _FORM = re.compile(r"(?!ff)[0-9a-f]{2}-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})(?:-.*)?")
 _UNRECORDED = TraceFlags(TraceFlags.DEFAULT)
+_AS_IT_IS = nullcontext(INVALID_SPAN)
 
 
 def current_traceparent() -> str | None:
@@ -46,21 +47,18 @@ def continued(traceparent: str | None) -> Iterator[None]:
         yield
 
 
-@contextmanager
-def in_some_trace() -> Iterator[None]:
+def in_some_trace() -> AbstractContextManager[Span]:
     """Within it there is a current trace: the one that there was, else a new one of which nothing is recorded."""
     if trace.get_current_span().get_span_context().is_valid:
-        yield
-        return
+        return _AS_IT_IS
     ids = random.getrandbits(128) or 1, random.getrandbits(64) or 1
-    with _current(SpanContext(*ids, is_remote=False, trace_flags=_UNRECORDED)):
-        yield
+    return _current(SpanContext(*ids, is_remote=False, trace_flags=_UNRECORDED))
 
 
 @contextmanager
-def _current(place: SpanContext) -> Iterator[None]:
+def _current(place: SpanContext) -> Iterator[Span]:
     token = context.attach(trace.set_span_in_context(NonRecordingSpan(place)))
     try:
-        yield
+        yield INVALID_SPAN
     finally:
         context.detach(token)
