@@ -13,18 +13,20 @@ Found = TypeVar("Found")
 class Gathering(Generic[Question, Found]):
     """`find` answers several questions by one statement; each who asked picks their own from what it found.
 
-    Whoever is alone asks at once. Nobody waits for a statement that began before they asked, so nothing is seen late."""
+    Whoever is alone asks at once, unless several came the last time: those who committed together go on together. Nobody
+    waits for a statement that began before they asked, so nothing is seen late."""
 
     def __init__(self, find: Callable[[Sequence[Question]], Awaitable[Found]]) -> None:
         self._find = find
-        self._asking = 0
+        self._asking, self._crowded = 0, False
         self._questions: list[Question] = []
         self._next: asyncio.Task[Found] | None = None
 
     async def ask(self, question: Question) -> Found:
         self._asking += 1
+        others = self._asking > 1 or self._crowded
         try:
-            return await (self._with_others(question) if self._asking > 1 else self._find([question]))
+            return await (self._with_others(question) if others else self._find([question]))
         finally:
             self._asking -= 1
 
@@ -38,4 +40,5 @@ class Gathering(Generic[Question, Found]):
 
     async def _all(self) -> Found:
         questions, self._questions, self._next = self._questions, [], None
+        self._crowded = len(questions) > 1
         return await self._find(questions)

@@ -3,7 +3,8 @@
 from collections.abc import Iterable
 from typing import Any
 
-from shared.kernel.log import KEPT, Log, Row
+from shared.kernel.log import Log, Row
+from shared.kernel.reading import KEPT
 from shared.kernel.sessions import AS_IT_LIES
 
 NUMBERS = (

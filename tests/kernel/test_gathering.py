@@ -37,6 +37,14 @@ async def test_the_first_asks_at_once_and_those_of_the_same_instant_together():
     assert await asyncio.gather(*asking) == [["a"], ["b", "c"], ["b", "c"]]
 
 
+async def test_after_a_crowd_the_first_waits_for_the_others():
+    store = Slow()
+    asking = await store.asked("b", "c", "d")
+    store.answering.set()
+    await asyncio.gather(*asking)
+    assert await asyncio.gather(*map(store.gathering.ask, "ef")) == [["e", "f"], ["e", "f"]]
+
+
 async def test_nobody_is_answered_by_a_statement_that_began_before_nor_waits_for_it():
     store = Slow()
     asking = [*await store.asked("a", "b"), *await store.asked("b", "c")]
@@ -68,6 +76,19 @@ async def test_each_gets_the_facts_that_they_asked_for_from_their_own_version_on
     await put(log, noted("abai", 1), noted("auezov", 1), *(row("loan:abai", version) for version in (1, 2, 3)))
     found = await together(log, Asked(["abai"], {"loan:abai": 3}), Asked(["abai", "nobody"], {"loan:abai": 2}))
     assert found == [({"abai": [1], "loan:abai": [3]}, None), ({"abai": [1], "nobody": [], "loan:abai": [2, 3]}, None)]
+
+
+@pytest.mark.parametrize("others", [0, 1, 2, 3])
+async def test_few_are_read_as_many_are(log, others):
+    given, names = Answer("clerk", "first", "digest", 200, "{}"), [f"other {n}" for n in range(others)]
+    await log.append(Batch((noted("abai", 2), noted("abai", 1), row("loan:abai", 1), row("loan:abai", 2)), (given,)))
+    asked = Asked(["abai", "abai", *names], {"loan:abai": 2} | {f"loan:{name}": 1 for name in names}, given[:2])
+    rows, answer = await log.together(asked)
+    assert {name: [r.version for r in found] for name, found in rows.items() if found} == {
+        "abai": [1, 2],
+        "loan:abai": [2],
+    }
+    assert answer == given
 
 
 async def test_nobody_gets_the_answer_to_their_key_in_anothers_scope(log):

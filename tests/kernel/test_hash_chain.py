@@ -1,13 +1,21 @@
 """Each fact's hash holds the one before it, so nothing in a stream changes unnoticed."""
 
+import hashlib
+import json
+from uuid import RFC_4122, UUID
+
 import asyncpg
 import pytest
+from hypothesis import example, given
+from hypothesis import strategies as st
 
 from deploy.postgres.embedded import EmbeddedPostgres
+from shared.kernel.chain import Head, linked
 from shared.kernel.checks.chains import examine
+from shared.kernel.ids import new_id
 from shared.kernel.log import Log, Row
 from shared.kernel.vault import Vault
-from tests.kernel.samples import CLERK, open_loan, renew_loan, work_on
+from tests.kernel.samples import CLERK, open_loan, renew_loan, row, work_on
 
 CHANGED = "it isn't as it was written"
 CHANGES = [
@@ -67,3 +75,17 @@ class TestAStreamOfThreeFacts:
             update events e set data = case version when 1 then '{}' else a.data end
             from a where stream = 'loan:abai'"""
         assert wrong(await tampered(log, postgres, exchange))[0] == ("loan:abai@1", CHANGED)
+
+
+@given(st.text(), st.none() | st.text(), st.text())
+@example("".join(map(chr, range(0x100))) + "\u2028\uffff😀", None, "Қарағанды")
+def test_a_hash_is_of_the_same_bytes_as_in_the_first_release(data, subject, provider):
+    fact, who = row("loan:abai", 2, subject, data=data), {"role": "head", "provider": provider, "class_version": 1}
+    what = ["before", str(fact.id), "loan:abai", 2, subject, "Noted", data, fact.at.isoformat(), who]
+    expected = hashlib.sha256(json.dumps(what, ensure_ascii=False, sort_keys=True).encode()).hexdigest()
+    assert json.loads(linked(Head(1, '{"hash": "before"}'), fact, who).meta) == {**who, "hash": expected}
+
+
+def test_ids_of_facts_are_random_uuids():
+    ids = {UUID(str(new_id())) for _ in range(100)}
+    assert (len(ids), {(one.version, one.variant) for one in ids}) == (100, {(4, RFC_4122)})

@@ -17,7 +17,18 @@ from shared.kernel.projecting import project
 from shared.kernel.vault import Keys, Vault
 from shared.kernel.views import Projector
 from shared.kernel.work import UnitOfWork
-from tests.kernel.samples import MARCH_2019, Loan, LoanOpened, both_listen, caught_up, open_loan, put, row, work_on
+from tests.kernel.samples import (
+    MARCH_2019,
+    Loan,
+    LoanOpened,
+    both_listen,
+    caught_up,
+    open_loan,
+    put,
+    renew_loan,
+    row,
+    work_on,
+)
 from tests.kernel.test_views import LOANS
 from tests.support.waiting import beside, eventually
 
@@ -58,6 +69,7 @@ async def test_who_reads_a_fact_again_is_given_the_same(log: Log, vault: Vault) 
 
 async def test_who_reads_each_fact_once_keeps_none(log: Log, vault: Vault) -> None:
     _, name = await lent(log, vault)
+    lately.forget_all()
     token = lately.ONCE.set(True)
     await borrowers(work_on(log, vault))
     lately.ONCE.reset(token)
@@ -71,6 +83,14 @@ class TestWhenSomebodyIsErasedWhoseNameWasJustRead:
         await vault.forget(person)
         assert [b and b.text for b in await borrowers(work_on(log, vault))] == [None, None]
         assert not in_memory(name)
+
+    async def test_nor_from_what_the_command_left_that_wrote_it(self, log: Log, vault: Vault) -> None:
+        person, _ = await lent(log, vault)
+        renewing = work_on(log, vault)
+        await renew_loan(renewing, "abai")
+        await renewing.commit()
+        await vault.forget(person)
+        assert (await work_on(log, vault).load(Loan, "loan:abai")).borrower.text is None
 
     async def test_a_process_that_follows_the_log_forgets_it_at_once_and_tells_the_others(
         self, log: Log, vault: Vault

@@ -18,9 +18,10 @@ from shared.kernel import node as nodes
 from shared.kernel.answers import IdempotencyKey
 from shared.kernel.follow import LOOK, Waiting
 from shared.kernel.held import Hold
-from shared.kernel.log import EVERYTHING, START, TOGETHER, Batch, Log, OutcomeUnknown, Row
+from shared.kernel.log import EVERYTHING, START, Batch, Log, OutcomeUnknown, Row
 from shared.kernel.missing import Missing, RestoredBehind
 from shared.kernel.node import Node
+from shared.kernel.reading import reading
 from shared.kernel.vault import Vault
 from shared.kernel.work import SYSTEM, UnitOfWork, Unread
 from shared.refusal import KeyReused, NotFound, NotOpenYet, Unavailable
@@ -164,14 +165,16 @@ class TestACommandUnderAKey:
 
     async def test_leaves_no_lock_behind(self, node: Node) -> None:
         await asyncio.gather(*(node.perform(open_new, SYSTEM, key(str(n % 3))) for n in range(9)))
-        assert len(node._locks) == 0
+        assert len(node._going) == 0
 
 
 @pytest.mark.parametrize(
     ("table", "asked"),
     [
         ("answers", (answers.ANSWERED, "account", "0")),
-        ("answers", (TOGETHER, [], [], [], ["account"], ["0"], None)),
+        ("answers", reading([], {}, [("account", "0")])),
+        ("answers", reading(["abai"], {"0": 1}, [("account", "0")])),
+        ("events", reading(["abai"], {"0": 1}, [("account", "0")])),
         ("events", (LOOK % EVERYTHING, *START, 1)),
     ],
 )

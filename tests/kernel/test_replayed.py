@@ -6,6 +6,8 @@ from uuid import uuid4
 import asyncpg
 import pytest
 
+from shared.kernel import lately
+from shared.kernel.log import Conflict
 from shared.kernel.replayed import Replayed
 from shared.kernel.vault import Keys
 from tests.kernel.samples import Loan, open_loan, renew_loan, work_on
@@ -42,7 +44,28 @@ class TestALoanThatWasJustRead:
 
         monkeypatch.setattr(log, "together", noted)
         assert await days(log, vault) == 22
-        assert versions == [2, 3]
+        assert versions == [3]
+
+    async def test_goes_on_with_what_another_process_wrote(self, log, vault):
+        kept = lately.replayed("loan:abai")
+        await do(log, vault, renew_loan, 1)
+        lately._keep("loan:abai", kept)
+        assert await days(log, vault) == 22
+
+    async def test_shows_nothing_of_a_command_that_was_overtaken(self, log, vault):
+        slow = work_on(log, vault)
+        await renew_loan(slow, "abai", 100)
+        await do(log, vault, renew_loan, 1)
+        with pytest.raises(Conflict):
+            await slow.commit()
+        assert await days(log, vault) == 22
+
+    async def test_shows_nothing_that_was_done_to_it_after_it_was_saved(self, log, vault):
+        work = work_on(log, vault)
+        await renew_loan(work, "abai", 1)
+        (await work.load(Loan, "loan:abai")).renew(100)
+        await work.commit()
+        assert await days(log, vault) == 22
 
     async def test_shows_nothing_of_what_was_decided_and_not_committed(self, log, vault):
         await renew_loan(work_on(log, vault), "abai", 100)
