@@ -1,5 +1,8 @@
 """A commit costs far more than a row in it: what arrives while one is under way goes into the next, and under load that
-waits a moment for the commands that are about to come."""
+waits a moment for the commands that are about to come.
+
+Why: shared/decisions/0035-under-load-a-commit-waits-for-others.md
+"""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
@@ -11,8 +14,7 @@ Written = TypeVar("Written")
 MOST = 200
 """In one commit."""
 BUSY, PATIENCE = 4, 0.01
-"""From so many commands under way a commit waits for the others, and for so many seconds at most. With fewer nobody waits:
-the process has time, and one slow command would hold up every quick one."""
+"""From so many commands under way a commit waits for the others, and for so many seconds at most."""
 
 
 class GroupCommit(Generic[Written]):
