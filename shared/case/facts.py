@@ -1,7 +1,7 @@
 """A public fact about one application, as `progress` reads it."""
 
 from collections.abc import Iterable
-from datetime import datetime
+from datetime import UTC, datetime
 from functools import cached_property
 from uuid import UUID
 
@@ -17,12 +17,13 @@ class Fact:
     def __init__(self, id: UUID, source: str, version: int, name: str, body: CaseFact) -> None:
         self.id, self.source, self.version, self.name, self.body = id, source, version, name, body
         self.place, self.step = (source, version), body.step
-        self.at: datetime = self.step.happened_at if self.step else body.happened_at
+        # Python's own zone: instants with pydantic's ask it for its offset at each comparison.
+        self.at = (self.step or body).happened_at.astimezone(UTC)
 
 
-def legal_order(fact: Fact) -> tuple[float, tuple[str, int]]:
-    """Sorts by legal time, then as written. By numbers: to compare two instants asks both their zones."""
-    return fact.at.timestamp(), fact.place
+def legal_order(fact: Fact) -> tuple[datetime, tuple[str, int]]:
+    """Sorts by legal time, then as written."""
+    return fact.at, fact.place
 
 
 class Facts:
