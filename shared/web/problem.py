@@ -1,9 +1,10 @@
 """RFC 9457 problem documents: a refusal in the caller's language."""
 
+import json
 from collections.abc import Mapping, Sequence
 from typing import Literal
 
-from fastapi.responses import JSONResponse
+from fastapi import Response
 from pydantic import BaseModel, ConfigDict, Field
 from pydantic.config import JsonDict
 from starlette.datastructures import Headers
@@ -61,7 +62,7 @@ def problem_response(
     *,
     errors: Sequence[FieldProblem] | None = None,
     headers: Mapping[str, str] | None = None,
-) -> JSONResponse:
+) -> Response:
     """The answer for a refusal to the request of `scope`."""
     language = choose_locale(Headers(scope=scope).get("accept-language"))
     told = problem_text(refused.code(), language, refused.params)
@@ -79,8 +80,9 @@ def problem_response(
         text=refused.to_sign,
         bin=refused.signs_for,
     )
-    return JSONResponse(
-        problem.model_dump(exclude_none=True, by_alias=True),
+    said = json.dumps(problem.model_dump(exclude_none=True, by_alias=True), ensure_ascii=False, separators=(",", ":"))
+    return Response(
+        said.encode(errors="replace"),  # it may repeat half a character that was sent
         problem.status,
         {"Content-Language": language, "Vary": "Accept-Language", **_own_headers(refused), **(headers or {})},
         MEDIA_TYPE,

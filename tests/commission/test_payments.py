@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime
+from random import Random
 from typing import Any
 from uuid import uuid4
 
@@ -450,3 +451,8 @@ async def test_a_list_for_new_year_counts_by_the_new_years_index_and_budget(hous
     moments = {"receipt": RECEIVED, "day": datetime(2016, 12, 31, 18, tzinfo=UTC)}
     assert await district.list_paid(await district.approved([0], what="new-year", moments=moments)) == [(0, "6807.00")]
     assert await district.money() == ("0.00", "0.00")
+
+
+async def test_a_command_is_answered_however_long_its_address(house: Office, district: District) -> None:
+    blanks = "".join(Random(1).choices(["%20", "%09", "%0B", "%0C", "%0D"], k=12_000))
+    assert (await house.put(HEAD, f"/budgets/{district.code}/{blanks}2017", amount="7.00")).is_success

@@ -1,11 +1,13 @@
 """The counter: a package is received and registered, or refused at once in the caller's language."""
 
 import asyncio
+import json
 from datetime import UTC, datetime
 from typing import Any
 
 import pytest
 
+from services.intake.access import PREFIX
 from services.intake.numbers import as_printed
 from shared.identity.roles import Role
 from tests.intake.counter import BIN, IDEAS, IIN, MONDAY, OTHER_IIN, PDF, Counter, applicant, package
@@ -272,3 +274,16 @@ async def _shows(counter: Counter, count: int) -> None:
             return
         await asyncio.sleep(0.01)
     pytest.fail("the list doesn't catch up")
+
+
+@pytest.mark.parametrize(
+    ("changed", "pointer"),
+    [({"project": {**package()["project"], "a\ud800": "x"}}, "/project/a?"), ({"procedure": "a\0b"}, "/procedure")],
+    ids=["half a character", "nul"],
+)
+async def test_what_is_no_text_is_refused_at_its_place(counter: Counter, changed: dict[str, Any], pointer: str) -> None:
+    headers = counter.bearer(Role.CHANCELLERY) | {"Idempotency-Key": "first", "Content-Type": "application/json"}
+    answer = await counter.client.post(
+        f"{PREFIX}/applications", content=json.dumps(package(**changed)), headers=headers
+    )
+    assert (answer.status_code, [wrong["pointer"] for wrong in answer.json()["errors"]]) == (422, [pointer])
