@@ -42,7 +42,8 @@ class Aggregate(BaseAggregate[str]):
 
     `stood_on`: commands that write elsewhere rest on it (`UnitOfWork.stand_on`), so its own writers wait for them.
     `kept`: many commands read it, so a process keeps it and replays only newer facts. What changes in its state must be dicts,
-    lists, sets and dataclasses, none in two places or inside something frozen: each command gets copies of those."""
+    lists, sets and dataclasses, none in two places or inside something frozen: each command gets copies of those.
+    It is kept as the last command left it: its state comes from its events alone, and `created_on`, `modified_on` say nothing."""
 
     stood_on = False
     kept = False

@@ -15,18 +15,25 @@ MOST = 200
 """In one commit."""
 BUSY, PATIENCE = 4, 0.01
 """From so many commands under way a commit waits for the others, and for so many seconds at most."""
+QUICK = 0.1
+"""Seconds after which a command is a slow one, for which nobody waits."""
 
 
 class GroupCommit(Generic[Written]):
-    """`commit` writes several at once, and gives for each why it wasn't written, or None.
-
-    `under_way`: commands between their first reading and their answer; they count themselves."""
+    """`commit` writes several at once, and gives for each why it wasn't written, or None."""
 
     def __init__(self, commit: Callable[[list[Written]], Awaitable[Sequence[Exception | None]]]) -> None:
         self._commit = commit
-        self.under_way = 0
+        self._under_way: dict[object, float] = {}
         self._waiting: list[tuple[Written, asyncio.Future[None]]] = []
         self._lane: asyncio.Task[None] | None = None
+
+    def expect(self, command: object) -> None:
+        """It has begun, and is likely to write something."""
+        self._under_way[command] = monotonic()
+
+    def dismiss(self, command: object) -> None:
+        self._under_way.pop(command, None)
 
     def write(self, what: Written) -> "asyncio.Future[None]":
         """It is committed also when nobody waits for that any more."""
@@ -52,10 +59,11 @@ class GroupCommit(Generic[Written]):
 
     async def _wait_for_others(self) -> None:
         until = monotonic() + PATIENCE
-        while self.under_way >= BUSY and len(self._waiting) < min(self.under_way, MOST):
-            await asyncio.sleep(0.001)
-            if monotonic() > until:
+        while len(self._under_way) >= BUSY and (now := monotonic()) < until:
+            quick = sum(now - begun < QUICK for begun in self._under_way.values())
+            if quick < BUSY or len(self._waiting) >= min(quick, MOST):
                 return
+            await asyncio.sleep(0.001)
 
 
 def _tell(done: "asyncio.Future[None]", error: Exception | None) -> None:

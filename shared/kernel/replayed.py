@@ -1,4 +1,4 @@
-"""An aggregate as it was replayed up to one of its facts: who needs it again reads its stream from that fact on."""
+"""An aggregate as one of its facts left it: who needs it again reads its stream from that fact on."""
 
 from collections.abc import Sequence, Set
 from dataclasses import is_dataclass

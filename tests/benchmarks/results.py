@@ -12,6 +12,10 @@ figure is the median of its rounds, with the lowest and the highest; a ratio is 
 subject have the same durability (every commit is on the disk), payload, number of clients and kind of connection. All
 checks are on. `make bench` measures everything and makes this page, `make bench ONLY=append,steps` puts these sections
 into it anew, `make bench QUICK=1` only prints. What limits the figures is said in [README.md](README.md).
+
+The subject is Reglament; the floor is that least, and `d7efafa` the first release. "At least" and "aim" are goals that we set
+ourselves for the ratio, or for the figure where there is no floor. The last column says which of them is met: one that is missed
+is work to do, no fault of an installation. To plan an installation, take "A whole case over HTTP": the other rows measure parts.
 """
 MACHINE = "Machine"
 
@@ -60,7 +64,7 @@ def _goals(line: Line) -> list[str]:
     sign = "≤ " if line.goal.fewer else ""
     shown = [f"{sign}{goal:g}" if goal is not None else "–" for goal in (line.goal.at_least, line.goal.aim)]
     reached = [line.goal.reached(line.value, goal) for goal in (line.goal.at_least, line.goal.aim)]
-    verdict = "aim reached" if reached[1] else "at least" if reached[0] else "below" if reached[0] is False else ""
+    verdict = "aim reached" if reached[1] else "met" if reached[0] else "missed" if reached[0] is False else ""
     return [*shown, verdict]
 
 

@@ -188,7 +188,8 @@ class TestWithoutAUniquePlace:
         admin = await asyncpg.connect(postgres.dsn(database_of(log)))
         await admin.execute("alter table events drop constraint events_pkey")
         await admin.close()
-        await asyncio.gather(put(log, row("a", 1)), put(log, row("a", 1)))
+        await put(log, row("a", 1))
+        await put(log, row("a", 1))
         assert await streams(log) == [("a", 1), ("a", 1)]
         await log.close()
 

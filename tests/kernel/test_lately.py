@@ -92,6 +92,15 @@ class TestWhenSomebodyIsErasedWhoseNameWasJustRead:
         await vault.forget(person)
         assert (await work_on(log, vault).load(Loan, "loan:abai")).borrower.text is None
 
+    async def test_nor_from_a_command_that_was_under_way(self, log: Log, vault: Vault) -> None:
+        person, _ = await lent(log, vault)
+        renewing = work_on(log, vault)
+        await renew_loan(renewing, "abai")
+        await vault.forget(person)
+        lately.forget_all()
+        await renewing.commit()
+        assert (await work_on(log, vault).load(Loan, "loan:abai")).borrower.text is None
+
     async def test_a_process_that_follows_the_log_forgets_it_at_once_and_tells_the_others(
         self, log: Log, vault: Vault
     ) -> None:
