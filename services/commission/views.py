@@ -32,7 +32,7 @@ TABLE = """create table {table}(
   subject text primary key, person uuid not null, applicant uuid not null, provider text not null,
   terms text not null, -- those with the same can stand on one agenda
   holder uuid, -- whom the head named, where that one convenes
-  sitting uuid, open text[] not null, parties text[] not null, due timestamptz, shown jsonb not null
+  sitting uuid, open text[] not null, parties text[] not null, due timestamptz, shown json not null
 );
 create index on {table}(provider, due) where open <> '{{}}';
 create index on {table}(applicant) where parties <> '{{}}';

@@ -14,8 +14,8 @@ from shared.kernel.views import Folded, View
 TABLE = """
 create table {table}(
   subject text not null, person uuid not null, application uuid not null, day date not null,
-  gives jsonb, -- by a list; of an application its case tells
-  share jsonb, -- where it went another way than the list
+  gives json, -- by a list; of an application its case tells
+  share json, -- where it went another way than the list
   primary key (subject, person)
 );
 create index on {table}(person, day desc);
