@@ -93,11 +93,18 @@ async def test_more_than_fit_into_one_commit_go_into_the_next():
     assert [len(group) for group in store.groups] == [MOST, 1]
 
 
-async def test_more_rivals_for_one_stream_than_each_has_tries_all_come_through(log, vault):
+async def test_however_many_rivals_for_one_stream_take_turns(log, vault):
     node = Node(service(), log, vault, FixedClock())
     await node.perform(lambda work: open_loan(work, "abai"), SYSTEM)
-    await asyncio.gather(*(node.perform(lambda work: renew_loan(work, "abai", 1), SYSTEM) for _ in range(TRIES + 20)))
-    assert len(await log.stream("loan:abai")) == 1 + TRIES + 20
+    rivals, decided = TRIES + 20, count()
+
+    async def renew(work):
+        next(decided)
+        return await renew_loan(work, "abai", 1)
+
+    await asyncio.gather(*(node.perform(renew, SYSTEM) for _ in range(rivals)))
+    assert len(await log.stream("loan:abai")) == 1 + rivals
+    assert next(decided) <= 3 * rivals  # twice each, and once more whom a late first attempt overtook
 
 
 async def test_rivals_in_one_commit_dont_part_the_others(log):
