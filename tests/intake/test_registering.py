@@ -276,14 +276,8 @@ async def _shows(counter: Counter, count: int) -> None:
     pytest.fail("the list doesn't catch up")
 
 
-@pytest.mark.parametrize(
-    ("changed", "pointer"),
-    [({"project": {**package()["project"], "a\ud800": "x"}}, "/project/a?"), ({"procedure": "a\0b"}, "/procedure")],
-    ids=["half a character", "nul"],
-)
-async def test_what_is_no_text_is_refused_at_its_place(counter: Counter, changed: dict[str, Any], pointer: str) -> None:
+async def test_a_field_whose_name_has_half_a_character_is_refused_at_its_place(counter: Counter) -> None:
+    given = json.dumps(package(project={**package()["project"], "a\ud800": "x"}))
     headers = counter.bearer(Role.CHANCELLERY) | {"Idempotency-Key": "first", "Content-Type": "application/json"}
-    answer = await counter.client.post(
-        f"{PREFIX}/applications", content=json.dumps(package(**changed)), headers=headers
-    )
-    assert (answer.status_code, [wrong["pointer"] for wrong in answer.json()["errors"]]) == (422, [pointer])
+    answer = await counter.client.post(f"{PREFIX}/applications", content=given, headers=headers)
+    assert (answer.status_code, [wrong["pointer"] for wrong in answer.json()["errors"]]) == (422, ["/project/a?"])

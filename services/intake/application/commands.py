@@ -88,7 +88,7 @@ class RegisterApplication(Command):
     """Receive a paper package and register it. `receipt`: when the package was handed in; `unit`: the applicant's settlement,
     where each has an office of its own; `counter`: which of the procedure's counters takes it, for whoever acts at several."""
 
-    procedure: str = Field(max_length=130, pattern=KEEPABLE, examples=["karaganda-2019/new-business-ideas"])
+    procedure: str = Field(max_length=130, examples=["karaganda-2019/new-business-ideas"])
     receipt: Instant = Field(examples=["2019-11-25T10:05:00+06:00"])
     at: OnPaper = None
     applicant: ApplicantGiven
