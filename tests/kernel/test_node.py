@@ -165,7 +165,7 @@ class TestACommandUnderAKey:
 
     async def test_leaves_no_lock_behind(self, node: Node) -> None:
         await asyncio.gather(*(node.perform(open_new, SYSTEM, key(str(n % 3))) for n in range(9)))
-        assert len(node._going) == 0
+        assert len(node._locks) == 0
 
 
 @pytest.mark.parametrize(
