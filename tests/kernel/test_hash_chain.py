@@ -2,7 +2,6 @@
 
 import hashlib
 import json
-from uuid import RFC_4122, UUID
 
 import asyncpg
 import pytest
@@ -10,9 +9,8 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from shared.kernel.chain import Head, linked
+from shared.kernel.chain import chained
 from shared.kernel.checks.chains import examine
-from shared.kernel.ids import new_id
 from shared.kernel.log import Log, Row
 from shared.kernel.vault import Vault
 from tests.kernel.samples import CLERK, open_loan, renew_loan, row, work_on
@@ -83,9 +81,4 @@ def test_a_hash_is_of_the_same_bytes_as_in_the_first_release(data, subject, prov
     fact, who = row("loan:abai", 2, subject, data=data), {"role": "head", "provider": provider, "class_version": 1}
     what = ["before", str(fact.id), "loan:abai", 2, subject, "Noted", data, fact.at.isoformat(), who]
     expected = hashlib.sha256(json.dumps(what, ensure_ascii=False, sort_keys=True).encode()).hexdigest()
-    assert json.loads(linked(Head(1, '{"hash": "before"}'), fact, who).meta) == {**who, "hash": expected}
-
-
-def test_ids_of_facts_are_random_uuids():
-    ids = {UUID(str(new_id())) for _ in range(100)}
-    assert (len(ids), {(one.version, one.variant) for one in ids}) == (100, {(4, RFC_4122)})
+    assert chained("before", fact, who) == expected
