@@ -154,11 +154,7 @@ class _Case:
 
     def __init__(self, procedure: Procedure, facts: Facts, counting: frozenset[Fact]) -> None:
         self.procedure, self.facts, self.counting = procedure, facts, counting
-        self._completions: dict[str, Completion | None] = {
-            code: None
-            for code, (_, step) in procedure.steps.items()
-            if not (step.only or step.parts_from or facts.of_step(code))  # only by a fact of its own: most of them
-        }
+        self._completions: dict[str, Completion | None] = {}
 
     def standing(self, code: str) -> list[Fact]:
         """The facts that count for this step, undoings left out."""

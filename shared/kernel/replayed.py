@@ -3,15 +3,12 @@
 from collections.abc import Sequence, Set
 from dataclasses import is_dataclass
 from functools import cache
-from itertools import compress, count
 from typing import Any, NamedTuple
 from uuid import UUID
 
 from shared.kernel.events import Aggregate
 from shared.kernel.log import Row
 from shared.kernel.vault import Keys
-
-_CONTAINERS = dict, set, list
 
 
 class Replayed(NamedTuple):
@@ -35,17 +32,17 @@ class Replayed(NamedTuple):
 
 def _copy(value: Any) -> Any:
     """What can't change is shared: `deepcopy` would cost more than the replay."""
-    if not isinstance(value, _CONTAINERS):
-        return type(value)(**_copy({name: getattr(value, name) for name in value.__dataclass_fields__}))
-    twin: Any = value.copy()
-    if not value or isinstance(value, set):
-        return twin
-    places, parts = (value, value.values()) if isinstance(value, dict) else (count(), value)
-    for place, part in compress(zip(places, parts, strict=False), map(_changes, map(type, parts))):
-        twin[place] = _copy(part)
-    return twin
+    if isinstance(value, dict) and not any(map(_changes, set(map(type, value.values())))):
+        return value.copy()  # a body's sittings by the hundred
+    if isinstance(value, dict):
+        return value | {key: _copy(part) for key, part in value.items() if _changes(part.__class__)}
+    if isinstance(value, set):
+        return value.copy()
+    if isinstance(value, list):
+        return [_copy(part) if _changes(part.__class__) else part for part in value]
+    return type(value)(**_copy({name: getattr(value, name) for name in value.__dataclass_fields__}))
 
 
 @cache
 def _changes(kind: Any) -> bool:
-    return issubclass(kind, _CONTAINERS) or (is_dataclass(kind) and kind.__hash__ is None)
+    return issubclass(kind, dict | set | list) or (is_dataclass(kind) and kind.__hash__ is None)
