@@ -17,11 +17,7 @@ from shared.kernel.events import Aggregate, DomainEvent
 
 
 def package_digest(
-    secret: bytes,
-    number: str,
-    procedure: str,
-    documents: Iterable[DocumentGiven],
-    what: str | None = None,
+    secret: bytes, number: str, procedure: str, documents: Iterable[DocumentGiven], what: str | None = None
 ) -> str:
     """What stands for applicant (IIN or BIN), procedure and the set of documents; paper counts by code and sheets. `what`: a
     list is for; an organisation has as many as there are categories."""
