@@ -11,6 +11,7 @@ from shared.case.case import Case
 from shared.case.corrections import package
 from shared.case.progress import Progress
 from shared.contracts.intake import MaterialsSent
+from shared.contracts.schema_names import published_as
 from shared.procedure.act import Edition
 from shared.procedure.format import Action, After, Procedure, Step
 from shared.procedure.words import terms_of, who_is, words_of
@@ -19,6 +20,7 @@ from shared.texts.languages import Language
 State = Literal["done", "now", "ahead"]
 
 
+@published_as("shared__case__way__Stop")
 class Stop(BaseModel):
     """An action on the case's way. `at`: when it was done; `due`: until when it can be done now; `term`: the act's."""
 

@@ -17,6 +17,7 @@ from shared.contracts.common import (
     StopsClock,
 )
 from shared.contracts.personal import PaperCodes, Personal
+from shared.contracts.schema_names import published_as
 
 Language = Literal["kk", "ru", "en"]
 
@@ -79,6 +80,7 @@ class Relative(Contract):
     mark: str
 
 
+@published_as("shared__contracts__intake__Document")
 class Document(Contract):
     """A document of the package: a scan by its digest, or a count of paper sheets; `compared`: with the original, which was
     given back."""

@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field, model_validator
 
 from shared.calendar.term import Term
+from shared.contracts.schema_names import published_as
 from shared.procedure.basics import DAY_OF_A_YEAR, Code, Data, Names, Sourced
 from shared.texts.sentences import say
 
@@ -36,6 +37,7 @@ class Means(Sourced):
     at_most: Threshold
 
 
+@published_as("shared__procedure__gives__Stop")
 class Stop(Sourced):
     """Why something that is given month by month ends before its time. `for_good`: it can't be over, as a death: so it
     stops all that the person has, what is applied for later too."""

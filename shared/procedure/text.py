@@ -8,6 +8,7 @@ from typing import Annotated, Literal
 from pydantic import BeforeValidator, Field, StringConstraints
 
 from shared.calendar.term import Term
+from shared.contracts.schema_names import published_as
 from shared.identity.roles import Role
 from shared.procedure.basics import After, Code, Data, Moment, Paragraph, Sourced
 
@@ -62,6 +63,7 @@ class Given(Sourced):
     form: tuple[Literal["paper", "electronic"], ...] = Field(min_length=1)
 
 
+@published_as("shared__procedure__text__Section")
 class Section(Data):
     """A paragraph with numbered sub-items (or, where it numbers none, its paragraphs in order) and how many it has."""
 

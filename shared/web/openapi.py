@@ -7,6 +7,7 @@ from fastapi import FastAPI
 from fastapi.openapi.utils import get_openapi
 from pydantic import BaseModel
 
+from shared.contracts.schema_names import apply_pinned_names
 from shared.texts.texts import problems
 from shared.web.access import anyone
 from shared.web.after import BEHIND
@@ -64,7 +65,7 @@ def describe(app: FastAPI) -> None:
                 servers=[{"url": "/"}],
             )
             _complete(found, set(routes_lacking(app, lambda call: call is anyone)), app.state.messages)
-            app.openapi_schema = found
+            app.openapi_schema = apply_pinned_names(found)
         return app.openapi_schema
 
     app.openapi = openapi  # type: ignore[method-assign]

@@ -10,6 +10,7 @@ from pydantic import BaseModel, Field
 
 from shared.case.case import Case
 from shared.case.read_case import case_of
+from shared.contracts.schema_names import published_as
 from shared.kernel import openings
 from shared.kernel.work import UnitOfWork
 from shared.papers.codes import IssuedPaper, code_of, digest_of
@@ -36,11 +37,13 @@ class NeverCompleted(Refused):
     """The contract was declined, or closed unsigned."""
 
 
+@published_as("shared__web__papers_by_code__SignatureShown")
 class SignatureShown(BaseModel):
     name: str = Field(examples=["Гүлнар Омарова"])
     at: str = Field(description="The day and the hour, in words")
 
 
+@published_as("shared__web__papers_by_code__PaperShown")
 class PaperShown(BaseModel):
     """A paper that stands."""
 

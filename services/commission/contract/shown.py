@@ -6,10 +6,12 @@ from uuid import UUID
 from pydantic import BaseModel, Field
 
 from services.commission.contract.domain import Contract, Terms
+from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 from shared.web.offers.shown import Said, said
 
 
+@published_as("services__commission__contract__shown__SignatureShown")
 class SignatureShown(BaseModel):
     party: str
     by: UUID

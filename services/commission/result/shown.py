@@ -7,8 +7,10 @@ from pydantic import BaseModel, Field
 
 from services.commission.result.domain import Result
 from services.commission.result.texts import digests, texts
+from shared.contracts.schema_names import published_as
 
 
+@published_as("services__commission__result__shown__PaperShown")
 class PaperShown(BaseModel):
     """A paper: what is signed is `text`, byte for byte, as long as it is `intact`; it isn't once the personal words in
     it were erased."""

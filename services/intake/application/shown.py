@@ -16,6 +16,7 @@ from shared.case.total import total_of
 from shared.case.way import Stop, papers, said, way
 from shared.contracts.common import Because
 from shared.contracts.intake import Document, RegistrationCorrected
+from shared.contracts.schema_names import published_as
 from shared.procedure.words import words_of
 from shared.texts.languages import Language
 from shared.web.codes import RoleCode, Running
@@ -59,10 +60,9 @@ class CorrectionShown(BaseModel):
     at: AwareDatetime
 
 
+@published_as("services__intake__application__reads__StepShown")
 class StepShown(Deadline):
     """A step that can be done now, and by which role."""
-
-    __module__ = "services.intake.application.reads"  # in its published name, which clients may have made code of
 
     step: str
     role: RoleCode

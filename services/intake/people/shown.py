@@ -8,9 +8,11 @@ from services.intake.people.domain import Listed
 from services.intake.people.reading import PAGE, ListRead
 from shared.case.case import Case
 from shared.case.standing import stop_titles
+from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 
 
+@published_as("services__intake__people__shown__PersonShown")
 class PersonShown(BaseModel):
     """Personal texts are absent once somebody was erased. `struck`: why they get nothing; `elsewhere`: the number of the list
     by which they have it already."""

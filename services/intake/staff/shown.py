@@ -7,6 +7,7 @@ from pydantic import BaseModel, Field
 
 from services.intake.account.domain import Account
 from services.intake.account.shown import AccountShown, account_shown
+from shared.contracts.schema_names import published_as
 from shared.identity.roles import Grant
 from shared.procedure.basics import Names
 from shared.texts.languages import Language
@@ -35,6 +36,7 @@ class Filed(BaseModel):
     number: str = Field(examples=["KRG/2019/000001"])
 
 
+@published_as("services__intake__staff__shown__PersonShown")
 class PersonShown(AccountShown):
     """An account as the operator and the auditor see it."""
 

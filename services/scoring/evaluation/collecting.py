@@ -19,10 +19,12 @@ from services.scoring.evaluation.objections import Objection
 from services.scoring.evaluation.refusals import OtherImportUnderWay, ReportingClosed
 from services.scoring.organisation.reported_facts import Side
 from services.scoring.sheet.facts import Kind
+from shared.contracts.schema_names import published_as
 from shared.kernel.events import Aggregate
 from shared.procedure.basics import Names
 
 
+@published_as("services__scoring__evaluation__collecting__Stage")
 class Stage(StrEnum):
     """What the evaluation has come to."""
 

@@ -10,6 +10,7 @@ from uuid import UUID, uuid4
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.scoring.organisation.refusals import ImportUnderWay
+from shared.contracts.schema_names import published_as
 from shared.kernel.follow import TROUBLE
 from shared.kernel.tasks import ended
 from shared.refusal import Refused
@@ -39,10 +40,9 @@ LISTED = (
 )
 
 
+@published_as("services__scoring__organisation__imports__Stage")
 class Stage(StrEnum):
     """What an import has come to. Refused: nothing of the file was taken; broken off: the same file goes on."""
-
-    __module__ = "services.scoring.organisation.imports"  # as the published interface names it
 
     CHECKING = "checking"
     TAKING = "taking"

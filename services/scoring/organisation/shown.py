@@ -17,15 +17,15 @@ from services.scoring.sheet.facts import Fact, Kind
 from services.scoring.sheet.questions import verdict
 from services.scoring.sheet.tally import Standing, Verdict
 from services.scoring.table.columns import by_fact
+from shared.contracts.schema_names import published_as
 from shared.kernel.log import Row
 from shared.texts.languages import Language
 from shared.texts.texts import name_of
 
 
+@published_as("services__scoring__organisation__reads__RowShown")
 class RowShown(BaseModel):
     """How the organisation stands in a row; `lacks`: keys of the facts that are missing or contradict each other."""
-
-    __module__ = "services.scoring.organisation.reads"  # as the published interface names it
 
     number: str
     standing: Standing
@@ -34,6 +34,7 @@ class RowShown(BaseModel):
     assumed: list[str]
 
 
+@published_as("services__scoring__organisation__shown__FactShown")
 class FactShown(BaseModel):
     """A fact that the part of the sheet asks of every organisation."""
 

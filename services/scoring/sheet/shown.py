@@ -2,12 +2,13 @@
 
 from pydantic import BaseModel, Field
 
+from shared.contracts.schema_names import published_as
 
+
+@published_as("services__scoring__evaluation__sheet_reads__RowShown")
 class RowShown(BaseModel):
     """A scored row, in the caller's language. `organisations`: the first of those that decided it, by BIN; `decided`: how
     many those are; `outcome` and `points` are absent where there isn't enough data."""
-
-    __module__ = "services.scoring.evaluation.sheet_reads"  # as the published interface names it
 
     number: str
     criterion: str

@@ -7,9 +7,11 @@ from pydantic import AwareDatetime, BaseModel, Field
 from shared.calendar.brief import in_short
 from shared.case.case import Case
 from shared.case.outcomes import ByOutcome, by_outcome
+from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 
 
+@published_as("shared__web__offers__step__StepShown")
 class StepShown(BaseModel):
     """The step that a command does: what waits for the caller."""
 

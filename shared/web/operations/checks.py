@@ -6,6 +6,7 @@ from typing import Annotated
 from fastapi import APIRouter, Query, Request
 from pydantic import BaseModel, Field
 
+from shared.contracts.schema_names import published_as
 from shared.kernel.checks.chains import Link, chains
 from shared.kernel.checks.copies import Fact, Version, section
 from shared.kernel.checks.difference import Wrong
@@ -29,6 +30,7 @@ class Checked(BaseModel):
     next: str | None = None
 
 
+@published_as("shared__web__operations__checks__Section")
 class Section(BaseModel):
     """Public facts of one source in one part of their order. `digest` is over all of them, `facts` where asked for."""
 

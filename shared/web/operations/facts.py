@@ -11,6 +11,7 @@ from pydantic import BaseModel, Field, Json
 from pydantic_core import from_json
 
 from shared.case.officials import UNKNOWN, named
+from shared.contracts.schema_names import published_as
 from shared.contracts.topics import READERS
 from shared.kernel.log import Row
 from shared.kernel.node import Node
@@ -26,6 +27,7 @@ from shared.web.performing import node_of
 IDS = "^(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{16}-[0-9a-f]{2})?$|^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
 
 
+@published_as("shared__web__operations__facts__FactShown")
 class FactShown(BaseModel):
     """A public fact as it stands in this service's log; personal fields stay sealed."""
 
