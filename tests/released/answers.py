@@ -2,9 +2,11 @@
 
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from pathlib import Path
 from typing import Any
+
+from tests.released.releases import optional_list
 
 HERE = Path(__file__).parent
 LOOKED_AT = ("application/pdf", "application/vnd.", "text/html", "image/")
@@ -26,23 +28,34 @@ def corrected() -> list[re.Pattern[str]]:
     return [re.compile(pattern) for pattern in reasons]
 
 
-def uncorrected(place: str, found: list[str]) -> list[str]:
-    """What nobody gave a reason for."""
+def uncorrected(release: Path, place: str, found: list[str]) -> list[str]:
+    """Return the differences that `corrected.txt` does not explain. Corrections older than the release explain nothing."""
+    older = optional_list(release / "corrected-before.json")
+    patterns = [pattern for pattern in corrected() if pattern.pattern not in older]
     told = (f"{place} {one}" for one in found)
-    return [one for one in told if not any(pattern.search(one) for pattern in corrected())]
+    return [one for one in told if not any(pattern.search(one) for pattern in patterns)]
 
 
-def differences(was: Any, now: Any, at: str = "") -> Iterator[str]:
+def is_reworded(was: Any, now: Any, at: str, translated: Collection[str]) -> bool:
+    """Return True for two texts in a field that the program translates, and whose wording may therefore change.
+
+    `translated` names such fields by the last two parts of their path: `[2].open[0].why` is `open.why`.
+    """
+    field = ".".join(re.sub(r"\[\d+\]", "", at).split(".")[-2:])
+    return isinstance(was, str) and isinstance(now, str) and field in translated
+
+
+def differences(was: Any, now: Any, at: str = "", translated: Collection[str] = ()) -> Iterator[str]:
     """Each value that isn't as it was. What was added is fine: keys, rows with names of their own, lines of a calendar."""
-    if was == now or PASSING.search(at) or WORDS.search(at):
+    if was == now or PASSING.search(at) or WORDS.search(at) or is_reworded(was, now, at, translated):
         return
     if isinstance(was, dict) and isinstance(now, dict):
         yield from (f"{at}.{key} is gone; was {_short(was[key])}" for key in was.keys() - now.keys())
         for key in was.keys() & now.keys():
-            yield from differences(was[key], now[key], f"{at}.{key}")
+            yield from differences(was[key], now[key], f"{at}.{key}", translated)
     elif isinstance(was, list) and isinstance(now, list) and len(was) == len(now := _known(was, now)):
         for place, (before, today) in enumerate(zip(was, now, strict=True)):
-            yield from differences(before, today, f"{at}[{place}]")
+            yield from differences(before, today, f"{at}[{place}]", translated)
     elif not _lines_added(was, now):
         yield f"{at}: was {_short(was)}, is {_short(now)}"
 

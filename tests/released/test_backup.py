@@ -1,7 +1,9 @@
 """A demonstration as the released program kept it: taken up by today's, whole, and answering everybody what it answered."""
 
 import gzip
+import hashlib
 import json
+import re
 import tarfile
 from collections.abc import AsyncIterator
 from pathlib import Path
@@ -13,33 +15,39 @@ import pytest_asyncio
 
 from reglament.client.client import Client
 from reglament.client.verify import Verification
+from reglament.demo import signing
 from reglament.storage.home import Home
 from reglament.storage.restore import restore_all
 from tests.faults.process import System
 from tests.released.answers import LOOKED_AT, differences, uncorrected
+from tests.released.releases import RELEASES, optional_list
 from tests.support.waiting import eventually
 
-HERE = Path(__file__).parent
-NUMBERS = json.loads((HERE / "people.json").read_text())
 PASSWORD = "demonstration-only"
-ANSWERS = [json.loads(line) for line in gzip.decompress((HERE / "answers.jsonl.gz").read_bytes()).splitlines()]
-NEXT = json.loads((HERE / "next.json").read_text())
+UPLOADED_FILE = re.compile(r"/documents/[0-9a-f]{64}$|/scan$|/archive$")
+"""Paths of uploaded files. Releases after d7efafa recorded their SHA-256 digests."""
 
 
 class Restored:
     """The running installation, and whoever asks it."""
 
-    def __init__(self, http: httpx.AsyncClient, operator: Client) -> None:
+    def __init__(self, http: httpx.AsyncClient, operator: Client, release: Path) -> None:
         self.http, self.people = http, {"operator": operator}
+        self.release = release
+        self.numbers = json.loads((release / "people.json").read_text())
 
     async def person(self, who: str) -> Client:
+        if who not in self.people and who.startswith("holder"):
+            self.people[who] = await signing.log_in(self.http, self.numbers[who])
         if who not in self.people:
-            self.people[who] = await self.people["operator"].log_in(NUMBERS[who], PASSWORD)
+            self.people[who] = await self.people["operator"].log_in(self.numbers[who], PASSWORD)
         return self.people[who]
 
-    async def answer(self, who: str, path: str, language: str) -> list[Any]:
+    async def answer(self, who: str | None, path: str, language: str, recorded: Any) -> list[Any]:
         """Status, type and content, once the answer is no older than what is known."""
-        headers = {"Authorization": f"Bearer {(await self.person(who)).token}", "Accept-Language": language}
+        headers = {"Accept-Language": language}
+        if who is not None:
+            headers["Authorization"] = f"Bearer {(await self.person(who)).token}"
         found: list[httpx.Response] = []
 
         async def is_up_to_date() -> bool:
@@ -48,23 +56,29 @@ class Restored:
 
         await eventually(is_up_to_date)
         kind = found[-1].headers["Content-Type"].partition(";")[0]
-        content = "" if kind.startswith(LOOKED_AT) else found[-1].json() if "json" in kind else found[-1].text
+        if recorded and found[-1].is_success and UPLOADED_FILE.search(path):
+            return [found[-1].status_code, kind, hashlib.sha256(found[-1].content).hexdigest()]
+        if kind.startswith(LOOKED_AT):
+            return [found[-1].status_code, kind, recorded]  # rendered files only need to arrive with the same type
+        content = found[-1].json() if "json" in kind else found[-1].text
         return [found[-1].status_code, kind, content]
 
 
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def restored(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Restored]:
+@pytest_asyncio.fixture(scope="module", loop_scope="session", params=RELEASES, ids=lambda release: release.name)
+async def restored(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Restored]:
+    release = request.param
     folder = tmp_path_factory.mktemp("released")
-    with tarfile.open(HERE / "backup.tar") as packed:
+    with tarfile.open(release / "backup.tar") as packed:
+        packed.extraction_filter = getattr(tarfile, "data_filter", None)  # added in 3.11.4, expected from 3.12
         packed.extractall(folder / "backup")
     await restore_all(folder / "home", folder / "backup")
     with System(folder / "home") as system:
         await system.ready()
         async with httpx.AsyncClient(base_url=system.url, timeout=30) as http:
             operator = Client(http, Home.open(system.home).operator_token())
-            # Legal time stands in 2018 there, so that nothing fell due while it started.
-            await operator.put("/api/demonstration/v1/clock", {"now": "2019-12-06T17:30:00+06:00"})
-            yield Restored(http, operator)
+            # The legal clock is stopped in the backup, so no deadline passes during startup.
+            await operator.put("/api/demonstration/v1/clock", {"now": (release / "clock").read_text().strip()})
+            yield Restored(http, operator, release)
 
 
 async def test_it_is_whole(restored: Restored) -> None:
@@ -73,11 +87,19 @@ async def test_it_is_whole(restored: Restored) -> None:
 
 async def test_everybody_reads_what_they_read(restored: Restored) -> None:
     found = []
-    for who, path, language, *was in ANSWERS:
-        found += uncorrected(path, list(differences(was, await restored.answer(who, path, language))))
+    translated = set(optional_list(restored.release / "translated.json"))
+    for line in gzip.decompress((restored.release / "answers.jsonl.gz").read_bytes()).splitlines():
+        who, path, language, *was = json.loads(line)
+        now = await restored.answer(who, path, language, recorded=was[2])
+        found += uncorrected(restored.release, path, list(differences(was, now, translated=translated)))
     assert not found, "\n".join(found)
 
 
-@pytest.mark.parametrize("step", NEXT, ids=lambda step: step["path"].split("/")[4])
-async def test_a_case_in_the_middle_goes_on(restored: Restored, step: dict[str, Any]) -> None:
-    assert await (await restored.person(step["who"])).command(step["path"], step["said"])
+async def test_a_case_in_the_middle_goes_on(restored: Restored) -> None:
+    for step in json.loads((restored.release / "next.json").read_text()):
+        if "at" in step:
+            await restored.people["operator"].put("/api/demonstration/v1/clock", {"now": step["at"]})
+        caller, body = await restored.person(step["who"]), step["said"]
+        if step.get("signed"):
+            body = await signing.signed(caller, restored.numbers[step["who"]], step["path"], body)
+        assert await caller.command(step["path"], body), step["path"]
