@@ -12,6 +12,7 @@ import httpx
 from reglament.client.client import Answered, Client
 from reglament.storage.home import Home
 from reglament.storage.home_folder import folder, write_privately
+from shared.tls import allow_home_made_ca
 
 LOGIN = "login.json"
 PATIENCE = 30.0
@@ -54,7 +55,7 @@ def opened(url: str, patience: float, read: float | None = None) -> httpx.AsyncC
     Raises NotServing where the environment names a proxy that can't be used.
     """
     timeout = httpx.Timeout(patience, read=read or patience)
-    trusted = httpx.create_ssl_context()
+    trusted = allow_home_made_ca(httpx.create_ssl_context())
     try:
         return httpx.AsyncClient(base_url=url, timeout=timeout, verify=trusted, trust_env=may_go_by_proxy(url))
     except (ImportError, ValueError) as error:

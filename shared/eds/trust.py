@@ -24,6 +24,7 @@ from shared.eds.certificates import UNREADABLE, Certificate
 from shared.eds.refusals import RevocationUnknown
 from shared.procedure.basics import Data
 from shared.procedure.editions import FileFault, InvalidRegulation, read_file
+from shared.tls import allow_home_made_ca
 
 Signatures = Literal["recorded", "either", "eds"]
 """How steps are signed: by whoever is logged in, as the log records; with a certificate; or as they like."""
@@ -137,4 +138,4 @@ async def _asked(address: str, question: bytes) -> bytes:
 @cache
 def _context() -> SSLContext:
     """Made once: it takes longer than what is asked."""
-    return httpx.create_ssl_context()
+    return allow_home_made_ca(httpx.create_ssl_context())

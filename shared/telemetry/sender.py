@@ -7,20 +7,37 @@ two threads can't enter a user namespace, as our PostgreSQL does where it is sta
 import logging
 import os
 import platform
+import ssl
 import threading
 from collections import deque
+from typing import Any
 
+import requests
 from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter
 from opentelemetry.sdk.resources import Resource
 from opentelemetry.sdk.trace import ReadableSpan, SpanProcessor, TracerProvider
 from opentelemetry.sdk.trace.export import SpanExportResult
 from opentelemetry.trace import Tracer
+from requests.adapters import HTTPAdapter
 
 from shared.telemetry.log import log
+from shared.tls import allow_home_made_ca
 
 EVERY, PATIENCE = 1.0, 2.0
 """Seconds between two sendings; that one may take, and that stopping waits for the last."""
 KEPT, AT_ONCE = 8192, 512
+
+
+class _HomeMadeCaAdapter(HTTPAdapter):
+    """Lets `requests` trust a collector whose certificate comes from a home-made authority."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._context = allow_home_made_ca(ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))  # `requests` loads the authorities
+
+    def build_connection_pool_key_attributes(self, *args: Any, **kwargs: Any) -> tuple[Any, Any]:
+        host, pool_options = super().build_connection_pool_key_attributes(*args, **kwargs)
+        return host, {**pool_options, "ssl_context": self._context}
 
 
 class Sender(SpanProcessor):
@@ -28,7 +45,9 @@ class Sender(SpanProcessor):
 
     def __init__(self, address: str) -> None:
         logging.getLogger("opentelemetry.exporter").setLevel(logging.CRITICAL)  # it tells of every single try
-        self._exporter = OTLPSpanExporter(address, timeout=PATIENCE)
+        session = requests.Session()
+        session.mount("https://", _HomeMadeCaAdapter())
+        self._exporter = OTLPSpanExporter(address, timeout=PATIENCE, session=session)
         self._kept = deque[ReadableSpan](maxlen=KEPT)
         self._sending, self._stopped, self._reached = threading.Lock(), threading.Event(), True
         self._thread = threading.Thread(target=self._send_now_and_then, name="spans", daemon=True)

@@ -24,6 +24,7 @@ from aiokafka.errors import (
 from shared.contracts.topics import SERVICES, TOPICS
 from shared.contracts.watermark import WATERMARKS
 from shared.kernel.tasks import heed_cancellation
+from shared.tls import allow_home_made_ca
 from shared.transport.connections import say_when_closed
 
 say_when_closed()
@@ -66,7 +67,7 @@ class Cluster:
     @property
     def certificates(self) -> ssl.SSLContext | None:
         """What its certificate is checked by. Raises OSError where the file isn't one."""
-        return ssl.create_default_context(cafile=self.authority) if self.tls else None
+        return allow_home_made_ca(ssl.create_default_context(cafile=self.authority)) if self.tls else None
 
     @property
     def options(self) -> dict[str, Any]:

@@ -14,6 +14,7 @@ from email.utils import formatdate
 from uuid import UUID
 
 from services.notification.settings import MailSettings
+from shared.tls import allow_home_made_ca
 
 SECONDS, TAKING = 30.0, 600.0
 """How long each answer may take; and the one to the mail itself, which servers look through first (RFC 5321, 4.5.3.2.6)."""
@@ -111,7 +112,7 @@ def _for_good(code: int, why: bytes | str) -> bool:
 
 
 def _connected(settings: MailSettings) -> smtplib.SMTP:
-    secured = ssl.create_default_context()
+    secured = allow_home_made_ca(ssl.create_default_context())
     connection = (
         smtplib.SMTP_SSL(settings.host, settings.port, timeout=SECONDS, context=secured)
         if settings.tls

@@ -1,0 +1,151 @@
+"""Every TLS client trusts an office's home-made certificate authority, which Python 3.13 rejects by default."""
+
+import socket
+import socketserver
+import ssl
+import threading
+from collections.abc import Iterator
+from contextlib import suppress
+from datetime import UTC, datetime, timedelta
+from ipaddress import ip_address
+from pathlib import Path
+
+import httpx
+import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives.asymmetric.ec import SECP256R1, generate_private_key
+from cryptography.hazmat.primitives.hashes import SHA256
+from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
+
+from reglament.client.connection import opened
+from services.notification.mail.smtp import MailSettings, NoServer, Server
+from shared.eds import trust
+from shared.telemetry.sender import Sender
+from shared.transport.cluster import Cluster
+from tests.support.certificates import certified
+
+HOST = "127.0.0.1"
+
+
+def create_home_made_ca(folder: Path) -> ssl.SSLContext:
+    """Write `ca.pem` without a key usage extension, and return the context of a server that this authority certified."""
+    ca_key, server_key = generate_private_key(SECP256R1()), generate_private_key(SECP256R1())
+    ca_name, now = x509.Name.from_rfc4514_string("CN=Office CA"), datetime.now(UTC)
+    builder = x509.CertificateBuilder(ca_name, not_valid_before=now, not_valid_after=now + timedelta(days=1))
+    ca = builder.subject_name(ca_name).public_key(ca_key.public_key()).serial_number(1)
+    ca = ca.add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)
+    server = builder.subject_name(x509.Name.from_rfc4514_string("CN=server")).public_key(server_key.public_key())
+    server = server.serial_number(2).add_extension(
+        x509.SubjectAlternativeName([x509.IPAddress(ip_address(HOST))]), critical=False
+    )
+    (folder / "ca.pem").write_bytes(ca.sign(ca_key, SHA256()).public_bytes(Encoding.PEM))
+    (folder / "server.pem").write_bytes(
+        server.sign(ca_key, SHA256()).public_bytes(Encoding.PEM)
+        + server_key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
+    )
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(folder / "server.pem")
+    return context
+
+
+class TlsServer(socketserver.TCPServer):
+    """Sends `reply` to each client after the TLS handshake, then reads until the client disconnects."""
+
+    def __init__(self, context: ssl.SSLContext) -> None:
+        super().__init__((HOST, 0), socketserver.BaseRequestHandler)
+        self.context = context
+        self.port = self.server_address[1]
+        self.url = f"https://{HOST}:{self.port}"
+        self.reply = b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\nConnection: close\r\n\r\nok"
+
+    def finish_request(self, request: socket.socket, client_address: object) -> None:
+        request.settimeout(5)
+        with suppress(OSError), self.context.wrap_socket(request, server_side=True) as connection:
+            connection.sendall(self.reply)
+            while connection.recv(65536):
+                pass
+
+
+@pytest.fixture
+def server(tmp_path: Path) -> Iterator[TlsServer]:
+    with TlsServer(create_home_made_ca(tmp_path)) as server:
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+@pytest.fixture(params=[True, False], ids=["our-ca", "another-ca"])
+def trusted(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> bool:
+    """Configure clients with the server's authority (True) or with an unrelated one (False), in `ca.pem`."""
+    request.getfixturevalue("server")
+    if not request.param:
+        certified(tmp_path)[0].replace(tmp_path / "ca.pem")
+    for variable in ("SSL_CERT_FILE", "OTEL_EXPORTER_OTLP_CERTIFICATE"):
+        monkeypatch.setenv(variable, str(tmp_path / "ca.pem"))
+    for variable in ("REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"):
+        monkeypatch.delenv(variable, raising=False)
+    monkeypatch.setenv("no_proxy", HOST)
+    return request.param
+
+
+@pytest.fixture(autouse=True)
+def strict_by_default(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Give older Python versions the default of 3.13, so that these tests notice a regression there too."""
+    create_default_context = ssl.create_default_context
+
+    def create_strict_context(**options: str) -> ssl.SSLContext:
+        context = create_default_context(**options)
+        context.verify_flags |= ssl.VERIFY_X509_STRICT
+        return context
+
+    monkeypatch.setattr(ssl, "create_default_context", create_strict_context)
+
+
+def can_connect(context: ssl.SSLContext | None, server: TlsServer) -> bool:
+    assert context is not None
+    try:
+        with socket.create_connection((HOST, server.port)) as plain, context.wrap_socket(plain, server_hostname=HOST):
+            return True
+    except ssl.SSLCertVerificationError:
+        return False
+
+
+def test_strict_checks_reject_the_authority(server: TlsServer, tmp_path: Path) -> None:
+    assert not can_connect(ssl.create_default_context(cafile=tmp_path / "ca.pem"), server)
+
+
+def test_kafka_client(server: TlsServer, trusted: bool, tmp_path: Path) -> None:
+    cluster = Cluster(f"{HOST}:{server.port}", tls=True, authority=tmp_path / "ca.pem")
+    assert can_connect(cluster.options["ssl_context"], server) == trusted
+
+
+def test_revocation_client(server: TlsServer, trusted: bool) -> None:
+    assert can_connect(trust._context.__wrapped__(), server) == trusted
+
+
+async def test_mail_client(server: TlsServer, trusted: bool) -> None:
+    server.reply = b"220 ready\r\n250 hello\r\n221 bye\r\n"
+    settings = MailSettings(host=HOST, port=server.port, tls=True)
+    if trusted:
+        await (await Server.greeted(settings)).leave()
+    else:
+        with pytest.raises(NoServer, match="SSLCertVerificationError"):
+            await Server.greeted(settings)
+
+
+async def test_command_line_client(server: TlsServer, trusted: bool) -> None:
+    async with opened(server.url, 5) as http:
+        if trusted:
+            assert (await http.get("/")).text == "ok"
+        else:
+            with pytest.raises(httpx.ConnectError, match="CERTIFICATE_VERIFY_FAILED"):
+                await http.get("/")
+
+
+def test_trace_exporter(server: TlsServer, trusted: bool) -> None:
+    sender = Sender(server.url)
+    try:
+        sender.tracer("intake").start_span("example").end()
+        assert sender.force_flush() == trusted
+    finally:
+        sender.shutdown()
