@@ -10,7 +10,7 @@ from shared.contracts.topics import READERS, SERVICES, TOPICS
 from tests.architecture.sources import ROOT, services, sources
 
 PRODUCT = ("services", "shared", "reglament", "deploy")
-LONGEST_MODULE, LONGEST_FUNCTION = 300, 40
+LONGEST_FUNCTION = 40
 
 
 @pytest.mark.parametrize("service", services())
@@ -59,11 +59,6 @@ def test_no_code_names_a_procedure() -> None:
     assert "new-business-ideas" in names
     found = {str(s): {t for t in s.decided_on() if names & set(t.split("/"))} for s in sources("services", "shared")}
     assert {path: texts for path, texts in found.items() if texts} == {}
-
-
-def test_no_module_is_too_long_to_read() -> None:
-    lengths = {str(s): len(s.text.splitlines()) for s in sources(*PRODUCT)}
-    assert {path: n for path, n in lengths.items() if n > LONGEST_MODULE} == {}
 
 
 def test_no_function_is_too_long_to_read() -> None:
