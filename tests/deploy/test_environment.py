@@ -2,7 +2,10 @@
 
 import shutil
 import subprocess
+import sys
 from pathlib import Path
+
+import pytest
 
 SCRIPT = Path(__file__).parents[2] / "deploy" / "environment.sh"
 NEEDED = ("sort", "head", "cut", "mkdir", "rm")
@@ -52,4 +55,17 @@ def test_one_that_cant_leaves_nothing_behind(tmp_path: Path) -> None:
 
 def test_where_there_is_none_it_is_said(tmp_path: Path) -> None:
     done = made(tmp_path)
-    assert (done.returncode, "Python 3.11 is needed" in done.stderr) == (1, True)
+    assert (done.returncode, "needs Python 3.11 to 3.14" in done.stderr) == (1, True)
+
+
+@pytest.mark.parametrize(("minor", "suitable"), [(10, False), (11, True), (12, True), (14, True), (15, False)])
+def test_finds_python_3_11_to_3_14_on_the_path(tmp_path: Path, minor: int, suitable: bool) -> None:
+    """The interpreter is the real one, made to report another version."""
+    pretend = f"import ensurepip, sys, venv; sys.version_info = (3, {minor}, 0)"
+    program = tmp_path / (f"python3.{minor}" if suitable else "python3")
+    program.write_text(f'#!/bin/sh\nexec "{sys.executable}" -c "{pretend}$2"\n')
+    program.chmod(0o755)
+    for tool in NEEDED:
+        (tmp_path / tool).symlink_to(shutil.which(tool) or "")
+    result = subprocess.run([SCRIPT, "--find"], env={"PATH": str(tmp_path)}, capture_output=True)
+    assert (result.returncode == 0) == suitable
