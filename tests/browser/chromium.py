@@ -1,4 +1,4 @@
-"""The browser of the tests: a headless Chromium of this machine. Run as a program, brings one where there is none."""
+"""The browser of the tests: a headless Chromium of this machine. Run this module to download one if there is none."""
 
 import os
 import shutil
@@ -12,7 +12,6 @@ from playwright.async_api import Browser, async_playwright
 PACKAGE = "chromium-headless-shell"
 NAMES = (PACKAGE, "chromium", "chromium-browser", "google-chrome")
 """The first draws no windows that nobody sees, and is three times as quick as the others."""
-TO_INSTALL = f"The browser tests need {PACKAGE} (Debian: sudo apt install {PACKAGE}), or CHROMIUM=/path/to/a/chromium."
 ALONE = (
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
     "--disable-domain-reliability",
@@ -29,31 +28,21 @@ def executable() -> str | None:
 
 @asynccontextmanager
 async def chromium(*options: str) -> AsyncIterator[Browser]:
-    """Raises FileNotFoundError, with what to install, where there is none."""
-    if (path := executable()) is None:
-        raise FileNotFoundError(TO_INSTALL)
+    """Launch the machine's Chromium, or else the one that `make browser` downloaded."""
     async with async_playwright() as playwright:
-        browser = await playwright.chromium.launch(executable_path=path, args=[*ALONE, *options])
+        browser = await playwright.chromium.launch(executable_path=executable(), args=[*ALONE, *options])
         try:
             yield browser
         finally:
             await browser.close()
 
 
-def bring() -> int:
-    """Installs Debian's package where there is no browser and this user may."""
+def download_if_missing() -> int:
+    """Download Playwright's own Chromium if the machine has none, as on Ubuntu. Return an exit code."""
     if executable():
         return 0
-    if os.geteuid() == 0 and shutil.which("apt-get"):
-        print("Installing the browser of the tests …", flush=True)
-        environment = {**os.environ, "DEBIAN_FRONTEND": "noninteractive"}
-        for command in (["update"], ["install", "--yes", "--no-install-recommends", PACKAGE]):
-            subprocess.run(["apt-get", "--quiet", "--quiet", *command], env=environment, stdout=subprocess.DEVNULL)
-    if executable():
-        return 0
-    print(TO_INSTALL, file=sys.stderr)
-    return 1
+    return subprocess.run([sys.executable, "-m", "playwright", "install", PACKAGE]).returncode
 
 
 if __name__ == "__main__":
-    sys.exit(bring())
+    sys.exit(download_if_missing())
