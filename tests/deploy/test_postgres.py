@@ -230,6 +230,20 @@ class TestWhenRootMayNotMakeNamespaces:
         assert (tmp_path / "file").owner() == "nobody"
 
 
+async def roles_and_databases(postgres: EmbeddedPostgres) -> set[tuple[str, str]]:
+    """Return each role, role membership and database with its id and rights. One that is recreated gets a new id."""
+    admin = await asyncpg.connect(postgres.dsn("postgres"))
+    try:
+        rows = await admin.fetch(
+            "select rolname::text, entry::text from pg_authid entry"
+            " union all select member::regrole::text, entry::text from pg_auth_members entry"
+            " union all select datname::text, (oid, datdba, datacl)::text from pg_database"
+        )
+    finally:
+        await admin.close()
+    return {tuple(row) for row in rows}
+
+
 class TestWhenTwoServicesAreProvided:
     @pytest.fixture
     async def services(self, postgres: EmbeddedPostgres) -> EmbeddedPostgres:
@@ -237,7 +251,10 @@ class TestWhenTwoServicesAreProvided:
         return postgres
 
     async def test_providing_them_again_changes_nothing(self, services: EmbeddedPostgres) -> None:
+        before = await roles_and_databases(services)
+        assert {"near", "near_owner", "reglament_near", "far", "reglament_far"} <= {row[0] for row in before}
         await provision(services, ["near", "far"])
+        assert await roles_and_databases(services) == before
 
     async def test_a_service_reaches_no_database_but_its_own(self, services: EmbeddedPostgres) -> None:
         for database in ("reglament_far", "postgres"):

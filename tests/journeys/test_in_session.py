@@ -2,8 +2,9 @@
 
 import pytest
 
-from tests.journeys.filing import COMMISSION, DECIDED, PRESENT, Sitting, convened, decided, discussed
+from tests.journeys.filing import COMMISSION, DECIDED, PRESENT, Sitting, body_of_its_own, convened, decided, discussed
 from tests.journeys.town import Town, stated
+from tests.support.waiting import eventually
 
 EVERYBODY = ("chair", "deputy", "member-1", "member-2", "member-3")
 
@@ -176,8 +177,16 @@ class TestWhatIsStatedAfterwards:
         assert done["completed_at"] == "2019-12-03T11:00:00+06:00"
 
     async def test_sittings_are_listed_by_body(self, town: Town) -> None:
-        sitting = await convened(town)
-        await sitting.over[0].state()
-        listed = await town.get("secretary", f"{COMMISSION}/sittings", body=town.stage.body, limit=200)
-        while sitting.id not in {s["id"] for s in listed["items"]}:
-            listed = await town.get("secretary", f"{COMMISSION}/sittings", body=town.stage.body, limit=200)
+        bodies = [await body_of_its_own(town, ["chair", "member-1"]) for _ in range(2)]
+        sittings = {body: await convened(town, body=body) for body in bodies}
+
+        async def sitting_ids(body: str) -> list[str]:
+            page = await town.get("secretary", f"{COMMISSION}/sittings", body=body)
+            return [item["id"] for item in page["items"]]
+
+        async def both_are_listed() -> bool:
+            return all([sitting.id in await sitting_ids(body) for body, sitting in sittings.items()])
+
+        await eventually(both_are_listed)
+        for body, sitting in sittings.items():
+            assert await sitting_ids(body) == [sitting.id]
