@@ -1,71 +1,74 @@
-# Two commands matter: `make run` starts Reglament and runs a case; `make test` checks everything.
-RIGHT := -c 'import pip, sys; sys.exit(sys.version_info[:2] != (3, 11))'
+# `make run` starts Reglament and runs one case. `make quick` and `make test` check it. `make help` lists all targets.
+IS_SUPPORTED_PYTHON := -c 'import pip, sys; sys.exit(not (3, 11) <= sys.version_info[:2] <= (3, 14))'
 VENV := .venv
 BIN := $(VENV)/bin
 PIP := $(BIN)/pip --disable-pip-version-check --quiet
-
-# Tests that kill the whole system under load want the machine for themselves.
-ALONE := $(addprefix tests/faults/test_,killed.py stack_killed.py negative_controls.py starting_and_stopping.py \
-  failing_readers.py poison.py)
+PYTEST_PARALLEL := $(BIN)/pytest -n 2 --no-loadscope-reorder
 
 .DEFAULT_GOAL := help
-.PHONY: help install run demo stack test test-all browser torture bench lint types lock clean
+.PHONY: help install run demo stack quick test test-all prerequisites browser torture bench lint types lock clean
 
 help: ## list the targets
-	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
+	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 15
 
 $(VENV)/.installed: requirements.lock pyproject.toml
-	@$(BIN)/python $(RIGHT) 2>/dev/null || deploy/environment.sh $(VENV) $(PYTHON)
+	@$(BIN)/python $(IS_SUPPORTED_PYTHON) 2>/dev/null || deploy/environment.sh $(VENV) $(PYTHON)
 	@echo "Installing Reglament into $(VENV) …"
 	@$(PIP) install --require-hashes --no-deps -r requirements.lock
 	@$(PIP) install --no-deps --no-build-isolation -e .
 	@touch $@
 
 $(VENV)/.installed-test: requirements-test.lock $(VENV)/.installed
-	@echo "Installing what the tests need …"
+	@echo "Installing the test dependencies …"
 	@$(PIP) install --require-hashes --no-deps -r requirements-test.lock
 	@touch $@
 
-install: $(VENV)/.installed ## the virtual environment with .venv/bin/reglament
+install: $(VENV)/.installed ## install Reglament into .venv (PYTHON=/path/to/python3 chooses the interpreter)
 
-run: install ## start everything on 127.0.0.1:8000, run one case, keep serving
+run: install ## start Reglament on 127.0.0.1:8000, run one demo case and keep serving
 	@$(BIN)/reglament run --demo
 
-demo: install ## one case in a throw-away home
+demo: install ## run one demo case in a temporary installation, then exit
 	@$(BIN)/reglament demo
 
-stack: install ## the same as many processes over Kafka (ARGS="--brokers 3 --workers 2"; DEMO=0: not a demonstration)
+stack: install ## run the services as separate processes over Kafka (ARGS="--brokers 3 --workers 2"; DEMO=0 turns demo mode off)
 	@$(BIN)/reglament stack $(ARGS)
 
-lint: $(VENV)/.installed-test ## ruff
+lint: $(VENV)/.installed-test ## check style and formatting with ruff
 	@$(BIN)/ruff check .
 	@$(BIN)/ruff format --check .
 
-types: $(VENV)/.installed-test ## strict types
+types: $(VENV)/.installed-test ## check types with mypy in strict mode
 	@$(BIN)/mypy
 
-# They start hundreds of processes: what one has compiled the next needn't.
-test test-all torture: export PYTHONDONTWRITEBYTECODE :=
-test: lint types browser ## ruff, strict types, all tests
-	@$(BIN)/pytest -n 2 --no-loadscope-reorder $(ALONE:%=--ignore=%)
-	@$(BIN)/pytest $(ALONE)
+# The tests start hundreds of Python processes. Let them share compiled bytecode.
+quick test test-all torture: export PYTHONDONTWRITEBYTECODE :=
 
-browser: $(VENV)/.installed-test ## the browser of the tests, installed where there is none and this user may
+quick: lint types ## run lint, types and the tests that need no server or browser
+	@$(PYTEST_PARALLEL) -q -m "not server"
+
+test: prerequisites lint types browser ## run lint, types and all tests except the exhaustive variations
+	@$(PYTEST_PARALLEL) $(EXHAUSTIVE) -m "not alone"
+	@$(BIN)/pytest $(EXHAUSTIVE) -m alone
+
+test-all: EXHAUSTIVE := --exhaustive
+test-all: test ## run `make test` including the exhaustive variations
+
+prerequisites: ## install the system packages that the tests need, or print the command that does
+	@tests/prerequisites.sh $(VENV) $(PYTHON)
+
+browser: prerequisites $(VENV)/.installed-test ## download Chromium for the browser tests if the system has none
 	@$(BIN)/python -m tests.browser.chromium
 
-test-all: export CASES_OVER_KAFKA = all
-test-all: export OFFERS_TO = all
-test-all: test ## the same, with every worked case over Kafka and in the browser too, not one granted and one refused of each procedure
-
-torture: $(VENV)/.installed-test ## kill an installation of many processes KILLS=200 times, and count
+torture: $(VENV)/.installed-test ## kill the processes of a stack KILLS=200 times and check that no data is lost
 	@$(BIN)/python -m tests.faults.torture --kills $(or $(KILLS),200)
 
-bench: $(VENV)/.installed-test ## measure against the floor, into tests/benchmarks/RESULTS.md (ONLY=append,steps; BESIDE=COMMIT; QUICK=1)
+bench: $(VENV)/.installed-test ## run the benchmarks and write tests/benchmarks/RESULTS.md (ONLY=append,steps; BESIDE=COMMIT; QUICK=1)
 	@$(BIN)/python -m tests.benchmarks $(ONLY:%=--only=%) $(BESIDE:%=--beside=%) $(if $(QUICK),--quick)
 
-lock: ## resolve the lock files anew (needs uv)
+lock: ## update the lock files from pyproject.toml (needs uv)
 	uv pip compile pyproject.toml --extra checkout --python-version 3.11 --generate-hashes --no-header --no-annotate --universal -q -o requirements.lock
 	uv pip compile pyproject.toml --extra checkout --extra test --python-version 3.11 --generate-hashes --no-header --no-annotate --universal -q -o requirements-test.lock
 
-clean: ## remove the environment and the caches
+clean: ## remove the virtual environment and the caches
 	rm -rf $(VENV) .mypy_cache .ruff_cache *.egg-info

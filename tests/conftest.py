@@ -1,7 +1,6 @@
 """What many tests stand on: one PostgreSQL and one Kafka per run, each started when the first test asks for it."""
 
 import os
-import re
 import shutil
 import socket
 import subprocess
@@ -11,8 +10,6 @@ from pathlib import Path
 import pytest
 from argon2 import PasswordHasher
 from hypothesis import settings
-from xdist.remote import Producer
-from xdist.scheduler import LoadFileScheduling
 
 from deploy.kafka.broker import Broker
 from deploy.kafka.jars import KafkaUnavailable
@@ -21,33 +18,8 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.interpreter import everything_is_loaded
 from shared.identity import passwords
 
-LONG = ("tests/stack/", "tests/faults/", "tests/reglament/", "tests/browser/")
-WAY_TO_RUN = re.compile(r"[\[-](embedded|kafka)[\]-]")
-
 settings.register_profile("untimed", deadline=None)  # a machine may stand still for a second
 settings.load_profile("untimed")
-
-
-class TogetherScheduling(LoadFileScheduling):  # type: ignore[misc]
-    """A worker takes what shares an installation: a file, or all journeys, pages or worked cases of one way to run."""
-
-    def _split_scope(self, nodeid: str) -> str:
-        file, way = str(super()._split_scope(nodeid)), WAY_TO_RUN.search(nodeid)
-        if file.startswith("tests/browser/"):
-            return f"browser {way[1] if way else 'pages'}"
-        if not file.startswith("tests/journeys/") or way is None:
-            return file
-        return f"{'cases' if 'worked_cases' in file else 'journeys'} {way[1]}"
-
-
-@pytest.hookimpl(optionalhook=True)
-def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> TogetherScheduling:
-    return TogetherScheduling(config, log)
-
-
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Files that take minutes come first, so that no worker waits long for another at the end."""
-    items.sort(key=lambda item: not item.nodeid.startswith(LONG))
 
 
 def pytest_collection_finish() -> None:

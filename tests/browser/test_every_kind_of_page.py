@@ -48,14 +48,19 @@ def place(every_place: dict[str, Place], kind: str) -> Place:
 
 @pytest.mark.parametrize("kind", [place.name for place in PLACES], scope="class")
 class TestAPage:
-    async def test_fits_its_width_in_every_language_and_has_no_barrier(self, visitors: Visitors, place: Place) -> None:
-        for language in LANGUAGES:
+    async def test_fits_its_width_in_every_language_and_has_no_barrier(
+        self, visitors: Visitors, place: Place, exhaustive: bool
+    ) -> None:
+        """`make test` checks each page in one language, and its accessibility at one width. The choice varies by page."""
+        audited_language = LANGUAGES[len(place.name) % 3]
+        audited_width = list(HEIGHTS)[len(place.name) % len(HEIGHTS)]
+        for language in LANGUAGES if exhaustive else [audited_language]:
             async with visitors.page(place.who, Look(language, 360)) as page:
                 await page.goto(place.address)
                 for width, height in HEIGHTS.items():
                     await page.set_viewport_size({"width": width, "height": height})
                     assert await page.evaluate(OVERFLOWING) == [], (language, width)
-                    if language == LANGUAGES[len(place.name) % 3]:
+                    if language == audited_language and (exhaustive or width == audited_width):
                         assert await barriers(page) == [], (language, width)
 
     async def test_is_one_small_request(self, visitors: Visitors, place: Place) -> None:

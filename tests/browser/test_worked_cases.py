@@ -1,8 +1,8 @@
 """The cases worked by hand beside each procedure's data, clicked in a browser, come out as worked."""
 
-import os
 from collections.abc import AsyncIterator, Iterator
 from datetime import UTC, datetime
+from typing import Any
 
 import pytest
 import pytest_asyncio
@@ -20,26 +20,30 @@ from tests.browser.visitors import HEIGHTS, Look, Visitors
 from tests.browser.walker import Walker
 from tests.journeys.conftest import installed
 from tests.journeys.town import Town
+from tests.support.variations import exhaustive_case
+
+pytestmark = pytest.mark.own_installation
 
 EVERY = [
     (code, name) for code in sorted(load_all()) for name in sorted(cases_of(code)) if not name.startswith("portal-")
 ]
 """From the counter on; test_filing.py has the way from home."""
-ONE_OF_EACH = [(code, name) for code, name in EVERY if name in ("granted", "refused")]
 WITH_AN_EXPERTISE = ("karaganda-2019/innovation-projects", "granted")
 WITHOUT_SCRIPT = ("karaganda-2019/new-business-ideas", "granted")
 BY_KEYBOARD = ("shymkent-2019/new-business-ideas", "granted")
-ALL = os.environ.get("CASES_OVER_KAFKA") == "all"
-"""`make test-all` clicks every case in both ways to run; in `make test` one granted and one refused of each procedure have to
-do, one of them over Kafka."""
-EMBEDDED = EVERY if ALL else [case for case in ONE_OF_EACH if case != WITH_AN_EXPERTISE]
-OVER_KAFKA = EVERY if ALL else [WITH_AN_EXPERTISE]
+ASSISTANCE = ("sozak-2015/hardship", "granted")
+REFUSED = ("karaganda-2019/new-business-ideas", "refused")
+EMBEDDED_SAMPLE = [WITHOUT_SCRIPT, BY_KEYBOARD, ASSISTANCE, REFUSED]
+KAFKA_SAMPLE = [WITH_AN_EXPERTISE]
+"""`make test` clicks through the two samples. `make test-all` clicks through every case in both modes."""
 
 
-def seen(cases: list[tuple[str, str]]) -> list[tuple[str, str, Look]]:
-    """In languages and widths by turns."""
+def seen(sample: list[tuple[str, str]]) -> list[Any]:
+    """Return every case with a language and a screen width, taken in turn. Cases outside `sample` are exhaustive."""
     widths = list(HEIGHTS)
-    return [(*case, Look(LANGUAGES[i % 3], widths[(i + i // 2) % 2])) for i, case in enumerate(cases)]
+    ordered = [*sample, *(case for case in EVERY if case not in sample)]
+    looks = {case: Look(LANGUAGES[i % 3], widths[(i + i // 2) % 2]) for i, case in enumerate(ordered)}
+    return [(*case, looks[case]) if case in sample else exhaustive_case(*case, looks[case]) for case in EVERY]
 
 
 @pytest.fixture(scope="module")
@@ -92,7 +96,7 @@ async def comes_out_as_worked(town: Town, visitors: Visitors, code: str, name: s
 
 @pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
 class TestAWorkedCase:
-    @pytest.mark.parametrize(("code", "name", "look"), seen(EMBEDDED), ids=str)
+    @pytest.mark.parametrize(("code", "name", "look"), seen(EMBEDDED_SAMPLE), ids=str)
     async def test_clicked_comes_out_as_worked_by_hand(
         self, town: Town, visitors: Visitors, code: str, name: str, look: Look
     ) -> None:
@@ -101,7 +105,7 @@ class TestAWorkedCase:
 
 @pytest.mark.parametrize("mode", ["kafka"], indirect=True, scope="session")
 class TestAWorkedCaseOverKafka:
-    @pytest.mark.parametrize(("code", "name", "look"), seen(OVER_KAFKA), ids=str)
+    @pytest.mark.parametrize(("code", "name", "look"), seen(KAFKA_SAMPLE), ids=str)
     async def test_clicked_comes_out_so_too(
         self, town: Town, visitors: Visitors, code: str, name: str, look: Look
     ) -> None:

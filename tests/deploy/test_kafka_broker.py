@@ -14,6 +14,8 @@ from deploy.kafka import broker as broker_module
 from deploy.kafka.addresses import free_ports
 from deploy.kafka.broker import Broker
 
+pytestmark = pytest.mark.server
+
 ROOT = Path(__file__).parents[2]
 
 OWNER = """

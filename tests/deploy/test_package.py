@@ -79,6 +79,7 @@ def test_installed_it_names_its_version(installed: Installed) -> None:
     assert installed.reglament("--version").stdout == f"reglament {told}\n"
 
 
+@pytest.mark.server
 def test_installed_it_runs_a_case_and_leaves_nothing_behind(installed: Installed) -> None:
     before = installed.files()
     done = installed.reglament("demo", "--json")

@@ -10,6 +10,8 @@ import pytest
 
 from tests.support.stores import ROOT
 
+pytestmark = pytest.mark.server
+
 NAMESPACE = ["unshare", "--mount"] if os.geteuid() == 0 else ["unshare", "--map-root-user", "--mount"]
 
 

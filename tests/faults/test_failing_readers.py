@@ -11,6 +11,8 @@ from shared.case.case import Case
 from tests.faults.house import House, failing
 from tests.support.waiting import eventually
 
+pytestmark = pytest.mark.alone
+
 NOTICES = "select count(*) from events where subject = $1 and type = 'ApplicantNotified' and origin is null"
 
 

@@ -17,10 +17,13 @@ from tests.faults.journal import Journal
 from tests.faults.ordeal import Ordeal, nodes_of
 from tests.faults.outcomes import otherwise
 from tests.faults.process import System
+from tests.support.variations import exhaustive_case
 from tests.support.waiting import PATIENCE
 
+pytestmark = pytest.mark.alone
 
-@pytest.mark.parametrize(("mode", "seconds"), [("embedded", 12), ("kafka", 12)])
+
+@pytest.mark.parametrize(("mode", "seconds"), [("embedded", 12), exhaustive_case("kafka", 12)])
 async def test_each_acknowledged_command_took_effect_once_and_each_case_ended_as_worked_out(
     mode: str, seconds: float, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

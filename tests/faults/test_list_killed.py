@@ -20,7 +20,10 @@ from reglament.demo.worked_case import WorkedCase, instant
 from reglament.demo.worked_cases import load
 from reglament.storage.home import Home
 from tests.faults.process import System
+from tests.support.variations import exhaustive_case
 from tests.support.waiting import PATIENCE
+
+pytestmark = pytest.mark.server
 
 NUMBERS = sorted({numbered(f"900101{place:05d}") for place in range(30_000, 31_500)})[:1204]
 """Thirteen parts, the last of them with four people."""
@@ -59,7 +62,7 @@ async def reserved(stage: Stage) -> Decimal:
     return Decimal((await (await stage.as_("head")).get("/api/commission/v1/budgets/sozak-social/2016"))["reserved"])
 
 
-@pytest.mark.parametrize("mode", ["embedded", "kafka"])
+@pytest.mark.parametrize("mode", ["embedded", exhaustive_case("kafka")])
 async def test_everybody_on_a_list_is_given_the_sum_once_whenever_the_system_dies(mode: str, tmp_path: Path) -> None:
     """5 MCI of 2016 are 10 605 tenge. Of 1 204 people three have died, one has moved away and two have it from another list:
     1 198 are paid, 12 704 790 together."""

@@ -27,6 +27,8 @@ from tests.kafka.running import Link, copies, running
 from tests.support.stores import FixedClock, fresh_log, fresh_vault, spoil, tiny_service
 from tests.support.waiting import eventually
 
+pytestmark = pytest.mark.alone
+
 
 @dataclass
 class Pair:

@@ -14,6 +14,8 @@ from tests.kafka.facts import fact
 from tests.kafka.poison import KINDS
 from tests.support.waiting import eventually
 
+pytestmark = pytest.mark.alone
+
 PRESCRIBED = ("body not JSON", "header not UTF-8", "type unknown on the topic", "stream of another owner")
 RECORDS = "/api/commission/v1/records/parked"
 

@@ -7,11 +7,14 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from tests.faults.trial import trial
+from tests.support.variations import exhaustive_case
+
+pytestmark = pytest.mark.server
 
 AWAY = 5
 
 
-@pytest.mark.parametrize("over_kafka", [False, True], ids=["embedded", "over Kafka"])
+@pytest.mark.parametrize("over_kafka", [exhaustive_case(False), True], ids=["embedded", "over Kafka"])
 async def test_all_goes_on_when_it_is_back(over_kafka: bool, tmp_path: Path, request: pytest.FixtureRequest) -> None:
     bootstrap = request.getfixturevalue("kafka") if over_kafka else None
     with EmbeddedPostgres(tmp_path / "home") as postgres:

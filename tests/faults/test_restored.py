@@ -28,6 +28,8 @@ from tests.faults.process import COMMAND, System
 from tests.faults.story import SharedStage, Story
 from tests.support.waiting import eventually
 
+pytestmark = pytest.mark.server
+
 FIRST, SECOND = ("register", "check"), ("convene", "sit", "decide")
 
 

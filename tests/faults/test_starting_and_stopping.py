@@ -14,6 +14,8 @@ from reglament.storage.home import Home
 from tests.faults.process import System, free_port
 from tests.support.waiting import eventually
 
+pytestmark = pytest.mark.alone
+
 
 @pytest.fixture
 def system(tmp_path: Path) -> Iterator[System]:

@@ -29,6 +29,9 @@ from tests.journeys.conftest import PROCEDURE, installed
 from tests.journeys.test_worked_cases import FROM_HOME, plays
 from tests.journeys.town import Town
 from tests.papers.reading import words
+from tests.support.variations import variations
+
+pytestmark = pytest.mark.server
 
 GRANT = {"notice": 1, "contract": 3}
 SIGNED = {
@@ -42,6 +45,11 @@ SIGNED = {
     "shymkent-2019/new-business-ideas": GRANT,
 }
 """What comes back when it is granted, and with how many signatures."""
+FROM_HOME_SAMPLE = [
+    ("karaganda-2019/infrastructure", "portal-granted"),
+    ("karaganda-2019/innovation-projects", "portal-granted"),
+    ("karaganda-2019/new-business-ideas", "portal-refused"),
+]
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
@@ -79,7 +87,7 @@ def signatures_of(papers: dict[str, bytes]) -> dict[str, int]:
     return {kind: len(one.signatures) for kind, one in found.items() if one.names_pages}
 
 
-@pytest.mark.parametrize(("code", "name"), FROM_HOME, ids=str)
+@pytest.mark.parametrize(("code", "name"), variations(FROM_HOME, always=FROM_HOME_SAMPLE), ids=str)
 async def test_a_case_from_home_comes_out_as_worked_and_its_result_is_signed(town: Town, code: str, name: str) -> None:
     case = await begun(town, code, name)
     await plays(case.stage.published, case.worked, case)

@@ -18,6 +18,8 @@ from tests.journeys.conftest import installed
 from tests.journeys.town import Town
 from tests.papers.reading import words
 
+pytestmark = pytest.mark.server
+
 INVENTED = Path(__file__).parents[1] / "reglament"
 WELL, CARER, GREENHOUSE = (f"ertis-2025/{code}" for code in ("well", "carer", "greenhouse"))
 HOUSE, HARDSHIP = "mysal-2023/guest-house", "sozak-2015/hardship"

@@ -1,7 +1,11 @@
 """A person is erased: refused while a case is open or has to be kept, and afterwards nothing tells who it was."""
 
+import pytest
+
 from tests.journeys.filing import CABINET, INTAKE, NOTIFICATION, decided, registered
 from tests.journeys.town import Town
+
+pytestmark = pytest.mark.both_modes
 
 NAME, REASONS = "Алия Серікқызы", "Топтамада бизнес-жоспардың сметасы жоқ."
 KEPT_UNTIL = "2024-12-09 10:00"

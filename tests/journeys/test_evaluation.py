@@ -5,11 +5,15 @@ import json
 from dataclasses import dataclass
 from typing import Any
 
+import pytest
+
 from reglament.client.client import Client
 from reglament.demo import evaluation as demonstration
 from reglament.demo.people import PASSWORD
 from tests.journeys.town import Json, Town
 from tests.support.waiting import PATIENCE
+
+pytestmark = pytest.mark.both_modes
 
 SCORING, INTAKE = "/api/scoring/v1", "/api/intake/v1"
 CODE = "evaluation-2022/state-enterprises"

@@ -8,8 +8,12 @@ import asyncio
 from contextlib import AbstractAsyncContextManager
 from datetime import datetime
 
+import pytest
+
 from tests.journeys.filing import Filing, approved, convened, decided, discussed, granted, registered
 from tests.journeys.town import OF_CASES, Json, Town
+
+pytestmark = pytest.mark.both_modes
 
 
 async def one_end(town: Town, filing: Filing) -> str:

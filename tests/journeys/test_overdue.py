@@ -3,9 +3,13 @@
 import asyncio
 from typing import Any
 
+import pytest
+
 from tests.journeys.filing import NOTIFICATION, Filing, registered
 from tests.journeys.town import Town, stated
 from tests.support.waiting import PATIENCE
+
+pytestmark = pytest.mark.both_modes
 
 OVERDUE = "2019-11-28 09:00"
 """The check of Monday 25 November is due on Wednesday 27, 18:30."""

@@ -16,6 +16,8 @@ from tests.journeys.conftest import installed
 from tests.journeys.other_ways import CONTRACT_SIGNED, INNOVATION, way
 from tests.notification.post_office import PostOffice
 
+pytestmark = pytest.mark.both_modes
+
 LANGUAGES = {"head": "kk", "executor": "ru", "institute-head": "en", "expert-1": "kk", "expert-2": "ru", "agency": "en"}
 TITLES = {"kk": "Сізді жаңа жұмыс күтіп тұр: 1", "ru": "Вас ждёт новая работа: 1", "en": "New work waits for you: 1"}
 

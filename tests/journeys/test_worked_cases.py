@@ -1,6 +1,5 @@
 """The cases worked by hand beside each procedure's data, played through the interface, come out as worked."""
 
-import os
 import re
 from collections.abc import AsyncIterator, Callable
 from functools import partial
@@ -24,13 +23,37 @@ from tests.journeys.conftest import installed
 from tests.journeys.offering import Watched
 from tests.journeys.town import Town
 from tests.papers.reading import words
+from tests.support.variations import variations
+
+pytestmark = pytest.mark.own_installation
 
 EVERY = [(code, name) for code in sorted(load_all()) for name in sorted(cases_of(code))]
 FROM_HOME = [(code, name) for code, name in EVERY if name.startswith("portal-")]
 """In one process test_by_certificate.py plays them."""
 ONE_OF_EACH = [(code, name) for code, name in EVERY if name in ("granted", "refused")]
-OVER_KAFKA = EVERY if os.environ.get("CASES_OVER_KAFKA") == "all" else ONE_OF_EACH
-"""`make test-all` plays them all; in `make test` one granted and one refused of each procedure have to do."""
+AT_THE_COUNTER = [case for case in EVERY if case not in FROM_HOME]
+EMBEDDED_SAMPLE = {
+    *((code, name) for code, name in EVERY if name == "granted"),
+    *{name: (code, name) for code, name in AT_THE_COUNTER}.values(),
+    ("karaganda-2019/new-business-ideas", "refused"),
+}
+"""`make test` plays the granted case of every procedure, and each other kind of case in one procedure."""
+OVER_KAFKA = variations(
+    EVERY,
+    always=[
+        ("karaganda-2019/infrastructure", "refused"),
+        ("karaganda-2019/innovation-projects", "granted"),
+        ("sozak-2015/hardship", "granted"),
+    ],
+)
+PAPERS_SAMPLE = [
+    ("karaganda-2019/infrastructure", "granted"),
+    ("karaganda-2019/new-business-ideas", "granted"),
+    ("karaganda-2019/new-business-ideas", "refused"),
+    ("sozak-2015/hardship", "granted"),
+    ("sozak-2015/memorial-days", "granted"),
+]
+"""Together these cases produce every kind of document."""
 
 
 PEOPLE = ("applicant", *(person.handle for person in OFFICIALS))
@@ -41,10 +64,10 @@ WATCHED = [
 ]
 
 
-def watched(case: tuple[str, str], town: Town, wrong: list[str]) -> Callable[..., Driver]:
+def watched(case: tuple[str, str], town: Town, wrong: list[str], exhaustive: bool) -> Callable[..., Driver]:
     """Whoever plays the case. In some, after each act, one person tries by turns what is offered; in all of them everybody
     does in `make test-all`."""
-    if os.environ.get("OFFERS_TO") == "all":
+    if exhaustive:
         return partial(Watched, town=town, people=repeat(PEOPLE), wrong=wrong)
     return (
         partial(Watched, town=town, people=cycle((who,) for who in PEOPLE), wrong=wrong) if case in WATCHED else Driver
@@ -73,11 +96,11 @@ async def plays(published: Published, worked: WorkedCase, driver: Driver) -> Non
 
 @pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
 class TestEveryWorkedCase:
-    @pytest.mark.parametrize(("code", "name"), [case for case in EVERY if case not in FROM_HOME], ids=str)
-    async def test_comes_out_as_worked_by_hand(self, town: Town, code: str, name: str) -> None:
+    @pytest.mark.parametrize(("code", "name"), variations(AT_THE_COUNTER, always=EMBEDDED_SAMPLE), ids=str)
+    async def test_comes_out_as_worked_by_hand(self, town: Town, code: str, name: str, exhaustive: bool) -> None:
         """On the way whatever is offered is taken, and what isn't offered is refused or changes nothing."""
         wrong: list[str] = []
-        await comes_out_as_worked(town, code, name, watched((code, name), town, wrong))
+        await comes_out_as_worked(town, code, name, watched((code, name), town, wrong, exhaustive))
         assert wrong == []
 
 
@@ -100,7 +123,7 @@ TABLES = {"pay-list"}
 
 
 @pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
-@pytest.mark.parametrize(("code", "name"), ONE_OF_EACH, ids=str)
+@pytest.mark.parametrize(("code", "name"), variations(ONE_OF_EACH, always=PAPERS_SAMPLE), ids=str)
 async def test_every_paper_of_a_case_is_drawn_once_it_has_ended(town: Town, code: str, name: str) -> None:
     published, worked = load(code, name)
     first = worked.acts[0]

@@ -27,6 +27,8 @@ from shared.transport.parked import Seal, parked, retry
 from tests.kafka.facts import write
 from tests.kafka.running import Link, copies, parked_there, plain, running, until
 
+pytestmark = pytest.mark.server
+
 CASE = ("ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted")
 
 

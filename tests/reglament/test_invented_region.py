@@ -13,6 +13,10 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.variations import exhaustive_case
+
+pytestmark = pytest.mark.server
+
 MAIN = "from reglament.cli import main; main()"
 PROCEDURE = "tobyl-2021/startups"
 
@@ -40,10 +44,10 @@ class TestADistrictWhoseHeadDecidesAlone:
         ("service", "case", "ends", "last"),
         [
             ("guest-house", "granted", "decision", "25 March 2027"),
-            ("guest-house", "refused", "refused", None),
-            ("guest-house", "unpaid", "refused", None),
-            ("market-stall", "granted", "decision", None),
-            ("market-stall", "refused", "refused", None),
+            exhaustive_case("guest-house", "refused", "refused", None),
+            exhaustive_case("guest-house", "unpaid", "refused", None),
+            exhaustive_case("market-stall", "granted", "decision", None),
+            exhaustive_case("market-stall", "refused", "refused", None),
         ],
     )
     def test_runs_through_the_interface_to_the_end_worked_by_hand(
@@ -55,6 +59,7 @@ class TestADistrictWhoseHeadDecidesAlone:
         said = json.loads(told.stdout.splitlines()[-1])
         assert (said["outcome"], said["given"] and said["given"]["last"]) == (ends, last)
 
+    @pytest.mark.exhaustive
     def test_its_applicant_files_from_home(self, folder: Path) -> None:
         told = reglament(folder, "demo", "--json", "--procedure", "mysal-2023/guest-house", "--channel", "portal")
         assert told.returncode == 0, told.stderr
@@ -63,13 +68,15 @@ class TestADistrictWhoseHeadDecidesAlone:
 
 class TestAnInventedRegion:
     @pytest.mark.parametrize(
-        ("case", "ends"), [("granted", "extract"), ("refused", "refused"), ("corrected", "refused")]
+        ("case", "ends"),
+        [("granted", "extract"), exhaustive_case("refused", "refused"), exhaustive_case("corrected", "refused")],
     )
     def test_runs_through_the_interface_to_the_end_worked_by_hand(self, folder: Path, case: str, ends: str) -> None:
         told = reglament(folder, "demo", "--json", "--procedure", PROCEDURE, "--case", case)
         assert told.returncode == 0, told.stderr
         assert json.loads(told.stdout.splitlines()[-1])["outcome"] == ends
 
+    @pytest.mark.exhaustive
     def test_grants_a_withdrawal_when_the_case_has_come_back_to_the_counter(self, folder: Path) -> None:
         told = reglament(folder, "demo", "--json", "--procedure", PROCEDURE, "--case", "withdrawn")
         assert told.returncode == 0, told.stderr

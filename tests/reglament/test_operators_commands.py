@@ -27,6 +27,8 @@ from tests.faults.process import System
 from tests.papers.reading import words
 from tests.support.terminal import typed
 
+pytestmark = pytest.mark.server
+
 COMMAND = Path(sys.executable).with_name("reglament")
 NUMBER = "KRG/2019/000001"
 

@@ -24,6 +24,8 @@ from shared.procedure.editions import load_all
 from tests.faults.process import System
 from tests.intake.archives import TOBYL
 
+pytestmark = pytest.mark.server
+
 COMMAND = Path(sys.executable).with_name("reglament")
 CODE = "invented-region/new-business-ideas"
 PASSWORD = "a long enough password"

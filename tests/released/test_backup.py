@@ -21,7 +21,10 @@ from reglament.storage.restore import restore_all
 from tests.faults.process import System
 from tests.released.answers import LOOKED_AT, differences, uncorrected
 from tests.released.releases import RELEASES, optional_list
+from tests.support.variations import variations
 from tests.support.waiting import eventually
+
+pytestmark = pytest.mark.server
 
 PASSWORD = "demonstration-only"
 UPLOADED_FILE = re.compile(r"/documents/[0-9a-f]{64}$|/scan$|/archive$")
@@ -64,7 +67,12 @@ class Restored:
         return [found[-1].status_code, kind, content]
 
 
-@pytest_asyncio.fixture(scope="module", loop_scope="session", params=RELEASES, ids=lambda release: release.name)
+@pytest_asyncio.fixture(
+    scope="module",
+    loop_scope="session",
+    params=variations(RELEASES, always=RELEASES[-1:]),
+    ids=lambda release: release.name,
+)
 async def restored(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Restored]:
     release = request.param
     folder = tmp_path_factory.mktemp("released")

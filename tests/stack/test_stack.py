@@ -18,6 +18,8 @@ from tests.faults.process import COMMAND
 from tests.faults.process import below as family_of
 from tests.faults.stack import Stack
 
+pytestmark = pytest.mark.server
+
 PATIENCE = 120
 CASE = ("demo", "--json", "--outcome", "refused")
 OWN_ACT = Path(__file__).parents[1] / "reglament" / "tobyl-2021"
