@@ -2,7 +2,6 @@
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 from fastapi import FastAPI
-from starlette.types import Lifespan
 
 from services.scoring import offers_api
 from services.scoring.access import PREFIX
@@ -32,10 +31,10 @@ def build(log: Log, vault: Vault, clock: Clock) -> Node:
     return Node(SERVICE, log, vault, clock, views=(STATE_BODIES, EVALUATIONS, ORGANISATIONS))
 
 
-def app(node: Node, public_key: Ed25519PublicKey, secret: bytes, lifespan: Lifespan[FastAPI] | None = None) -> FastAPI:
+def app(node: Node, public_key: Ed25519PublicKey, secret: bytes) -> FastAPI:
     """Its REST interface."""
     larger = imports.LARGER_BODIES
-    made = create_app("Scoring", "1", PREFIX, public_key, secret, larger_bodies=larger, lifespan=lifespan)
+    made = create_app("Scoring", "1", PREFIX, public_key, secret, larger_bodies=larger)
     made.state.node, made.state.readiness = node, node.readiness
     for router in (
         bodies.router,

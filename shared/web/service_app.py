@@ -8,7 +8,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 from fastapi import APIRouter, Depends, FastAPI, Request, Response
 from pydantic import BaseModel, Field
 from starlette.datastructures import Headers
-from starlette.types import Lifespan, Scope
+from starlette.types import Scope
 
 from shared.address import address
 from shared.eds.notary import Notary
@@ -50,7 +50,6 @@ def create_app(
     secret: bytes,
     *,
     larger_bodies: Mapping[str, int] | None = None,
-    lifespan: Lifespan[FastAPI] | None = None,
 ) -> FastAPI:
     """An app that documents itself under `prefix` and answers problems, /health and /ready.
 
@@ -66,7 +65,6 @@ def create_app(
         docs_url=f"{prefix}/docs",
         redoc_url=None,
         redirect_slashes=False,
-        lifespan=lifespan,
     )
     app.state.public_key = public_key
     app.state.secret, app.state.notary = secret, Notary(NOBODY)
