@@ -25,9 +25,10 @@ from shared.contracts.topics import SERVICES, TOPICS
 from shared.contracts.watermark import WATERMARKS
 from shared.kernel.tasks import heed_cancellation
 from shared.tls import allow_home_made_ca
-from shared.transport.connections import say_when_closed
+from shared.transport.workarounds.closed_connections import detect_closed_connections
+from shared.transport.workarounds.cluster_identity import fetch_cluster_id, open_connections
 
-say_when_closed()
+detect_closed_connections()
 
 FOR_EVER = {"retention.ms": "-1", "retention.bytes": "-1", "cleanup.policy": "delete"}
 AN_HOUR = {"retention.ms": "3600000", "segment.ms": "3600000", "cleanup.policy": "delete"}
@@ -85,7 +86,7 @@ async def cluster_id(cluster: Cluster) -> str:
     for _ in range(TRIES):
         with suppress(NodeNotReadyError):  # one of several that is down
             async with asking(cluster) as admin:
-                return await _id(admin)
+                return await fetch_cluster_id(admin)
         await asyncio.sleep(0.1)
     raise KafkaConnectionError
 
@@ -98,7 +99,7 @@ async def replaced(cluster: Cluster, known: str) -> None:
     while True:
         with suppress(KafkaError, OSError):
             async with asking(cluster) as admin:
-                while await _id(admin) == known:
+                while await fetch_cluster_id(admin) == known:
                     await _something_changes(admin)
                 return
         heed_cancellation()
@@ -108,7 +109,7 @@ async def replaced(cluster: Cluster, known: str) -> None:
 async def _something_changes(admin: AIOKafkaAdminClient) -> None:
     """A connection that holds leads to the same broker, which has the same cluster for as long as it lives. What stands
     between may hold it for others: they are asked now and then."""
-    connections, end = admin._client._conns, time.monotonic() + SELDOM
+    connections, end = open_connections(admin), time.monotonic() + SELDOM
     held = dict(connections)
     while connections == held and time.monotonic() < end:  # noqa: ASYNC110 - it tells nobody
         await asyncio.sleep(EVERY)
@@ -151,11 +152,6 @@ async def _make_ready_for_groups(admin: AIOKafkaAdminClient) -> None:
     """Kafka keeps groups' places in a topic that it makes when first asked for one. That takes it seconds: now, not when
     somebody wants to receive."""
     await admin.find_coordinator(SERVICES[0])
-
-
-async def _id(admin: AIOKafkaAdminClient) -> str:
-    """By a request for no topic's metadata: the client's own for the cluster asks for those of all."""
-    return str((await admin._get_cluster_metadata(topics=[])).cluster_id)
 
 
 @asynccontextmanager

@@ -12,12 +12,12 @@ from shared.contracts.watermark import Watermark, read_by, watermarks_read_by
 from shared.kernel import points
 from shared.kernel.log import Log, NewRow
 from shared.telemetry.spans import each
-from shared.transport.consumed import Taken
 from shared.transport.entering import enter
 from shared.transport.parked import RecordPlace, RefusedRecord, Seal, park
 from shared.transport.places import Places
-from shared.transport.polling import Undecodable
+from shared.transport.watermark_tracker import WatermarkTracker
 from shared.transport.wire import Record, Unfit, received
+from shared.transport.workarounds.undecodable_records import UndecodableRecord
 
 
 @dataclass
@@ -34,8 +34,8 @@ class Inbox:
         return Places(self.log, self.cluster)
 
     @cached_property
-    def taken(self) -> Taken:
-        return Taken(self.places, self.prefix)
+    def taken(self) -> WatermarkTracker:
+        return WatermarkTracker(self.places, self.prefix)
 
     @cached_property
     def sources(self) -> dict[str, str]:
@@ -65,7 +65,7 @@ class Inbox:
                 came.append((record, fact))
         if came or refused:
             await self._keep(came, refused, upto)
-        self.taken.hear(told)
+        self.taken.on_batch_stored(told)
 
     def _topic(self, record: ConsumerRecord) -> str:
         return str(record.topic).removeprefix(self.prefix)
@@ -75,10 +75,10 @@ class Inbox:
 
     def _refused(self, record: ConsumerRecord, reason: str) -> RefusedRecord:
         place = RecordPlace(self.cluster, self._topic(record), record.partition, record.offset)
-        return RefusedRecord(place, None if isinstance(record, Undecodable) else self._record(record), reason)
+        return RefusedRecord(place, None if isinstance(record, UndecodableRecord) else self._record(record), reason)
 
     def _read(self, record: ConsumerRecord) -> NewRow | Watermark:
-        if isinstance(record, Undecodable):
+        if isinstance(record, UndecodableRecord):
             raise Unfit("it can't be decoded: a header's name isn't UTF-8, or its bytes are damaged")
         if self._topic(record) not in self.sources:
             return received(self._record(record), self.log.service)

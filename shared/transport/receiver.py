@@ -1,118 +1,130 @@
-"""The receiver: takes others' facts from Kafka into the service's log. Whoever reacts to them follows the log."""
+"""The receiver: a FastStream batch subscriber that stores other services' events in this service's event store.
+
+It runs no business logic. Projections and reactions read the stored events afterwards.
+"""
 
 import asyncio
-from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import asynccontextmanager
-from dataclasses import replace
-from typing import Any
+from collections.abc import Callable
 
 from aiokafka import AIOKafkaConsumer
-from aiokafka.errors import ConsumerStoppedError
-from faststream import AckPolicy
+from faststream import AckPolicy, ExceptionMiddleware
 from faststream.kafka import KafkaBroker
-from faststream.security import BaseSecurity, SASLScram512
+from faststream.message import StreamMessage
 
 from shared.kernel.log import Log
 from shared.kernel.tasks import first_of, heed_cancellation
 from shared.telemetry.log import log_failure
 from shared.telemetry.metrics import LOOP_FAILURES
+from shared.transport.broker import create_broker
 from shared.transport.cluster import Cluster, cluster_id, replaced
-from shared.transport.fetching import fetch_in_sessions
 from shared.transport.inbox import Inbox
 from shared.transport.parked import Seal
-from shared.transport.polling import BATCH, Polling, Records, own_polling
+from shared.transport.stored_offsets import OffsetSeeker
 from shared.transport.stranded import NEWS, stranded
+from shared.transport.workarounds.batch_subscriber import ENDLESS_BATCH_TIMEOUT_MS, Records, parse_without_headers
+from shared.transport.workarounds.consumer_health import close_connections
+from shared.transport.workarounds.fetch_sessions import enable_fetch_sessions
+from shared.transport.workarounds.undecodable_records import replace_undecodable_records
 
-SLOWLY = 0.3
-WAIT = 1500
-"""Milliseconds after which a broker that has nothing says so: more than from one watermark to the next. What comes it
-sends at once."""
+MAX_BATCH_RECORDS = 500
+RETRY_DELAY_SECONDS = 0.3
+FETCH_MAX_WAIT_MS = 1500
+"""How long Kafka holds a fetch request open when it has no records. Longer than the interval between watermarks."""
 
 
 async def receive(log: Log, cluster: Cluster, seal: Seal) -> None:
-    """Take the facts of every source that the service reads, until cancelled. Raises KafkaError at the start, and what a
-    consumer's fetching failed of."""
+    """Store the events of every service that this service subscribes to, until cancelled.
+
+    Raises KafkaError if Kafka is unreachable at the start. Also raises if the consumer's fetch task has failed.
+    """
+    replace_undecodable_records()
     while True:
-        known = await cluster_id(cluster)
-        inbox = Inbox(log, seal, known, cluster.prefix)
-        broker, subscriber = _receiving(inbox, cluster)
+        current_id = await cluster_id(cluster)
+        await _Receiver(Inbox(log, seal, current_id, cluster.prefix), cluster, current_id).run()
+
+
+class _Receiver:
+    """One consumer of one Kafka cluster. FastStream joins the group, polls, and calls the handler with each batch."""
+
+    def __init__(self, inbox: Inbox, cluster: Cluster, current_id: str) -> None:
+        self._inbox = inbox
+        self._cluster = cluster
+        self._cluster_id = current_id
+        self._service = inbox.log.service
+        self._seeker = OffsetSeeker(inbox.places)
+        self._broker: KafkaBroker = create_broker(
+            cluster,
+            consumer_only=True,
+            middlewares=[ExceptionMiddleware({Exception: self._back_off})],
+            logger=_ErrorLogger(self._on_error),
+            metadata_max_age_ms=int(NEWS * 1000),
+            request_timeout_ms=10000,
+        )
+        self._subscriber = self._broker.subscriber(
+            *inbox.topics,
+            group_id=cluster.prefix + self._service,
+            listener=self._seeker,
+            ack_policy=AckPolicy.MANUAL,  # the inbox commits the offsets to PostgreSQL, together with the events
+            auto_offset_reset="earliest",
+            batch=True,
+            max_records=MAX_BATCH_RECORDS,
+            batch_timeout_ms=ENDLESS_BATCH_TIMEOUT_MS,
+            fetch_max_wait_ms=FETCH_MAX_WAIT_MS,
+            consumer_timeout_ms=FETCH_MAX_WAIT_MS,
+            parser=parse_without_headers,
+            decoder=_raw_records,
+            no_reply=True,
+        )
+        self._subscriber(self._handle_batch)
+
+    async def run(self) -> None:
+        """Consume until the cluster is replaced by another one, or until the consumer stops working."""
         try:
-            async with broker:
-                await broker.start()
-                consumer = subscriber.consumer
-                fetch_in_sessions(consumer._client)
-                await first_of(replaced(cluster, known), stranded(cluster, consumer), inbox.taken.noting(consumer))
+            async with self._broker:
+                await self._broker.start()
+                consumer: AIOKafkaConsumer = self._subscriber.consumer
+                enable_fetch_sessions(consumer)
+                await first_of(
+                    self._seeker.run(consumer, self._back_off),
+                    self._inbox.taken.run(consumer),
+                    replaced(self._cluster, self._cluster_id),
+                    stranded(self._cluster, consumer),
+                )
         finally:
-            if subscriber.consumer:  # it couldn't be stopped, since its fetching had failed
-                await subscriber.consumer._client.close()
+            if self._subscriber.consumer:  # FastStream clears this attribute after a successful stop
+                await close_connections(self._subscriber.consumer)
 
+    async def _handle_batch(self, records: Records) -> None:
+        async with self._seeker.check_batch(self._subscriber.consumer) as is_current:
+            if is_current:
+                await self._inbox.take(records)
 
-def _receiving(inbox: Inbox, cluster: Cluster) -> tuple[KafkaBroker, Any]:
-    broker = KafkaBroker(
-        cluster.bootstrap.split(","),  # it would take several for one
-        security=_security(cluster),
-        consumer_only=True,
-        allow_auto_create_topics=False,
-        apply_types=False,
-        logger=None,  # it would write a record's content with each error
-        metadata_max_age_ms=int(NEWS * 1000),
-        request_timeout_ms=10000,
-    )
-    subscriber = broker.subscriber(
-        *inbox.topics,
-        batch=True,
-        max_records=BATCH,
-        group_id=cluster.prefix + inbox.log.service,
-        ack_policy=AckPolicy.MANUAL,  # the store keeps how far it has come
-        auto_offset_reset="earliest",
-        fetch_max_wait_ms=WAIT,
-        consumer_timeout_ms=WAIT,
-        parser=_parsed,
-        decoder=_as_it_came,
-    )
-    polling = Polling(inbox.places)
-
-    async def polled(consumer: AIOKafkaConsumer) -> Records:
-        async with _again_after_errors(inbox):
-            return await polling.next(consumer)
-        return ()
-
-    @subscriber
-    async def take(records: Records) -> None:
-        async with _again_after_errors(inbox):
-            await inbox.take(records)
-
-    own_polling(subscriber, polled)
-    return broker, subscriber
-
-
-@asynccontextmanager
-async def _again_after_errors(inbox: Inbox) -> AsyncIterator[None]:
-    """What is read or taken within it comes again after a while, from where the store says."""
-    try:
-        yield
-    except ConsumerStoppedError:
-        raise
-    except Exception as error:
+    async def _back_off(self, error: Exception) -> None:
         heed_cancellation()
-        inbox.places.are_right = False
-        log_failure("receiving-failed", error, service=inbox.log.service)
-        LOOP_FAILURES.labels(inbox.log.service, "receiver").inc()
-        await asyncio.sleep(SLOWLY)
+        self._on_error(error)
+        await asyncio.sleep(RETRY_DELAY_SECONDS)
+
+    def _on_error(self, error: Exception) -> None:
+        """Report the error and go back to the stored offsets. A failed poll or batch has moved the consumer past them."""
+        self._seeker.invalidate()
+        log_failure("receiving-failed", error, service=self._service)
+        LOOP_FAILURES.labels(self._service, "receiver").inc()
 
 
-def _security(cluster: Cluster) -> BaseSecurity:
-    if cluster.user is None:
-        return BaseSecurity(cluster.certificates, cluster.tls)
-    return SASLScram512(cluster.user, cluster.password or "", cluster.certificates, cluster.tls)
+class _ErrorLogger:
+    """A FastStream logger that passes errors to a callback. FastStream reports a failed poll only to its logger.
+
+    The messages are dropped, because they may quote personal data from a record.
+    """
+
+    def __init__(self, on_error: Callable[[Exception], None]) -> None:
+        self._on_error = on_error
+
+    def log(self, _level: int, _message: object, /, *, exc_info: object = None, **_: object) -> None:
+        if isinstance(exc_info, Exception):
+            self._on_error(exc_info)
 
 
-async def _parsed(records: Records, original: Callable[[Records], Awaitable[Any]]) -> Any:
-    """FastStream sees the ends of the batch, and no header, since it skips a whole batch for a bad one."""
-    message = await original(tuple(replace(record, headers=()) for record in (records[0], records[-1])))
-    message.raw_message = records
-    return message
-
-
-async def _as_it_came(message: Any) -> Any:
+async def _raw_records(message: StreamMessage[Records]) -> Records:
+    """Decode nothing: the handler needs each record's original bytes, headers and offset."""
     return message.raw_message

@@ -14,6 +14,7 @@ from aiokafka import AIOKafkaConsumer
 from aiokafka.errors import KafkaError
 
 from shared.transport.cluster import EVERY, Cluster, cluster_id
+from shared.transport.workarounds.consumer_health import fetch_task_has_ended, last_metadata_refresh
 
 NEWS = 5.0
 """Seconds between a consumer's questions for news."""
@@ -22,9 +23,9 @@ NEWS = 5.0
 async def stranded(cluster: Cluster, consumer: AIOKafkaConsumer) -> None:
     """Return when it doesn't fetch any more, or had no answer to three questions for news, though the cluster answers
     others."""
-    while not consumer._fetcher.error_future.done():
+    while not fetch_task_has_ended(consumer):
         await asyncio.sleep(EVERY)
-        heard = consumer._client.cluster._last_successful_refresh_ms / 1000
+        heard = last_metadata_refresh(consumer)
         if time.time() - heard > 3 * NEWS:
             with suppress(KafkaError, OSError):
                 await cluster_id(cluster)

@@ -11,7 +11,7 @@ from aiokafka.protocol.metadata import MetadataRequest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from shared.transport.fetching import fetch_in_sessions
+from shared.transport.workarounds.fetch_sessions import enable_fetch_sessions
 
 UNKNOWN_SESSION, WRONG_EPOCH = 70, 71
 Read = dict[tuple[str, int], int]
@@ -61,7 +61,7 @@ class TestAFetch:
     @given(st.lists(st.tuples(READS, st.booleans())))
     async def test_has_the_broker_read_what_was_asked_for(self, fetches: list[tuple[Read, bool]]) -> None:
         broker = Broker()
-        fetch_in_sessions(client := SimpleNamespace(send=broker.send))
+        enable_fetch_sessions(SimpleNamespace(_client=(client := SimpleNamespace(send=broker.send))))
         for read, forgets in fetches:
             if forgets:
                 broker.number += 1
@@ -71,7 +71,7 @@ class TestAFetch:
 
     async def test_names_only_what_is_news(self) -> None:
         broker = Broker()
-        fetch_in_sessions(client := SimpleNamespace(send=broker.send))
+        enable_fetch_sessions(SimpleNamespace(_client=(client := SimpleNamespace(send=broker.send))))
         named = []
         for read in ({("a", 0): 5, ("b", 0): 7}, {("a", 0): 5, ("b", 0): 7}, {("a", 0): 6, ("b", 0): 7}):
             await client.send(1, fetch(read))
@@ -80,7 +80,7 @@ class TestAFetch:
 
     async def test_names_everything_to_a_broker_without_sessions(self) -> None:
         broker = Broker(FetchRequest_v4)
-        fetch_in_sessions(client := SimpleNamespace(send=broker.send))
+        enable_fetch_sessions(SimpleNamespace(_client=(client := SimpleNamespace(send=broker.send))))
         for _ in range(2):
             await client.send(1, fetch({("a", 0): 5, ("b", 0): 7}))
             assert broker.named == 2
@@ -94,7 +94,7 @@ class TestAFetch:
                 raise KafkaConnectionError
             return answer
 
-        fetch_in_sessions(client := SimpleNamespace(send=send))
+        enable_fetch_sessions(SimpleNamespace(_client=(client := SimpleNamespace(send=send))))
         await client.send(1, fetch({("a", 0): 5}))
         with pytest.raises(KafkaConnectionError):
             await client.send(1, fetch({("a", 0): 6}))
@@ -107,6 +107,6 @@ class TestOtherQuestions:
         async def send(node: int, request: Any, group: object = None) -> Any:
             return request, group
 
-        fetch_in_sessions(client := SimpleNamespace(send=send))
+        enable_fetch_sessions(SimpleNamespace(_client=(client := SimpleNamespace(send=send))))
         question = MetadataRequest([])
         assert await client.send(1, question) == (question, None)

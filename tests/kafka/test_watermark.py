@@ -10,11 +10,11 @@ from aiokafka.errors import RequestTimedOutError
 
 from shared.contracts.watermark import Watermark
 from shared.kernel.log import Log
-from shared.transport.consumed import Taken
 from shared.transport.inbox import Inbox
 from shared.transport.parked import Seal
 from shared.transport.places import Places
 from shared.transport.watermark import note
+from shared.transport.watermark_tracker import WatermarkTracker
 from tests.support.waiting import beside, eventually
 
 TEN = datetime(2026, 3, 2, 10, tzinfo=UTC)
@@ -45,8 +45,8 @@ class Consumer:
 
 
 @pytest.fixture
-def taken(commission: Log) -> Taken:
-    return Taken(Places(commission, "cluster"), "")
+def taken(commission: Log) -> WatermarkTracker:
+    return WatermarkTracker(Places(commission, "cluster"), "")
 
 
 async def take(log: Log, upto: dict[TopicPartition, int]) -> None:
@@ -80,38 +80,38 @@ async def heard(consumer: Consumer, *questions: str) -> None:
 class TestWhenFactsAreStillUnread:
     @pytest.mark.parametrize("where", [HERE, ELSEWHERE])
     async def test_it_holds_once_they_are_taken_by_whichever_process(
-        self, commission: Log, taken: Taken, where: TopicPartition
+        self, commission: Log, taken: WatermarkTracker, where: TopicPartition
     ) -> None:
         consumer = Consumer({HERE: 0, ELSEWHERE: 0, where: 5})
         await take(commission, {where: 3})
-        async with beside(taken.noting(consumer)):
-            taken.hear({"intake": TEN})
+        async with beside(taken.run(consumer)):
+            taken.on_batch_stored({"intake": TEN})
             await heard(consumer, "ends")
             assert await noted(commission) is None
             consumer.ends[where] = 9  # sent meanwhile; what counts is what was there when it was told
             await take(commission, {where: 5})
-            taken.hear({})
+            taken.on_batch_stored({})
             await becomes(commission, TEN)
 
 
 class TestWhenTheBrokersSayNothing:
-    async def test_of_a_topic_it_does_not_hold_until_they_do(self, commission: Log, taken: Taken) -> None:
+    async def test_of_a_topic_it_does_not_hold_until_they_do(self, commission: Log, taken: WatermarkTracker) -> None:
         consumer = Consumer({HERE: 0, ELSEWHERE: 0}, unknown="MaterialsSent")
-        taken.hear({"intake": TEN})
-        async with beside(taken.noting(consumer)):
+        taken.on_batch_stored({"intake": TEN})
+        async with beside(taken.run(consumer)):
             await heard(consumer, "partitions")
             assert await noted(commission) is None
             consumer.unknown = ""
-            taken.hear({"intake": ELEVEN})
+            taken.on_batch_stored({"intake": ELEVEN})
             await becomes(commission, ELEVEN)
 
-    async def test_at_all_the_next_watermark_is_asked_about(self, commission: Log, taken: Taken) -> None:
+    async def test_at_all_the_next_watermark_is_asked_about(self, commission: Log, taken: WatermarkTracker) -> None:
         consumer = Consumer({HERE: 0, ELSEWHERE: 0}, silent=True)
-        taken.hear({"intake": TEN})
-        async with beside(taken.noting(consumer)):
+        taken.on_batch_stored({"intake": TEN})
+        async with beside(taken.run(consumer)):
             await heard(consumer, "ends")
             consumer.silent = False
-            taken.hear({"intake": ELEVEN})
+            taken.on_batch_stored({"intake": ELEVEN})
             await becomes(commission, ELEVEN)
 
 
@@ -126,7 +126,7 @@ class TestABatch:
     async def test_tells_which_watermarks_it_held(self, commission: Log, seal: Seal) -> None:
         inbox = Inbox(commission, seal, "cluster", "")
         await inbox.take([told(TEN, 7), told(ELEVEN, 8)])
-        assert inbox.taken.told == {"intake": ELEVEN}
+        assert inbox.taken.received == {"intake": ELEVEN}
 
 
 def told(until: datetime, offset: int) -> Any:

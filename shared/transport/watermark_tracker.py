@@ -1,0 +1,81 @@
+"""Store a received watermark once the service has consumed every event that was sent before it.
+
+A watermark travels on its own topic, so it can overtake the events that it covers.
+"""
+
+import asyncio
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from itertools import chain
+
+from aiokafka import AIOKafkaConsumer, TopicPartition
+
+from shared.contracts.topics import topics_of
+from shared.kernel.tasks import heed_cancellation
+from shared.telemetry.log import log_failure
+from shared.transport.places import Places
+from shared.transport.watermark import note
+
+COLLECT_DELAY_SECONDS = 0.05
+"""All services send their watermarks at the same instant. This delay lets one request for end offsets cover all of them."""
+
+
+@dataclass
+class WatermarkTracker:
+    """Holds back each source service's watermark until the stored offsets reach the end offsets of that service's topics.
+
+    `received` has the newest watermark of each source. `pending` has the watermark that is waiting, with its end offsets.
+    """
+
+    offsets: Places
+    topic_prefix: str
+    received: dict[str, datetime] = field(default_factory=dict)
+    pending: dict[str, tuple[datetime, dict[TopicPartition, int]]] = field(default_factory=dict)
+    batch_stored: asyncio.Event = field(default_factory=asyncio.Event)
+
+    def on_batch_stored(self, watermarks: Mapping[str, datetime]) -> None:
+        """Remember the watermarks that the batch contained, by source service, and check the pending ones again."""
+        self.received.update(watermarks)
+        self.batch_stored.set()
+
+    async def run(self, consumer: AIOKafkaConsumer) -> None:
+        """Store watermarks until cancelled. This is a separate task, so that events do not wait for its Kafka requests."""
+        while True:
+            await self.batch_stored.wait()
+            await asyncio.sleep(COLLECT_DELAY_SECONDS)
+            self.batch_stored.clear()
+            try:
+                await self._fetch_end_offsets(consumer)
+                await self._store_reached_watermarks()
+            except Exception as error:  # the next watermark arrives in a second
+                heed_cancellation()
+                log_failure("watermark-failed", error, service=self.offsets.log.service)
+
+    async def _fetch_end_offsets(self, consumer: AIOKafkaConsumer) -> None:
+        found = {source: self._partitions_of(source, consumer) for source in self.received.keys() - self.pending}
+        sources = {source: partitions for source, partitions in found.items() if partitions is not None}
+        if sources:
+            watermarks = {source: self.received.pop(source) for source in sources}
+            end_offsets = await consumer.end_offsets(list(chain(*sources.values())))
+            for source, partitions in sources.items():
+                self.pending[source] = watermarks[source], {p: end_offsets[p] for p in partitions}
+
+    async def _store_reached_watermarks(self) -> None:
+        stored = await self.offsets.known()
+        reached = {
+            source: watermark
+            for source, (watermark, end_offsets) in self.pending.items()
+            if all(stored.get(partition, 0) >= end for partition, end in end_offsets.items())
+        }
+        if reached:
+            await note(self.offsets.log.pool, reached)
+            self.pending = {source: entry for source, entry in self.pending.items() if source not in reached}
+
+    def _partitions_of(self, source: str, consumer: AIOKafkaConsumer) -> list[TopicPartition] | None:
+        """Return the partitions of the source's event topics, or None while the metadata of any topic is missing."""
+        names = [self.topic_prefix + topic.name for topic in topics_of(source)]
+        topics = {name: consumer.partitions_for_topic(name) for name in names}
+        if None in topics.values():
+            return None
+        return [TopicPartition(name, number) for name, numbers in topics.items() for number in numbers or ()]

@@ -1,0 +1,125 @@
+"""The relay and the receiver keep their guarantees while FastStream publishes and polls for them."""
+
+import asyncio
+from typing import Any
+from unittest.mock import AsyncMock, Mock
+from uuid import uuid4
+
+import pytest
+from aiokafka import AIOKafkaConsumer, ConsumerRecord, TopicPartition
+from aiokafka.errors import CorruptRecordException
+
+from shared.contracts.watermark import watermark_topic
+from shared.kernel.log import Log
+from shared.telemetry.metrics import LOOP_FAILURES
+from shared.transport.places import Places
+from shared.transport.stored_offsets import OffsetSeeker
+from shared.transport.wire import sent
+from tests.kafka.facts import write
+from tests.kafka.poison import good
+from tests.kafka.running import Link, copies, running
+from tests.support.waiting import PATIENCE
+
+TOPIC = "ApplicationAdmitted"
+PARTITION = TopicPartition(TOPIC, 0)
+
+
+async def first_record(link: Link, topic: str) -> ConsumerRecord:
+    options = {**link.cluster.options, "auto_offset_reset": "earliest"}
+    async with AIOKafkaConsumer(link.cluster.prefix + topic, **options) as consumer, asyncio.timeout(PATIENCE):
+        return await consumer.getone()
+
+
+class TestPublishing:
+    async def test_an_event_has_exactly_its_own_key_body_and_headers(self, intake: Log, link: Link) -> None:
+        (row,) = await write(intake, TOPIC)
+        async with running(link.relay(intake)):
+            record = await first_record(link, TOPIC)
+        expected = sent("intake", row)
+        assert (record.key, record.value) == (expected.key, expected.value)
+        assert sorted(record.headers) == sorted(expected.headers)  # FastStream puts `content-type` first
+
+    async def test_a_watermark_has_its_key_and_no_headers(self, intake: Log, link: Link) -> None:
+        await write(intake, TOPIC)
+        async with running(link.relay(intake)):
+            record = await first_record(link, watermark_topic("intake"))
+        assert (record.key, record.headers) == (b"intake", ())
+
+
+class TestPolling:
+    async def test_records_dropped_by_a_failed_poll_arrive_again(
+        self, commission: Log, link: Link, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        getmany = AIOKafkaConsumer.getmany
+        failures = LOOP_FAILURES.labels("commission", "receiver")
+
+        async def fail_once(consumer: AIOKafkaConsumer, **options: Any) -> Any:
+            await getmany(consumer, **options)
+            monkeypatch.undo()
+            raise CorruptRecordException
+
+        async with running(link.receive(commission)):
+            await link.send(good(subject=uuid4()), partition=0)
+            await copies(commission, 1)
+            failures_before = failures._value.get()
+            monkeypatch.setattr(AIOKafkaConsumer, "getmany", fail_once)
+            for count in (2, 3):  # the poll that is already waiting takes the first record, and the next poll fails
+                await link.send(good(subject=uuid4()), partition=0)
+                await copies(commission, count)
+        assert failures._value.get() > failures_before
+
+    async def test_no_other_task_runs_between_the_poll_and_the_handler(
+        self, commission: Log, link: Link, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        """OffsetSeeker relies on this: it would not notice a seek that happened in between."""
+        getmany, check_batch = AIOKafkaConsumer.getmany, OffsetSeeker.check_batch
+        steps: list[str] = []
+
+        async def recording_getmany(consumer: AIOKafkaConsumer, **options: Any) -> Any:
+            records = await getmany(consumer, **options)
+            asyncio.get_running_loop().call_soon(steps.append, "other task")
+            return records
+
+        def recording_check(seeker: OffsetSeeker, consumer: AIOKafkaConsumer) -> Any:
+            steps.append("handler")
+            return check_batch(seeker, consumer)
+
+        monkeypatch.setattr(AIOKafkaConsumer, "getmany", recording_getmany)
+        monkeypatch.setattr(OffsetSeeker, "check_batch", recording_check)
+        await link.send(good(subject=uuid4()))
+        async with running(link.receive(commission)):
+            await copies(commission, 1)
+        assert steps[:2] == ["handler", "other task"]
+
+
+class TestOffsetSeeker:
+    @pytest.fixture
+    async def seeker(self, commission: Log) -> OffsetSeeker:
+        offsets = Places(commission, "cluster")
+        await offsets.begin({PARTITION: 7})
+        return OffsetSeeker(offsets)
+
+    @pytest.fixture
+    def consumer(self) -> Mock:
+        return Mock(assignment=Mock(return_value={PARTITION}), committed=AsyncMock(return_value=None))
+
+    async def is_current(self, seeker: OffsetSeeker, consumer: Mock) -> bool:
+        async with seeker.check_batch(consumer) as is_current:
+            return is_current
+
+    async def test_accepts_batches_only_after_the_seek(self, seeker: OffsetSeeker, consumer: Mock) -> None:
+        assert [await self.is_current(seeker, consumer) for _ in range(3)] == [False, True, True]
+        consumer.seek.assert_called_once_with(PARTITION, 7)
+
+    async def test_rejects_a_batch_that_waited_for_another_tasks_seek(
+        self, seeker: OffsetSeeker, consumer: Mock
+    ) -> None:
+        assert await asyncio.gather(*(self.is_current(seeker, consumer) for _ in range(2))) == [False, False]
+
+    async def test_seeks_again_after_a_rebalance_and_after_an_error(self, seeker: OffsetSeeker, consumer: Mock) -> None:
+        await self.is_current(seeker, consumer)
+        consumer.assignment.return_value = {PARTITION}
+        assert not await self.is_current(seeker, consumer)
+        seeker.invalidate()
+        assert not await self.is_current(seeker, consumer)
+        assert consumer.seek.call_count == 3
