@@ -22,6 +22,7 @@ from shared.contracts.commission import ApplicationScheduled, SittingScheduled
 from shared.contracts.expertise import ExpertsNamed
 from shared.contracts.intake import AnyRegistered
 from shared.kernel.log import Row
+from shared.kernel.pool import DbPool
 from shared.kernel.views import Folded, View, prepare_nothing
 from shared.pagination import Page, decode_cursor, encode_cursor
 from shared.procedure.editions import Published
@@ -56,7 +57,7 @@ MEMBERS = (
 
 
 async def listed(
-    pool: Any, providers: list[str] | None, expert: UUID, state: str | None, cursor: str | None, limit: int
+    pool: DbPool, providers: list[str] | None, expert: UUID, state: str | None, cursor: str | None, limit: int
 ) -> Page[Line]:
     """The newest first: of these providers (None: all), and whatever this expert examines."""
     after = decode_cursor(cursor, tuple[AwareDatetime, str]) if cursor else (None, None)
@@ -109,7 +110,7 @@ def _since(case: Case, opened: OpenStep | None, done: list[Completion]) -> datet
 # -- who will decide
 
 
-async def members_among(pool: Any, registered: AnyRegistered, accounts: Sequence[UUID]) -> list[UUID]:
+async def members_among(pool: DbPool, registered: AnyRegistered, accounts: Sequence[UUID]) -> list[UUID]:
     """Those of the accounts who sit in the body that decides on such applications."""
     members = await pool.fetchval(MEMBERS, registered.provider, registered.procedure) or []
     return [account for account in accounts if account in members]

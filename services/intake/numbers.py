@@ -1,9 +1,9 @@
 """Numbers of applications: given in order by provider and year, and looked up again."""
 
 from datetime import date
-from typing import Any
 from uuid import UUID
 
+from shared.kernel.pool import DbPool
 from shared.kernel.work import UnitOfWork
 from shared.procedure.format import Provider
 
@@ -16,12 +16,12 @@ NEXT = (
 )
 
 
-async def providers_with_numbers(pool: Any) -> set[str]:
+async def providers_with_numbers(pool: DbPool) -> set[str]:
     """Those who have ever given one."""
     return {row["provider"] for row in await pool.fetch("select distinct provider from numbers")}
 
 
-async def next_number(pool: Any, provider: Provider, day: date) -> str:
+async def next_number(pool: DbPool, provider: Provider, day: date) -> str:
     """A new number, `KRG/2019/000042`; one that is then not used leaves a gap."""
     last = await pool.fetchval(NEXT, provider.code, day.year)
     return f"{provider.number_prefix}/{day.year}/{last:06d}"

@@ -10,6 +10,7 @@ from typing import Any
 
 from shared.kernel import lately, sessions
 from shared.kernel.log import ERASED, FACTS, Log
+from shared.kernel.pool import DbConnection
 
 CHANNEL = "log"
 APART = 0.001
@@ -42,7 +43,7 @@ async def ring_between_processes(log: Log) -> None:
     raise ConnectionError("the bells' connection is lost")
 
 
-async def _tell(connection: Any, log: Log, heard: Callable[..., None]) -> None:
+async def _tell(connection: DbConnection, log: Log, heard: Callable[..., None]) -> None:
     """One after the other: the connection does one thing at a time."""
     await connection.add_listener(CHANNEL, heard)
     lately.forget_all()  # what was told while nobody listened

@@ -8,7 +8,9 @@ Why: shared/decisions/0022-a-command-stands-on-a-stream-that-it-does-not-write.m
 
 from collections.abc import AsyncIterator, Iterable
 from contextlib import asynccontextmanager
-from typing import Any, NamedTuple
+from typing import NamedTuple
+
+from shared.kernel.pool import DbPool, Queryable
 
 SHARED = "select pg_advisory_xact_lock_shared(7162004, hashtext($1))"
 ALONE = "select pg_advisory_xact_lock(7162004, hashtext($1))"
@@ -26,7 +28,7 @@ class StoodOn(NamedTuple):
 
 
 @asynccontextmanager
-async def within(pool: Any, grounds: Iterable[StoodOn]) -> AsyncIterator[Any]:
+async def within(pool: DbPool, grounds: Iterable[StoodOn]) -> AsyncIterator[Queryable]:
     """What to append on: locks last as long as a transaction, and only where there are grounds is one needed."""
     if not any(True for _ in grounds):
         yield pool
@@ -35,7 +37,7 @@ async def within(pool: Any, grounds: Iterable[StoodOn]) -> AsyncIterator[Any]:
         yield connection
 
 
-async def stand(connection: Any, grounds: Iterable[StoodOn]) -> bool:
+async def stand(connection: Queryable, grounds: Iterable[StoodOn]) -> bool:
     """Lock the grounds until the transaction ends; False when somebody wrote to one since it was read."""
     alone = {g.stream for g in grounds if g.version is None}
     read = sorted({(g.stream, g.version) for g in grounds if g.version is not None})

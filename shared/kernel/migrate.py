@@ -8,10 +8,10 @@ import asyncio
 import hashlib
 import re
 from pathlib import Path
-from typing import Any
 
 import asyncpg
 
+from shared.kernel.pool import DbConnection
 from shared.kernel.sessions import UNHURRIED
 from shared.kernel.sorting import sort_by_code_point
 
@@ -58,7 +58,7 @@ async def migrate(dsn: str, service: str, *folders: Path) -> list[str]:
         await connection.close()
 
 
-async def _apply(connection: Any, text: str, name: str, digest: str) -> None:
+async def _apply(connection: DbConnection, text: str, name: str, digest: str) -> None:
     if text.startswith(SINGLY):
         for statement in filter(str.strip, text.removeprefix(SINGLY).split(";\n")):
             await connection.execute(statement)

@@ -2,11 +2,12 @@
 
 from collections.abc import Iterable
 from datetime import datetime
-from typing import Annotated, Any
+from typing import Annotated
 from uuid import UUID
 
 from pydantic import BaseModel, Field
 
+from shared.kernel.pool import DbPool
 from shared.pagination import Page, decode_cursor, encode_cursor
 
 RECORD = "insert into openings(account, subject, route) values($1, $2, $3)"
@@ -27,12 +28,12 @@ class Opening(BaseModel):
     route: str = Field(examples=["/api/intake/v1/applications/{application}"])
 
 
-async def record(pool: Any, account: UUID, subjects: Iterable[UUID], route: str) -> None:
+async def record(pool: DbPool, account: UUID, subjects: Iterable[UUID], route: str) -> None:
     """Before the data about these subjects are handed out."""
     await pool.executemany(RECORD, [(account, str(subject), route) for subject in subjects])
 
 
-async def listed(pool: Any, subjects: Iterable[UUID] | None, cursor: str | None, limit: int) -> Page[Opening]:
+async def listed(pool: DbPool, subjects: Iterable[UUID] | None, cursor: str | None, limit: int) -> Page[Opening]:
     """Openings, oldest first; of these subjects, where any are named."""
     after = decode_cursor(cursor, tuple[Position])[0] if cursor else 0
     wanted = None if subjects is None else [*map(str, subjects)]

@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable, Iterable
 from contextlib import suppress
 from time import monotonic
 from types import TracebackType
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, TypeAlias, TypeVar
 
 import asyncpg
 
@@ -106,6 +106,14 @@ class Pool(Generic[R]):
     def _end(self, connection: "asyncpg.Connection[R]") -> None:
         self._ending.add(ending := asyncio.create_task(_ended(connection)))
         ending.add_done_callback(self._ending.discard)
+
+
+DbPool: TypeAlias = Pool[Any]
+"""A connection pool with any record class."""
+DbConnection: TypeAlias = "asyncpg.Connection[Any]"
+"""One connection with any record class. Use it where statements must share a transaction."""
+Queryable: TypeAlias = "DbPool | DbConnection"
+"""A pool or a connection, for a function that only runs single statements."""
 
 
 class _Use(Generic[R]):

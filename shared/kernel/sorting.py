@@ -3,7 +3,7 @@
 New databases sort so by themselves. In others, which an older release made, each column is told.
 """
 
-from typing import Any
+from shared.kernel.pool import Queryable
 
 OTHERWISE = """select format('alter table %s %s', attrelid::regclass, string_agg(
     format('alter %I type %s collate "C"', attname, format_type(atttypid, atttypmod)), ', ')) as statement
@@ -15,7 +15,7 @@ OTHERWISE = """select format('alter table %s %s', attrelid::regclass, string_agg
   group by attrelid"""
 
 
-async def sort_by_code_point(connection: Any, schema: str, table: str | None = None) -> bool:
+async def sort_by_code_point(connection: Queryable, schema: str, table: str | None = None) -> bool:
     """Have every table of the schema, or this one, sorted so; whether any wasn't. Its owner may."""
     statements = await connection.fetch(OTHERWISE, schema, table)
     for row in statements:

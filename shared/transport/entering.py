@@ -2,12 +2,12 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import Any
 
 import asyncpg
 
 from shared.kernel.appending import COLUMNS, ROWS
 from shared.kernel.log import NewRow
+from shared.kernel.pool import DbConnection
 from shared.telemetry.metrics import delivered
 
 COPY = f"insert into events({COLUMNS}) {ROWS} on conflict do nothing"
@@ -25,7 +25,7 @@ class Forked(Exception):
     """The same place in a stream holds another fact, or the same fact stands in another place: two histories."""
 
 
-async def enter(connection: Any, rows: Sequence[NewRow]) -> dict[int, str]:
+async def enter(connection: DbConnection, rows: Sequence[NewRow]) -> dict[int, str]:
     """Append what can enter the log; returns why the others can't, by their index. Within the caller's transaction."""
     if not rows:
         return {}
@@ -38,7 +38,7 @@ async def enter(connection: Any, rows: Sequence[NewRow]) -> dict[int, str]:
     return {index: reason for index, reason in reasons.items() if reason}
 
 
-async def copy(connection: Any, rows: Sequence[NewRow]) -> None:
+async def copy(connection: DbConnection, rows: Sequence[NewRow]) -> None:
     """Append others' facts verbatim; what is there already is there. Raises Forked when another fact has the place."""
     columns = list(zip(*rows, strict=True))
     done = await connection.execute(COPY, *columns)
@@ -48,7 +48,7 @@ async def copy(connection: Any, rows: Sequence[NewRow]) -> None:
         raise Forked(", ".join(f"{f['stream']}@{f['version']}" for f in forks))
 
 
-async def _refusal(connection: Any, row: NewRow) -> str | None:
+async def _refusal(connection: DbConnection, row: NewRow) -> str | None:
     try:
         async with connection.transaction():
             await copy(connection, [row])

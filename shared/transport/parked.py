@@ -4,7 +4,7 @@ import os
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.hashes import SHA256
@@ -12,6 +12,7 @@ from cryptography.hazmat.primitives.kdf.hkdf import HKDF
 from pydantic import ConfigDict, TypeAdapter
 
 from shared.kernel.log import Log
+from shared.kernel.pool import DbConnection
 from shared.refusal import NotFound
 from shared.transport.entering import enter
 from shared.transport.wire import Record, Unfit, received
@@ -78,7 +79,7 @@ def _name(place: RecordPlace) -> bytes:
     return "/".join(map(str, place)).encode()
 
 
-async def park(connection: Any, seal: Seal, refused: Iterable[RefusedRecord]) -> None:
+async def park(connection: DbConnection, seal: Seal, refused: Iterable[RefusedRecord]) -> None:
     """Keep these; one that is kept already stays as it is."""
     for place, record, reason in refused:
         raw = seal.close(place, record) if record else None

@@ -6,11 +6,11 @@ never come again.
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any
 
 from aiokafka import TopicPartition
 
 from shared.kernel.log import Log
+from shared.kernel.pool import DbConnection
 
 KNOWN = "select name, position from cursors where starts_with(name, $1)"
 FIRST = "insert into cursors(name, position) select * from unnest($1::text[], $2::bigint[]) on conflict do nothing"
@@ -46,7 +46,7 @@ class Places:
         """At these, where nothing is known yet."""
         await self.log.pool.execute(FIRST, [self._name(p.topic, p.partition) for p in places], list(places.values()))
 
-    async def move(self, connection: Any, upto: Mapping[TopicPartition, int]) -> None:
+    async def move(self, connection: DbConnection, upto: Mapping[TopicPartition, int]) -> None:
         """In the transaction of what was taken. Raises WentBack."""
         names, after = [self._name(p.topic, p.partition) for p in upto], [self.mine.get(p, 0) for p in upto]
         if await connection.execute(MOVE, names, after, list(upto.values())) != f"UPDATE {len(upto)}":

@@ -2,10 +2,10 @@
 
 from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta
-from typing import Any
 
 from shared.kernel.follow import stands
 from shared.kernel.log import OWN_PUBLIC, Log
+from shared.kernel.pool import DbPool
 
 MARGIN = timedelta(seconds=1)
 """A fact's recorded instant is taken shortly before its commit."""
@@ -23,7 +23,7 @@ async def complete_until(source: Log, keeper: Log, cursor: str) -> datetime | No
     return until if place is not None and place >= head else None
 
 
-async def note(pool: Any, until: Mapping[str, datetime]) -> None:
+async def note(pool: DbPool, until: Mapping[str, datetime]) -> None:
     """By source; none goes back."""
     sources = sorted(until)  # in one order, so that two who note don't wait for each other
     await pool.execute(NOTE, sources, [until[source] for source in sources])

@@ -6,6 +6,7 @@ from uuid import UUID
 
 from shared.contracts.commission import SittingScheduled
 from shared.kernel.log import Row
+from shared.kernel.pool import DbPool
 from shared.kernel.views import View, prepare_nothing
 
 TABLE = """create table {table}(
@@ -32,7 +33,12 @@ SITTINGS = View("sittings", TABLE, concerns, prepare_nothing, fold)
 
 
 async def listed(
-    pool: Any, *, body: UUID | None = None, member: UUID | None = None, after: tuple[datetime, str] | None, limit: int
+    pool: DbPool,
+    *,
+    body: UUID | None = None,
+    member: UUID | None = None,
+    after: tuple[datetime, str] | None,
+    limit: int,
 ) -> list[Row]:
     """The newest first; `after` is the place of the last row seen."""
     rows: list[Row] = await pool.fetch(LISTED, body, member, *(after or (None, None)), limit)

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import Any
 from uuid import UUID, uuid4
 
 from services.intake.account.domain import Account
@@ -11,6 +10,7 @@ from shared.contracts.personal import Personal
 from shared.identity.digests import holder_of
 from shared.identity.roles import Grant
 from shared.kernel.log import Conflict
+from shared.kernel.pool import DbPool
 from shared.kernel.work import UnitOfWork
 
 BY_ID = (
@@ -77,9 +77,10 @@ async def holding(work: UnitOfWork, *grants: Grant) -> list[Account]:
     return [account for account in found if not {*grants}.isdisjoint(account.grants)]
 
 
-async def offices_held(pool: Any) -> tuple[bool, bool]:
+async def offices_held(pool: DbPool) -> tuple[bool, bool]:
     """Whether anybody was ever made operator, and whether anybody was given any office."""
     row = await pool.fetchrow(OFFICES)
+    assert row is not None  # the query always returns one row
     return row["operator"], row["officials"]
 
 

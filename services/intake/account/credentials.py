@@ -4,8 +4,9 @@ Each is kept under an id of its own before the account's fact names it, so that 
 leaves the password as it was.
 """
 
-from typing import Any
 from uuid import UUID, uuid4
+
+from shared.kernel.pool import DbPool
 
 HASH = "select hash from credentials where id = $1"
 KEEP = "insert into credentials(id, account, hash) values($1, $2, $3)"
@@ -13,12 +14,12 @@ FORGET_OLD = "delete from credentials where account = $1 and id is distinct from
 FORGET = "delete from credentials where account = $1"
 
 
-async def hash_of(pool: Any, credential: UUID | None) -> str | None:
+async def hash_of(pool: DbPool, credential: UUID | None) -> str | None:
     found: str | None = await pool.fetchval(HASH, credential)
     return found
 
 
-async def keep(pool: Any, account: UUID, hashed: str, current: UUID | None) -> UUID:
+async def keep(pool: DbPool, account: UUID, hashed: str, current: UUID | None) -> UUID:
     """Keep a hash beside the `current` one; returns its id. Those that no command can be about to name any more go."""
     credential = uuid4()
     await pool.execute(FORGET_OLD, account, current)
@@ -26,5 +27,5 @@ async def keep(pool: Any, account: UUID, hashed: str, current: UUID | None) -> U
     return credential
 
 
-async def forget(pool: Any, account: UUID) -> None:
+async def forget(pool: DbPool, account: UUID) -> None:
     await pool.execute(FORGET, account)

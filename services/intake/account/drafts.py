@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from uuid import UUID, uuid4
 
 from shared.kernel.log import Conflict
+from shared.kernel.pool import DbPool
 from shared.kernel.vault import Keys
 
 KEPT = timedelta(days=60)
@@ -41,7 +42,7 @@ class KeptDraft(NamedTuple):
     saved: datetime
 
 
-async def begin(pool: Any, keys: Keys, account: UUID, procedure: str, content: bytes) -> UUID:
+async def begin(pool: DbPool, keys: Keys, account: UUID, procedure: str, content: bytes) -> UUID:
     """A new one, or the one that there is for this procedure. Those that were filed go."""
     await pool.execute(FORGET_FILED, account)
     found: UUID = await pool.fetchval(BEGIN, uuid4(), account, procedure, keys.seal_bytes(account, content))
@@ -49,47 +50,47 @@ async def begin(pool: Any, keys: Keys, account: UUID, procedure: str, content: b
 
 
 async def save(
-    pool: Any, keys: Keys, draft: UUID, account: UUID, content: bytes, *, read: datetime, handed_in: bool
+    pool: DbPool, keys: Keys, draft: UUID, account: UUID, content: bytes, *, read: datetime, handed_in: bool
 ) -> None:
     """`read`: when what is changed was saved. Raises Conflict where another device was faster."""
     if not await pool.fetchval(SAVE, draft, account, keys.seal_bytes(account, content), handed_in, read):
         raise Conflict
 
 
-async def find(pool: Any, keys: Keys, draft: UUID) -> KeptDraft | None:
+async def find(pool: DbPool, keys: Keys, draft: UUID) -> KeptDraft | None:
     row = await pool.fetchrow(ONE, draft)
     return _opened(keys, row) if row else None
 
 
-async def of_account(pool: Any, keys: Keys, account: UUID) -> list[KeptDraft]:
+async def of_account(pool: DbPool, keys: Keys, account: UUID) -> list[KeptDraft]:
     """The last changed first."""
     return [_opened(keys, row) for row in await pool.fetch(THEIRS, account)]
 
 
-async def handed_in(pool: Any) -> list[tuple[UUID, UUID]]:
+async def handed_in(pool: DbPool) -> list[tuple[UUID, UUID]]:
     """Drafts that wait, each with its account."""
     return [(row["id"], row["account"]) for row in await pool.fetch(HANDED_IN)]
 
 
-async def note_scan(pool: Any, account: UUID, digest: str) -> None:
+async def note_scan(pool: DbPool, account: UUID, digest: str) -> None:
     """So that it is deleted unless it is filed."""
     await pool.execute(NOTE_SCAN, account, digest)
 
 
-async def leave_scan(pool: Any, account: UUID, digest: str) -> None:
+async def leave_scan(pool: DbPool, account: UUID, digest: str) -> None:
     """It stays, whatever becomes of the draft that it came for."""
     await pool.execute(LEAVE_SCAN, account, digest)
 
 
-async def discard(pool: Any, draft: UUID, account: UUID) -> None:
+async def discard(pool: DbPool, draft: UUID, account: UUID) -> None:
     await pool.execute(DISCARD, draft, account)
 
 
-async def forget_old(pool: Any) -> None:
+async def forget_old(pool: DbPool) -> None:
     await pool.execute(FORGET_OLD, KEPT)
 
 
-async def forget(pool: Any, account: UUID) -> None:
+async def forget(pool: DbPool, account: UUID) -> None:
     await pool.execute(FORGET, account)
 
 

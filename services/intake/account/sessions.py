@@ -9,7 +9,6 @@ import hmac
 import re
 from base64 import urlsafe_b64encode
 from datetime import timedelta
-from typing import Any
 from uuid import UUID
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
@@ -18,6 +17,7 @@ from services.intake.account.devices import Device
 from services.intake.account.domain import Account
 from services.intake.account.refusals import SessionOver
 from services.intake.account.shown import SessionShown
+from shared.kernel.pool import DbPool
 from shared.texts.languages import Language
 
 OF_APPLICANTS = timedelta(days=30), timedelta(days=7)
@@ -45,7 +45,7 @@ END_OTHERS = "delete from sessions where account = $1 and id is distinct from $2
 FORGET = "delete from sessions where account = $1"
 
 
-async def open_for(pool: Any, account: Account, device: Device) -> UUID:
+async def open_for(pool: DbPool, account: Account, device: Device) -> UUID:
     """A new session; those of everybody that were unused for too long go."""
     await pool.execute(FORGET_OLD, max(OF_APPLICANTS[1], OF_OFFICIALS[1]))
     opened: UUID = await pool.fetchval(OPEN, account.account, _credential(account), *device)
@@ -69,21 +69,21 @@ def named_by(key: Ed25519PrivateKey, text: str) -> tuple[UUID, int]:
     raise SessionOver
 
 
-async def account_of(pool: Any, session: UUID | None) -> UUID:
+async def account_of(pool: DbPool, session: UUID | None) -> UUID:
     """Raises SessionOver."""
     if account := await pool.fetchval(ACCOUNT, session):
         return UUID(str(account))
     raise SessionOver
 
 
-async def renew(pool: Any, account: Account, session: UUID, place: int) -> None:
+async def renew(pool: DbPool, account: Account, session: UUID, place: int) -> None:
     """Raises SessionOver, and ends the session, for a renewal used before: one of the two who have it stole it."""
     if not await pool.fetchval(RENEW, *_terms(account), session, place):
         await pool.execute(END, session, account.account)
         raise SessionOver
 
 
-async def of_account(pool: Any, account: Account, current: UUID | None, language: Language) -> list[SessionShown]:
+async def of_account(pool: DbPool, account: Account, current: UUID | None, language: Language) -> list[SessionShown]:
     """Those that go on, the last used first."""
     return [
         SessionShown(
@@ -97,21 +97,21 @@ async def of_account(pool: Any, account: Account, current: UUID | None, language
     ]
 
 
-async def trust(pool: Any, account: UUID, session: UUID | None, credential: UUID | None) -> None:
+async def trust(pool: DbPool, account: UUID, session: UUID | None, credential: UUID | None) -> None:
     """Let the session go on with a new password, should that take effect; the others end with the old one."""
     await pool.execute(TRUST, session, account, credential)
 
 
-async def end(pool: Any, account: UUID, session: UUID | None) -> None:
+async def end(pool: DbPool, account: UUID, session: UUID | None) -> None:
     """Nothing happens to a session that is over, or somebody else's."""
     await pool.execute(END, session, account)
 
 
-async def end_others(pool: Any, account: UUID, session: UUID | None) -> None:
+async def end_others(pool: DbPool, account: UUID, session: UUID | None) -> None:
     await pool.execute(END_OTHERS, account, session)
 
 
-async def forget(pool: Any, account: UUID) -> None:
+async def forget(pool: DbPool, account: UUID) -> None:
     await pool.execute(FORGET, account)
 
 

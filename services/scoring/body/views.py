@@ -1,6 +1,5 @@
 """The registered state bodies, one row each."""
 
-from typing import Any
 from uuid import UUID
 
 from pydantic import BaseModel
@@ -8,6 +7,7 @@ from pydantic import BaseModel
 from services.scoring.aggregates import every_fact, nothing_more, replayed
 from services.scoring.body.domain import BodyKind, StateBody
 from shared.kernel.log import Row
+from shared.kernel.pool import DbPool
 from shared.kernel.views import Folded, View
 from shared.procedure.basics import Names
 
@@ -26,7 +26,7 @@ class BodyShown(BaseModel):
     kind: BodyKind
 
 
-async def listed(pool: Any, bodies: list[UUID] | None) -> list[BodyShown]:
+async def listed(pool: DbPool, bodies: list[UUID] | None) -> list[BodyShown]:
     """These bodies (None: all), by BIN."""
     rows = await pool.fetch(LISTED, bodies)
     return [BodyShown(**{**r, "name": Names.model_validate_json(r["name"])}) for r in rows]

@@ -19,6 +19,7 @@ from services.scoring.sheet.edition import PartRow, ScaleEdition
 from services.scoring.sheet.result import Sheet
 from services.scoring.sheet.rules import asks_of_last_year, outcome
 from services.scoring.sheet.tally import Lack, Outcome, Standing, Tally
+from shared.kernel.pool import DbConnection, DbPool, Queryable
 from shared.kernel.sessions import AS_IT_LIES
 
 SHOWN = 100
@@ -47,14 +48,14 @@ class CountedSheet:
 
 
 @asynccontextmanager
-async def at_once(pool: Any) -> AsyncIterator[Any]:
+async def at_once(pool: DbPool) -> AsyncIterator[DbConnection]:
     """A connection that reads everything as it was when it began."""
     async with pool.acquire() as connection, connection.transaction(isolation="repeatable_read", readonly=True):
         await connection.execute(AS_IT_LIES)
         yield connection
 
 
-async def counted(there: Any, edition: ScaleEdition, evaluation: Evaluation, shown: int = SHOWN) -> CountedSheet:
+async def counted(there: Queryable, edition: ScaleEdition, evaluation: Evaluation, shown: int = SHOWN) -> CountedSheet:
     """The sheet as it stands; rows name the first organisations that decided them, or whose facts they wait for."""
     rows = edition.rows(evaluation.part)
     groups = await views.groups(there, evaluation.evaluation, rows, shown)

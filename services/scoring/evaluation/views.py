@@ -12,6 +12,7 @@ from services.scoring.evaluation.domain import Evaluation
 from services.scoring.evaluation.figures import Scored
 from services.scoring.organisation.views import lacking
 from shared.kernel.log import Row
+from shared.kernel.pool import DbPool
 from shared.kernel.views import Folded, View
 from shared.pagination import Page, decode_cursor, encode_cursor
 from shared.procedure.basics import Names
@@ -96,7 +97,7 @@ class Period(BaseModel):
 
 
 async def listed(
-    pool: Any,
+    pool: DbPool,
     bodies: list[UUID] | None,
     period: int | None,
     part: str | None,
@@ -116,12 +117,12 @@ async def listed(
     return Page(items=items, next=encode_cursor(last.period, str(last.id)) if last else None)
 
 
-async def opened(pool: Any) -> set[tuple[int, UUID, str]]:
+async def opened(pool: DbPool) -> set[tuple[int, UUID, str]]:
     """Period, body and part of each."""
     return {tuple(r) for r in await pool.fetch("select period, body, part from views.evaluations")}
 
 
-async def ranking(pool: Any, period: int | None, part: str) -> list[Ranked]:
+async def ranking(pool: DbPool, period: int | None, part: str) -> list[Ranked]:
     found = await pool.fetch(RANKED, period, part)
     return [
         Ranked(
@@ -138,7 +139,7 @@ async def ranking(pool: Any, period: int | None, part: str) -> list[Ranked]:
     ]
 
 
-async def periods(pool: Any, body: UUID, part: str) -> list[Period]:
+async def periods(pool: DbPool, body: UUID, part: str) -> list[Period]:
     """What was approved of a body in this part, the oldest first."""
     found = await pool.fetch(COMPARED, body, part)
     return [

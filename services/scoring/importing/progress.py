@@ -4,7 +4,6 @@ import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from enum import StrEnum
-from typing import Any
 from uuid import UUID, uuid4
 
 from pydantic import AwareDatetime, BaseModel, Field
@@ -12,6 +11,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 from services.scoring.organisation.refusals import ImportUnderWay
 from shared.contracts.schema_names import published_as
 from shared.kernel.follow import TROUBLE
+from shared.kernel.pool import DbPool
 from shared.kernel.tasks import ended
 from shared.refusal import Refused
 from shared.tables.check import WrongTable
@@ -66,7 +66,7 @@ class Import(BaseModel):
 class ProgressNote:
     """What is told of one import. That the store can't be told just now stops nothing."""
 
-    def __init__(self, pool: Any) -> None:
+    def __init__(self, pool: DbPool) -> None:
         self.pool, self.id, self.stage = pool, uuid4(), Stage.CHECKING
 
     async def checked(self, done: int, rows: int) -> None:
@@ -90,7 +90,7 @@ class ProgressNote:
 
 
 @asynccontextmanager
-async def noted(pool: Any, evaluation: UUID, account: UUID, file: str) -> AsyncIterator[ProgressNote]:
+async def noted(pool: DbPool, evaluation: UUID, account: UUID, file: str) -> AsyncIterator[ProgressNote]:
     """Within it a file is imported. Raises ImportUnderWay where that is being done already."""
     note = ProgressNote(pool)
     if await pool.fetchval(BEGUN, note.id, evaluation, account, file) is None:
@@ -109,7 +109,7 @@ async def noted(pool: Any, evaluation: UUID, account: UUID, file: str) -> AsyncI
         await note.ended(stage)
 
 
-async def newest(pool: Any, evaluation: UUID, account: UUID | None, language: Language) -> list[Import]:
+async def newest(pool: DbPool, evaluation: UUID, account: UUID | None, language: Language) -> list[Import]:
     """An evaluation's newest imports: this account's, or everybody's."""
     found = await pool.fetch(LISTED, evaluation, account)
     return [Import(**r, title=name_of("imports", r["stage"], language)) for r in found]

@@ -26,6 +26,7 @@ from services.scoring.sheet.tally import Lack
 from services.scoring.sheet.which_counts import which_counts
 from shared.contracts.canonical import canonical, digest_of
 from shared.kernel.log import Log, Row
+from shared.kernel.pool import DbConnection, DbPool, Queryable
 from shared.kernel.vault import Vault
 from shared.kernel.views import Folded, View
 from shared.pagination import Page, decode_cursor, encode_cursor
@@ -149,7 +150,7 @@ ORGANISATIONS = View("organisations", TABLE, every_fact, prepare, fold, made_wit
 
 
 async def listed(
-    pool: Any,
+    pool: DbPool,
     evaluation: UUID,
     part: Sequence[PartRow],
     wanted: OrganisationFilter,
@@ -172,12 +173,14 @@ def _in_any_case(typed: str) -> list[str]:
     return ["".join(f"[{sign}{sign.swapcase()}]" for sign in word) for word in re.findall(r"\w+", typed)]
 
 
-async def lacking(there: Any, evaluations: Sequence[UUID]) -> dict[UUID, bool]:
+async def lacking(there: Queryable, evaluations: Sequence[UUID]) -> dict[UUID, bool]:
     """Of those that have an organisation: whether a row waits for a fact, as `rows_compared` has it of last year's."""
     return {r["asked"]: r["lacks"] for r in await there.fetch(LACKING, evaluations)}
 
 
-async def groups(there: Any, evaluation: UUID, rows: Sequence[PartRow], shown: int) -> dict[str, list[StandingGroup]]:
+async def groups(
+    there: Queryable, evaluation: UUID, rows: Sequence[PartRow], shown: int
+) -> dict[str, list[StandingGroup]]:
     """How organisations stand in each of the part's rows, by its number. `shown`: how many are going to be named."""
     found: dict[str, list[StandingGroup]] = {row.number: [] for row in rows}
     for place, *group in await there.fetch(GROUPS, evaluation, len(rows), shown):
@@ -185,19 +188,19 @@ async def groups(there: Any, evaluation: UUID, rows: Sequence[PartRow], shown: i
     return found
 
 
-async def rows_compared(there: Any, evaluation: UUID, rows: Sequence[PartRow]) -> set[str]:
+async def rows_compared(there: Queryable, evaluation: UUID, rows: Sequence[PartRow]) -> set[str]:
     """Numbers of the part's rows that wait for last year's facts too (`asks_of_last_year`), without counting anything."""
     places = [place for place, row in enumerate(rows) if row.criterion.rule == "compared-with-last-year"]
     return {rows[r["place"]].number for r in await there.fetch(FAILED, evaluation, places)}
 
 
-async def version_counted(there: Any, organisation: str) -> int | None:
+async def version_counted(there: Queryable, organisation: str) -> int | None:
     """Of the organisation's stream; None while the standings don't have it at all."""
     found: int | None = await there.fetchval(VERSION, organisation)
     return found
 
 
-async def must_be_whole(there: Any, evaluation: UUID) -> None:
+async def must_be_whole(there: Queryable, evaluation: UUID) -> None:
     """Raises ViewBehind while facts were reported that the standings don't have, CantBeCounted for some that they never will."""
     if parked := await there.fetch(PARKED, *_span(evaluation)):
         raise CantBeCounted(organisations=[r["bin"] for r in parked])
@@ -205,7 +208,7 @@ async def must_be_whole(there: Any, evaluation: UUID) -> None:
         raise ViewBehind(organisations=late)
 
 
-async def behind(there: Any, evaluation: UUID) -> int:
+async def behind(there: Queryable, evaluation: UUID) -> int:
     """Organisations of which facts were reported that the standings don't have yet."""
     return int(await there.fetchval(BEHIND, *_span(evaluation)))
 
@@ -215,7 +218,7 @@ def _span(evaluation: UUID) -> tuple[str, str]:
     return f"organisation:{evaluation}:", f"organisation:{evaluation};"
 
 
-async def digest_of_facts(there: Any, evaluation: UUID) -> str:
+async def digest_of_facts(there: DbConnection, evaluation: UUID) -> str:
     """One digest over those of all organisations' facts, in the order of their BINs; in pages, however many there are."""
     whole = hashlib.sha256()
     digests = await there.cursor(DIGESTS, evaluation)
@@ -224,7 +227,9 @@ async def digest_of_facts(there: Any, evaluation: UUID) -> str:
     return whole.hexdigest()
 
 
-async def first_of(there: Any, evaluation: UUID, place: int, asked: Sequence[StandingGroup], shown: int) -> list[Any]:
+async def first_of(
+    there: Queryable, evaluation: UUID, place: int, asked: Sequence[StandingGroup], shown: int
+) -> list[Any]:
     """The first organisations of these groups of a row, with what they lack.
 
     Going through all by BIN soon finds some of many, but few of a million only at the end: those are found by their texts.
