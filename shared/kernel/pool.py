@@ -84,6 +84,8 @@ class Pool(Generic[R]):
     def give_back(self, connection: "asyncpg.Connection[R]", error: BaseException | None) -> None:
         """Never waits, so that nothing can come between a session and its next user."""
         self._used.discard(connection)
+        if isinstance(error, TimeoutError) or (isinstance(error, Exception) and connection.is_closed()):
+            self._discard_idle_connections()
         if not connection.is_closed():
             if _unharmed(error):
                 self._free.append((monotonic(), connection))
@@ -92,6 +94,15 @@ class Pool(Generic[R]):
         if self._free and self._free[0][0] < monotonic() - IDLE:
             self._end(self._free.pop(0)[1])
         self._room.release()
+
+    def _discard_idle_connections(self) -> None:
+        """Close all idle connections, because another one timed out or broke.
+
+        After a failover they are probably dead too, and each would make one more request wait for the full timeout.
+        """
+        while self._free:
+            _, connection = self._free.pop()
+            connection.terminate()
 
     def _left(self) -> "asyncpg.Connection[R] | None":
         """The session that was used last, while the server's caches are warm."""

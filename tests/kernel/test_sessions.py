@@ -1,5 +1,7 @@
 """What services set for their own sessions holds on any server, and a host that vanished is found."""
 
+from contextlib import nullcontext
+
 import asyncpg
 import pytest
 
@@ -10,6 +12,12 @@ from shared.kernel.follow import TROUBLE
 from shared.kernel.log import Log
 from tests.support.between import Between, listening
 from tests.support.stores import Place, fresh_place
+
+
+@pytest.fixture(scope="module")
+def postgres(embedded_postgres: EmbeddedPostgres) -> EmbeddedPostgres:
+    """Never use a container: tests in this module put a proxy in front of the server's Unix socket."""
+    return embedded_postgres
 
 
 @pytest.fixture
@@ -51,3 +59,30 @@ async def test_whoever_waits_for_a_host_that_vanished_is_told_and_served_by_the_
             await pool.fetchval("select 2")
         assert await pool.fetchval("select 3") == 3
         await pool.close()
+
+
+@pytest.mark.parametrize("in_transaction", [False, True])
+async def test_one_timeout_discards_all_idle_connections(
+    place: Place, monkeypatch: pytest.MonkeyPatch, in_transaction: bool
+) -> None:
+    """After a failover, every idle connection is silent. Only one request should have to wait for the timeout."""
+    proxy = Between(place.postgres)
+    monkeypatch.setattr(sessions, "ANSWER", 2.0)
+    async with listening(proxy) as port:
+        dsn = f"postgresql://{place.name}@127.0.0.1:{port}/{database(place.name)}"
+        pool = await sessions.open_pool(dsn, 3, asyncpg.Record)
+        async with pool.acquire(), pool.acquire(), pool.acquire():
+            pass
+
+        async def query_silent_server() -> None:
+            async with pool.acquire() as connection, connection.transaction() if in_transaction else nullcontext():
+                proxy.stand_still()
+                await connection.fetchval("select 1")
+
+        try:
+            with pytest.raises(TROUBLE):
+                await query_silent_server()
+            assert await pool.fetchval("select 2") == 2
+        finally:
+            proxy.close()
+            await pool.close()
