@@ -17,6 +17,7 @@ from deploy.postgres.binaries import ENVIRONMENT
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.interpreter import everything_is_loaded
 from shared.identity import passwords
+from tests.support.containers import ContainerPostgres, postgres_container
 
 settings.register_profile("untimed", deadline=None)  # a machine may stand still for a second
 settings.load_profile("untimed")
@@ -56,7 +57,7 @@ def locales(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="session")
-def postgres(locales: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmbeddedPostgres]:
+def embedded_postgres(locales: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmbeddedPostgres]:
     """The run's server; a test provisions databases under names of its own. It knows the locales in `locales`."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setitem(ENVIRONMENT, "LOCPATH", str(locales))
@@ -64,6 +65,19 @@ def postgres(locales: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterato
         server.start()
     yield server
     server.stop()
+
+
+@pytest.fixture(scope="session")
+def postgres(request: pytest.FixtureRequest) -> Iterator[ContainerPostgres | EmbeddedPostgres]:
+    """The shared PostgreSQL server: a container if a Docker engine answers, otherwise the embedded server.
+
+    Tests that need the server's socket, files or locales use `embedded_postgres` instead.
+    """
+    if _docker_answers():
+        with postgres_container() as container:
+            yield container
+    else:
+        yield request.getfixturevalue("embedded_postgres")
 
 
 @pytest.fixture(scope="session")

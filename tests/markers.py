@@ -13,7 +13,7 @@ from xdist.remote import Producer
 from xdist.scheduler import LoadScopeScheduling
 from xdist.workermanage import WorkerController
 
-SERVER_FIXTURES = {"postgres", "own_postgres", "kafka", "bootstrap", "browser"}
+SERVER_FIXTURES = {"postgres", "embedded_postgres", "own_postgres", "kafka", "bootstrap", "browser"}
 """A test that uses one of these fixtures, directly or through another fixture, gets the `server` marker."""
 SERVER_PROGRAMS = {"initdb", "postgres", "java", "mvn", "docker", "node"}
 """Playwright starts the browser through `node`."""

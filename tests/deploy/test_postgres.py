@@ -47,6 +47,12 @@ with EmbeddedPostgres(Path(sys.argv[1])) as server:
 
 
 @pytest.fixture(scope="module")
+def postgres(embedded_postgres: EmbeddedPostgres) -> EmbeddedPostgres:
+    """Never use a container: tests in this module inspect the embedded server itself."""
+    return embedded_postgres
+
+
+@pytest.fixture(scope="module")
 def home() -> Iterator[Path]:
     """One home for all, started anew by each test."""
     with tempfile.TemporaryDirectory(prefix="a home ") as folder:

@@ -13,6 +13,12 @@ from deploy.postgres.provision import provision
 from tests.support.between import Between, listening
 
 
+@pytest.fixture(scope="module")
+def postgres(embedded_postgres: EmbeddedPostgres) -> EmbeddedPostgres:
+    """Never use a container: tests in this module put a proxy in front of the server's Unix socket."""
+    return embedded_postgres
+
+
 class At:
     """The run's server by another address, and as somebody else."""
 

@@ -153,9 +153,10 @@ class TestProducerShutdown:
         assert is_closed == with_workaround
 
     async def test_aiokafka_flushes_past_the_request_timeout(self, link: Link, monkeypatch: pytest.MonkeyPatch) -> None:
-        producer = AIOKafkaProducer(**link.cluster.options, enable_idempotence=True, request_timeout_ms=1000)
+        producer = AIOKafkaProducer(**link.cluster.options, enable_idempotence=True)
         await producer.start()
-        await producer.partitions_for(link.cluster.prefix + TOPIC)
+        await producer.send_and_wait(link.cluster.prefix + TOPIC, b"{}")
+        producer._message_accumulator._batch_ttl = 0.1  # the request timeout; set late, so that a slow start passes
         monkeypatch.setattr(producer.client, "send", AsyncMock(side_effect=KafkaConnectionError))
         delivery = await producer.send(link.cluster.prefix + TOPIC, b"{}")
         stopping = asyncio.create_task(producer.stop())

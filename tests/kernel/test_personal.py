@@ -52,7 +52,7 @@ class TestWhenALoanNamesAPerson:
         admin = await asyncpg.connect(postgres.dsn(log.dsn.split("/")[3].split("?")[0]))
         await admin.execute("checkpoint")
         path = await admin.fetchval("select pg_relation_filepath('events')")
-        content = (postgres.data / path).read_bytes()
+        content = await admin.fetchval("select pg_read_binary_file($1)", path)
         await admin.close()
         assert b"loan.opened" in content  # it is the right file
         assert NAME.encode() not in content

@@ -34,10 +34,10 @@ def ordinary(locales: Path) -> str:
 
 
 @pytest.fixture
-async def place(ordinary: str, postgres: EmbeddedPostgres, monkeypatch: pytest.MonkeyPatch) -> Place:
+async def place(ordinary: str, embedded_postgres: EmbeddedPostgres, monkeypatch: pytest.MonkeyPatch) -> Place:
     """Migrated when nothing was said about collations."""
-    place = await fresh_place(postgres)
-    name, admin = database(place.name), await asyncpg.connect(postgres.dsn("postgres"))
+    place = await fresh_place(embedded_postgres)
+    name, admin = database(place.name), await asyncpg.connect(embedded_postgres.dsn("postgres"))
     try:
         await admin.execute(f"drop database {name}")
         await admin.execute(

@@ -24,6 +24,12 @@ PASSWORDS = dict.fromkeys((*SERVICES, "demonstration"), "a password")
 TOLD = {"POSTGRES_ADMIN": "manager", "POSTGRES_PREFIX": "grants_"}
 
 
+@pytest.fixture(scope="module")
+def postgres(embedded_postgres: EmbeddedPostgres) -> EmbeddedPostgres:
+    """Never use a container: tests in this module connect through the server's Unix socket."""
+    return embedded_postgres
+
+
 @pytest.fixture
 async def settings(postgres: EmbeddedPostgres, tmp_path: Path) -> Settings:
     admin = await asyncpg.connect(postgres.dsn("postgres"))

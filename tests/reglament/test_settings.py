@@ -12,6 +12,12 @@ from shared.address import address
 from shared.environment import Unset
 
 
+@pytest.fixture(scope="module")
+def postgres(embedded_postgres: EmbeddedPostgres) -> EmbeddedPostgres:
+    """Never use a container: tests in this module connect through the server's Unix socket."""
+    return embedded_postgres
+
+
 @pytest.fixture
 def secrets(tmp_path: Path) -> Path:
     (tmp_path / "postgres-intake").write_text("p@ss/word:?\n")
