@@ -1,44 +1,219 @@
-"""Pages for people: what they link to is there, and each decision is named where it holds."""
+"""The documentation agrees with the code: its links, paths, commands and environment variables exist."""
 
+import ast
 import re
+from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
+from typer.main import get_command
 
-from tests.architecture.sources import ROOT
+from reglament.cli import app
+from reglament.settings import Settings
+from services.notification.settings import MailSettings
+from tests.architecture.sources import FRONTENDS, ROOT, services, sources
 
-LONGEST = 160
-MADE = ("tests/benchmarks/RESULTS.md",)
-"""Written by a program."""
-
-
-def files(*endings: str) -> list[Path]:
-    tops = ("services", "shared", "reglament", "deploy", "tests")
-    found = [*ROOT.iterdir(), *(path for top in tops for path in (ROOT / top).rglob("*"))]
-    return sorted(path for path in found if path.suffix in endings and path.is_file())
-
-
-PAGES = files(".md")
-DECISIONS = sorted((ROOT / "shared" / "decisions").glob("*.md"))
+TOP_FOLDERS = ("docs", "services", "shared", "reglament", "deploy", "tests")
+MAX_LINE_LENGTH = 130
+GENERATED_PAGES = (ROOT / "tests" / "benchmarks" / "RESULTS.md",)
+CODE_BLOCK_PATTERN = re.compile(r"^ *```(\w*)\n(.*?)^ *```", re.MULTILINE | re.DOTALL)
+PATH_PATTERN = re.compile(rf"(?<![\w./-])(?:{'|'.join(TOP_FOLDERS)})/[\w./*-]*[\w*]")
+VARIABLE_PATTERN = re.compile(r"[A-Z][A-Z0-9_]+")
+CLI = get_command(app)
 
 
-@pytest.mark.parametrize("page", PAGES, ids=lambda p: str(p.relative_to(ROOT)))
-class TestAPage:
-    def test_links_to_what_is_there(self, page: Path) -> None:
-        links = re.findall(r"\]\(([^)\s#]+)[^)]*\)", page.read_text())
-        assert [link for link in links if "://" not in link and not (page.parent / link).exists()] == []
-
-    def test_has_no_endless_lines(self, page: Path) -> None:
-        """But for tables and commands, which can't be broken."""
-        prose = (
-            ""
-            if str(page.relative_to(ROOT)) in MADE
-            else re.sub(r"^```.*?^```", "", page.read_text(), flags=re.M | re.S)
-        )
-        assert [line for line in prose.splitlines() if len(line) > LONGEST and not line.startswith("|")] == []
+def find_files(*suffixes: str) -> list[Path]:
+    paths = [*ROOT.iterdir(), *(path for folder in TOP_FOLDERS for path in (ROOT / folder).rglob("*"))]
+    return sorted(path for path in paths if path.suffix in suffixes and path.is_file())
 
 
-@pytest.mark.parametrize("decision", DECISIONS[1:], ids=lambda d: d.name[:4])
-def test_a_decision_is_named_where_it_holds(decision: Path) -> None:
-    others = [path for path in files(".py", ".md", ".yaml") if path != decision]
-    assert any(decision.name in path.read_text() for path in others)
+PAGES = find_files(".md")
+DECISIONS = sorted((ROOT / "docs" / "decisions").glob("[0-9]*.md"))
+
+
+def strip_code_blocks(text: str) -> str:
+    return CODE_BLOCK_PATTERN.sub("", text)
+
+
+def find_links(text: str) -> list[str]:
+    """Return the targets of all links that point into the repository."""
+    return [link for link in re.findall(r"\]\(([^)\s]+)\)", strip_code_blocks(text)) if "://" not in link]
+
+
+def find_anchors(page: Path) -> set[str]:
+    """Return the anchors that GitHub generates for the page's headings."""
+    headings = re.findall(r"^#+ (.+)", strip_code_blocks(page.read_text()), re.MULTILINE)
+    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
+
+
+def find_broken_links(text: str, page: Path) -> Iterator[str]:
+    for link in find_links(text):
+        path, _, anchor = link.partition("#")
+        target = page.parent / path if path else page
+        if not target.exists() or (anchor and anchor not in find_anchors(target)):
+            yield link
+
+
+def find_missing_paths(text: str) -> list[str]:
+    """Return the repository paths and `python -m` modules that the text names but that do not exist."""
+    without_link_targets = re.sub(r"\]\([^)]*\)", "", text)
+    paths = [path for path in PATH_PATTERN.findall(without_link_targets) if not any(ROOT.glob(path))]
+    modules = re.findall(r"python -m ([\w.]+\w)", text)
+    return paths + [module for module in modules if not (ROOT / f"{module.replace('.', '/')}.py").exists()]
+
+
+def find_invocations(text: str, program: str) -> Iterator[list[str]]:
+    """Yield the arguments of each call of the program in inline code or in a shell code block."""
+    blocks = [body for language, body in CODE_BLOCK_PATTERN.findall(text) if language == "sh"]
+    lines = [line for block in blocks for line in block.replace("\\\n", " ").splitlines()]
+    for line in lines + re.findall(r"`([^`]+)`", strip_code_blocks(text)):
+        command = re.sub(r'"[^"]*"|\s#.*', "", line)
+        if call := re.match(rf"\s*(?:[A-Z_]+=\S*\s+)*(?:\.venv/bin/)?{program}\s(.*)", command, re.DOTALL):
+            yield call[1].split()
+
+
+def is_valid_invocation(arguments: list[str]) -> bool:
+    """Return whether `reglament` has the subcommands and options in these arguments."""
+    command: Any = CLI
+    for argument in arguments:
+        if argument.startswith("-"):
+            options = {name for parameter in command.params for name in (*parameter.opts, *parameter.secondary_opts)}
+            if argument.partition("=")[0] not in {"--help", *options}:
+                return False
+        elif hasattr(command, "commands"):
+            if argument not in command.commands:
+                return False
+            command = command.commands[argument]
+    return True
+
+
+def find_unknown_commands(text: str) -> list[str]:
+    return [" ".join(call) for call in find_invocations(text, "reglament") if not is_valid_invocation(call)]
+
+
+def find_unknown_make_targets(text: str) -> list[str]:
+    targets = re.findall(r"^([a-z-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE)
+    return [word for call in find_invocations(text, "make") for word in call if "=" not in word and word not in targets]
+
+
+def list_commands(command: Any, name: str) -> list[str]:
+    """Return the full name of every command below this one, such as `reglament parked list`."""
+    if not hasattr(command, "commands"):
+        return [name]
+    return [leaf for word, child in command.commands.items() for leaf in list_commands(child, f"{name} {word}")]
+
+
+def find_variables_read(tree: ast.AST) -> Iterator[str]:
+    """Yield the environment variables that the code reads by a literal name."""
+    for node in ast.walk(tree):
+        if isinstance(node, ast.Call) and node.args:
+            source, key = ast.unparse(node.func), node.args[0]
+        elif isinstance(node, ast.Subscript):
+            source, key = ast.unparse(node.value), node.slice
+        else:
+            continue
+        if isinstance(key, ast.Constant) and VARIABLE_PATTERN.fullmatch(name := str(key.value)):
+            # The XDG variables are passed to a helper function, which reads them.
+            is_read = re.search(r"(environ\w*(\.get)?|getenv)$", source) or name.startswith("XDG_")
+            yield from [name] if is_read else []
+
+
+def generalise_variable(name: str) -> str:
+    """Write a variable that exists once per service as the configuration page does: `UPSTREAM_<SERVICE>`."""
+    return re.sub(
+        "|".join(service.upper() for service in (*services(), *FRONTENDS)) + "(?!_INTERFACE)", "<SERVICE>", name
+    )
+
+
+def find_used_variables() -> set[str]:
+    """Return the variables that the code or the settings models read, or that the Compose file takes or passes on."""
+    product = sources("services", "shared", "reglament", "deploy")
+    names = {name for source in product for name in find_variables_read(source.tree)}
+    names |= {field.upper() for field in Settings.model_fields}
+    names |= {f"SMTP_{field.upper()}" for field in MailSettings.model_fields}
+    names |= set(re.findall(r"(?:\$\{|\b(?=UPSTREAM_))([A-Z_]+)", (ROOT / "docker-compose.yml").read_text()))
+    return set(map(generalise_variable, names))
+
+
+def find_documented_variables() -> set[str]:
+    """Return the variables in the first column of the configuration page's tables."""
+    cells = re.findall(r"^\| (`.*?) \|", (ROOT / "docs" / "configuration.md").read_text(), re.MULTILINE)
+    return {name for cell in cells for name in re.findall(r"`(.+?)`", cell)}
+
+
+@pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
+class TestEveryPage:
+    def test_links_and_anchors_resolve(self, page: Path) -> None:
+        assert list(find_broken_links(page.read_text(), page)) == []
+
+    def test_repository_paths_exist(self, page: Path) -> None:
+        assert find_missing_paths(page.read_text()) == []
+
+    def test_reglament_commands_and_options_exist(self, page: Path) -> None:
+        assert find_unknown_commands(page.read_text()) == []
+
+    def test_make_targets_exist(self, page: Path) -> None:
+        assert find_unknown_make_targets(page.read_text()) == []
+
+    def test_prose_lines_fit_the_limit(self, page: Path) -> None:
+        lines = [] if page in GENERATED_PAGES else strip_code_blocks(page.read_text()).splitlines()
+        assert [line for line in lines if len(line) > MAX_LINE_LENGTH and not line.startswith("|")] == []
+
+
+class TestChecksDetectMistakes:
+    def test_broken_link_and_broken_anchor_are_reported(self) -> None:
+        text = "[a](docs/cli.md#run-reglament) [b](docs/nowhere.md) [c](docs/cli.md#nowhere) [d](#limits) [e](#nowhere)"
+        broken = list(find_broken_links(text, ROOT / "README.md"))
+        assert broken == ["docs/nowhere.md", "docs/cli.md#nowhere", "#nowhere"]
+
+    def test_missing_path_and_missing_module_are_reported(self) -> None:
+        text = "See `docs/cli.md` and `shared/nowhere.py`, then run `python -m tests.nowhere`."
+        assert find_missing_paths(text) == ["shared/nowhere.py", "tests.nowhere"]
+
+    def test_unknown_command_and_unknown_option_are_reported(self) -> None:
+        text = "`reglament run --demo`, `reglament parked forget`\n```sh\nPORT=1 reglament run --fast  # comment\n```\n"
+        assert find_unknown_commands(text) == ["run --fast", "parked forget"]
+
+    def test_unknown_make_target_is_reported(self) -> None:
+        assert find_unknown_make_targets('`make stack ARGS="--apis 2"`, `DEMO=0 make nothing`') == ["nothing"]
+
+    def test_each_way_of_reading_a_variable_is_found(self) -> None:
+        code = 'os.environ["ONE"], os.environ.get("TWO"), os.getenv("THREE"), headers.get("OTHER")'
+        assert set(find_variables_read(ast.parse(code))) == {"ONE", "TWO", "THREE"}
+
+
+def test_configuration_page_lists_exactly_the_variables_in_use() -> None:
+    assert find_documented_variables() == find_used_variables()
+
+
+def test_command_line_page_lists_every_command() -> None:
+    text = (ROOT / "docs" / "cli.md").read_text()
+    assert [name for name in list_commands(CLI, "reglament") if not re.search(rf"`{name}[` ]", text)] == []
+
+
+def test_every_page_in_docs_is_linked_from_another_page() -> None:
+    linked = {
+        (page.parent / link.partition("#")[0]).resolve() for page in PAGES for link in find_links(page.read_text())
+    }
+    assert [page for page in PAGES if page.is_relative_to(ROOT / "docs") and page.resolve() not in linked] == []
+
+
+@pytest.mark.parametrize("decision", DECISIONS, ids=lambda decision: decision.name[:4])
+def test_decision_is_in_the_index_under_its_title(decision: Path) -> None:
+    number, title = decision.read_text().splitlines()[0].removeprefix("# ").split(". ", 1)
+    assert int(number) == int(decision.name[:4])
+    assert f"| {number} | [{title}]({decision.name}) |" in (decision.parent / "README.md").read_text()
+
+
+def test_every_decision_is_cited_outside_the_index() -> None:
+    """Decision 1 is exempt, because it is about the decisions themselves."""
+    texts = [path.read_text() for path in find_files(".py", ".md", ".yaml") if path.parent != DECISIONS[0].parent]
+    assert [decision.name for decision in DECISIONS[1:] if not any(decision.name in text for text in texts)] == []
+
+
+def test_pages_cited_in_the_code_exist() -> None:
+    files = [path for path in find_files(".py", ".yaml", ".yml") if path != Path(__file__)]
+    cited = {name for path in files for name in PATH_PATTERN.findall(path.read_text()) if name.endswith(".md")}
+    assert cited
+    assert [name for name in cited if not (ROOT / name).exists()] == []
