@@ -1,2 +1,2 @@
-# Agencies outside the system that read topics straight from Kafka; README.md shows an entry.
+# Agencies outside the system that read topics straight from Kafka; docs/operations/kafka.md shows an entry.
 []

@@ -36,7 +36,9 @@ async def needs(admin: Cluster, services: Mapping[str, Cluster]) -> list[Need]:
     kept = await asyncio.to_thread(_kept, client, admin.prefix)
     lacks = [what for name, service in services.items() for what in await _lacks(name, service)]
     says = (
-        f"{_some(lacks, '; ')}; deploy/kafka/README.md says what each needs" if lacks else "services may do their work"
+        f"{_some(lacks, '; ')}; docs/operations/kafka.md says what each needs"
+        if lacks
+        else "services may do their work"
     )
     return [door, await _version(admin), topics, kept, _need("rights", not lacks, says)]
 

@@ -1,6 +1,6 @@
 """Worked cases: what happens in a case and what must come of it, worked by hand from the text, beside the procedure's data.
 
-Why: shared/decisions/0008-worked-cases-drive-the-demonstration.md
+Why: docs/decisions/0008-use-worked-cases-for-demo-and-tests.md
 """
 
 from functools import partial

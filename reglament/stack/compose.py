@@ -1,6 +1,6 @@
 """What docker-compose.yml says about the services of our image, for the supervisor that runs them without Docker.
 
-Why: shared/decisions/0010-one-compose-file-two-ways-to-run-it.md
+Why: docs/decisions/0010-one-compose-file-with-or-without-docker.md
 """
 
 import re

@@ -2,7 +2,7 @@
 
 What an operator knows better (a year confirmed, a day corrected) is an overlay: a file that REGLAMENT_CALENDAR names.
 
-Why: shared/decisions/0018-calendar-data-change-at-a-start.md
+Why: docs/decisions/0018-load-calendar-data-at-startup.md
 """
 
 import os

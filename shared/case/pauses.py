@@ -1,6 +1,6 @@
 """When the clock of a case stood still, and which actions were given more time: what the facts say of its terms.
 
-Why: shared/decisions/0017-a-stopped-clock-says-until-when.md
+Why: docs/decisions/0017-every-pause-has-an-end.md
 """
 
 from collections.abc import Iterable

@@ -1,6 +1,6 @@
 """Values derived from the installation's secret: codes that can be rendered again, digests that hide what they name.
 
-Why: shared/decisions/0007-an-account-is-found-by-a-keyed-digest.md
+Why: docs/decisions/0007-find-accounts-by-hmac.md
 """
 
 import hmac

@@ -4,7 +4,7 @@ argon2 lets go of the interpreter's lock while it works, so a thread keeps the l
 a child that could outlive us (measured: under hashing the loop is late by 1.2 ms at p99, without it by 0.5 ms). Two at
 once bound the memory (46 MiB each).
 
-Why: shared/decisions/0004-passwords-are-hashed-in-threads.md
+Why: docs/decisions/0004-hash-passwords-in-threads.md
 """
 
 import asyncio

@@ -3,7 +3,7 @@
 Many stand on a stream side by side; whoever writes to it waits for them and comes after all of them, or comes first and has
 them decide again.
 
-Why: shared/decisions/0022-a-command-stands-on-a-stream-that-it-does-not-write.md
+Why: docs/decisions/0022-lock-streams-that-a-command-only-reads.md
 """
 
 from collections.abc import AsyncIterator, Iterable

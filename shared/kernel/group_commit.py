@@ -1,7 +1,7 @@
 """A commit costs far more than a row in it: what arrives while one is under way goes into the next, and under load that
 waits a moment for the commands that are about to come.
 
-Why: shared/decisions/0035-under-load-a-commit-waits-for-others.md
+Why: docs/decisions/0035-delay-commits-under-load.md
 """
 
 import asyncio

@@ -1,6 +1,6 @@
 """A log that was restored from before its neighbours' copies: nothing is written to it, or a second history began.
 
-Why: shared/decisions/0012-a-service-restored-behind-its-neighbours-stands-still.md
+Why: docs/decisions/0012-block-commands-after-an-incomplete-restore.md
 """
 
 from dataclasses import dataclass

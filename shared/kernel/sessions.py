@@ -1,6 +1,6 @@
 """How services speak to PostgreSQL, whatever server the operator brings: nobody waits without end, nor makes others wait.
 
-Why: shared/decisions/0024-services-ask-their-stores-by-index.md
+Why: docs/decisions/0024-disable-sequential-scans.md
 """
 
 from typing import TypeVar

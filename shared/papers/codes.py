@@ -3,7 +3,7 @@
 It is made of the installation's secret and of where the paper belongs. The log leads from a code to its paper, and
 nobody from the log to a code.
 
-Why: shared/decisions/0030-a-papers-code-opens-it.md
+Why: docs/decisions/0030-verify-documents-by-a-printed-code.md
 """
 
 from uuid import UUID, uuid5

@@ -2,7 +2,7 @@
 
 PDF/A, so that it can be kept; the same paper is the same bytes on every machine.
 
-Why: shared/decisions/0021-papers-are-drawn-by-typst-and-leather.md
+Why: docs/decisions/0021-render-with-typst-and-leather.md
 """
 
 import json

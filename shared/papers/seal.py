@@ -3,7 +3,7 @@
 The seal is one more revision at the end of the file, made of the key and a signature over all that stands before. It must be
 there to the byte as we would write it, so nothing can be added, and what an added revision would draw anew can't be.
 
-Why: shared/decisions/0029-a-paper-is-sealed-by-its-installation.md
+Why: docs/decisions/0029-sign-issued-pdfs-with-the-installation-key.md
 """
 
 import re

@@ -1,6 +1,6 @@
 """What every part of the format is made of: codes, paragraphs, names, conditions and moments.
 
-Why: shared/decisions/0002-terms-name-their-moment.md
+Why: docs/decisions/0002-time-limits-name-their-start.md
 """
 
 from functools import cached_property

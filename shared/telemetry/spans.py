@@ -2,7 +2,7 @@
 
 Attributes are names and ids. Messages of errors never get in: those of databases and parsers quote people's data.
 
-Why: shared/decisions/0011-each-command-is-a-trace.md
+Why: docs/decisions/0011-one-trace-per-command.md
 """
 
 import json

@@ -2,7 +2,7 @@
 
 Nothing of a record's content is repeated in the reasons for which it is refused: it may be personal data.
 
-Why: shared/decisions/0005-meta-travels-in-a-header.md
+Why: docs/decisions/0005-send-event-metadata-in-a-kafka-header.md
 """
 
 import re

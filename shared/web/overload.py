@@ -4,7 +4,7 @@ What is worked on is so little that it is done soon, and the number of all bound
 body is in to when its answer begins: callers on slow lines take nobody's place. Who is turned away costs a request that
 leads to nothing, and comes again after a second: so it is spent on waiting for a place first.
 
-Why: shared/decisions/0023-who-finds-no-place-waits-a-second.md
+Why: docs/decisions/0023-queue-requests-before-returning-503.md
 """
 
 import asyncio

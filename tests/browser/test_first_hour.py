@@ -1,4 +1,4 @@
-"""The README's way from an empty machine to the first application, clicked on a phone without JavaScript."""
+"""The installation guide's way from an empty machine to the first application, clicked on a phone without JavaScript."""
 
 import asyncio
 import re

@@ -19,13 +19,13 @@ from shared.procedure.kinds import KINDS
 from shared.procedure.schema import schemas
 from tests.procedure.played import Played
 
-PAGE = (ACTS / "README.md").read_text()
+PAGE = "".join((ACTS.parents[1] / "docs/regulations" / name).read_text() for name in ("example.md", "format.md"))
 
 
 @pytest.fixture
 def example(tmp_path: Path) -> Path:
     """The page's act and procedure, as somebody would copy them."""
-    act, procedure, case = re.findall(r"```yaml\n(.*?)```", PAGE, re.S)
+    act, procedure, case = re.findall(r"```yaml\n(.*?)```", PAGE, re.S)[:3]
     (tmp_path / "act.yaml").write_text(act)
     (tmp_path / "support.yaml").write_text(procedure)
     (tmp_path / "cases/support").mkdir(parents=True)

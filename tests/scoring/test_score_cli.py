@@ -89,7 +89,9 @@ class TestThePagesExample:
     """What the page beside the data tells people to write."""
 
     def test_has_the_sheet_that_the_page_says(self, folder: Path) -> None:
-        (example,) = re.findall(r"```json\n(.*?)```", (ACTS / "evaluation-2022" / "README.md").read_text(), re.S)
+        (example,) = re.findall(
+            r"```json\n(.*?)```", (ACTS.parents[1] / "docs/services/evaluation-scoring.md").read_text(), re.S
+        )
         path = folder / "facts.json"
         path.write_text(example)
         said = told(run("score", "joint-stock-companies", path, "--json"))

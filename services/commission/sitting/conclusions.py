@@ -1,6 +1,6 @@
 """What the expertise concluded on an application, in every version.
 
-Why: shared/decisions/0014-a-conclusion-is-pinned-not-followed.md
+Why: docs/decisions/0014-pin-the-expert-conclusion.md
 """
 
 from shared.case.case import Case

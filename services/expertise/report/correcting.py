@@ -1,7 +1,7 @@
 """A report is put right by those who could file it, until the application is decided. No text says so: a mistyped income
 would else cost somebody their assistance.
 
-Why it reopens nothing: shared/decisions/0014-a-conclusion-is-pinned-not-followed.md
+Why it reopens nothing: docs/decisions/0014-pin-the-expert-conclusion.md
 """
 
 from uuid import UUID

@@ -1,6 +1,6 @@
 """The rules by which contradictions of a text are found; none knows any procedure.
 
-Why: shared/decisions/0013-contradictions-are-found-by-rule.md
+Why: docs/decisions/0013-detect-contradictions-with-lint-rules.md
 """
 
 from collections.abc import Callable, Iterator

@@ -3,7 +3,7 @@ edition: they are made once for each language, as JSON, and a state is joined fr
 
 In JSON no text has a quote of its own, so nothing that somebody wrote can be taken for a mark.
 
-Why: shared/decisions/0027-a-state-has-marks-for-what-its-edition-says.md
+Why: docs/decisions/0027-store-placeholders-for-edition-texts.md
 """
 
 from collections.abc import Callable, Iterable, Mapping

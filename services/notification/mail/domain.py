@@ -3,7 +3,7 @@
 A crash between an attempt and its outcome leaves an attempt without one: it is made again, with the same Message-ID, and
 counted; after the last one it is given up. Instants are system time.
 
-Why: shared/decisions/0016-an-e-mail-may-come-twice-but-is-never-lost-silently.md
+Why: docs/decisions/0016-send-e-mail-at-least-once.md
 """
 
 # ruff: noqa: ARG002 (an event says more than its aggregate has to remember)

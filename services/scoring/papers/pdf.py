@@ -1,6 +1,6 @@
 """The sheet as PDF: PDF/A-2a and PDF/UA-1, so that it can be kept and read aloud; the same sheet is the same bytes.
 
-Why: shared/decisions/0021-papers-are-drawn-by-typst-and-leather.md
+Why: docs/decisions/0021-render-with-typst-and-leather.md
 """
 
 import json

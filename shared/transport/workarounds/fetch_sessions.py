@@ -3,7 +3,7 @@
 Gap (aiokafka 0.14.0): every fetch request and response lists all partitions of about fifty topics. An idle service spent
 most of its CPU on them. In a session the broker remembers the partitions and offsets, and both sides send only changes.
 
-Why: shared/decisions/0028-aiokafka-fetches-in-sessions.md
+Why: docs/decisions/0028-add-fetch-sessions-to-aiokafka.md
 """
 
 from collections.abc import Mapping

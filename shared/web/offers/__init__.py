@@ -3,7 +3,7 @@
 A service says which commands there are about something and what there is to choose (`Offer`). Whether one is possible now,
 for this caller, only the command itself says: it is sent to its own route with `Reglament-Trial`, decided, and not written.
 
-Why: shared/decisions/0025-a-command-says-itself-whether-it-is-possible.md
+Why: docs/decisions/0025-find-available-commands-by-dry-run.md
 """
 
 from collections.abc import Iterable
