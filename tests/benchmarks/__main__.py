@@ -67,7 +67,7 @@ def _measured(name: str, scale: Scale) -> Report | str:
         begun, before = time.monotonic(), stolen()
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
             report: Report = runner.run(measure(scale))
-        report.when += f"; its host gave {(stolen() - before) / (time.monotonic() - begun):.0%} of the cores to others"
+        report.when += f"; steal time: {(stolen() - before) / (time.monotonic() - begun):.0%} of the cores"
         return report
     except Exception as error:
         traceback.print_exc()

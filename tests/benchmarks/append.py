@@ -93,7 +93,7 @@ async def rate(writers: int, seconds: float, write_one: Callable[[], Awaitable[N
 
 async def measure(scale: Scale) -> Report:
     ready = {n: Line(f"{n} writers", "commands/s", goal) for n, goal in GOALS.items()}
-    made = {n: Line(f"{n} writers, facts made too", "commands/s") for n in GOALS}
+    made = {n: Line(f"{n} writers, including event creation", "commands/s") for n in GOALS}
     lines, seconds = [*ready.values(), *made.values()], scale.of(2, 1)
     with server() as postgres:
         log = await fresh_log(postgres, "intake")
@@ -126,15 +126,17 @@ async def measure(scale: Scale) -> Report:
             await take_turns(scale.rounds, lines, floor, subject)
         await log.close()
     return Report(
-        "Append one private and one public fact, checked",
-        f"`pgbench -n -M prepared -c WRITERS -j 1 -T {seconds:g}` with `insert into facts values "
-        f"(gen_random_uuid()::text, 1, :data)`, one row of {payload} bytes, as many as the two facts have together",
-        "`Log.append` of two ready facts, one statement that refuses a version that is taken (group commit). Facts made too: "
-        "`UnitOfWork.save` of a new aggregate and `commit`, so the event made and validated, translated into the public "
-        "fact, both with who and why, chained by their hashes",
+        "Append one domain event and one integration event",
+        f"`pgbench -n -M prepared -c WRITERS -j 1 -T {seconds:g}` runs `insert into facts values "
+        f"(gen_random_uuid()::text, 1, :data)`. The row has {payload} bytes, as much as the two events together.",
+        "The event store appends two prepared events in one statement, with a version check and group commit. The "
+        'rows "including event creation" also create and validate the domain event, translate it into the '
+        "integration event, and add metadata and hashes.",
         lines,
         [
-            "pgbench is a program in C that sends text which it has; making facts in Python costs more than appending them.",
-            "The ready facts' ids are made before the clock runs; the floor's server makes its own while it does.",
+            "pgbench is a C program that sends prepared text. In Python, creating the events costs more than appending "
+            "them.",
+            "The ids of the prepared events are generated before timing starts. The baseline generates its ids while it"
+            " is timed.",
         ],
     )

@@ -36,14 +36,14 @@ async def measure(scale: Scale) -> Report:
         took, stack = await _stack()
         lines[2].subject.append(took)
     return Report(
-        "Cold start to the first finished case, with a broker; memory",
+        "Cold start to the first finished case, and memory use",
         "",
-        "`reglament` in a new home: servers made and started, stores migrated, services up, the worked case `granted` done over "
-        "the interface to the end, as the commands say",
+        "The command runs in a new home folder. It creates and starts the servers, migrates the databases, starts "
+        "the services and runs the worked case `granted` through the API.",
         lines,
         [
-            f"Proportional memory, one process for all services over Kafka: {_told(memory)}.",
-            f"The stack: {_told(stack)}.",
+            f"Memory (proportional set size) with all services in one process over Kafka: {_told(memory)}.",
+            f"Memory of the stack: {_told(stack)}.",
         ],
     )
 

@@ -47,4 +47,4 @@ def costs(scale: Scale, beside: str, *goals: Goal, earlier: Goal | None = None) 
 
 
 def _cost(at_once: int) -> str:
-    return f"CPU a command of all processes, {at_once} at once"
+    return f"CPU per command, all processes, {at_once} at once"

@@ -49,7 +49,7 @@ class Goal:
         return value <= goal if self.fewer else value >= goal
 
 
-FLOOR = "floor"
+FLOOR = "baseline"
 
 
 @dataclass(slots=True)
@@ -75,7 +75,7 @@ class Line:
 
 
 def _instant() -> str:
-    return f"Measured {datetime.now(UTC):%Y-%m-%d %H:%M} UTC; the machine's load: {os.getloadavg()[1]:.1f}"
+    return f"Measured {datetime.now(UTC):%Y-%m-%d %H:%M} UTC; load average: {os.getloadavg()[1]:.1f}"
 
 
 @dataclass(slots=True)

@@ -95,13 +95,16 @@ async def measure(scale: Scale) -> Report:
 
             await take_turns(scale.rounds, lines, floor, subject)
     return Report(
-        "A step over HTTP with log-in, validation, audit",
-        f"`POST /facts` of a FastAPI app whose body is one checked field: one insert of {payload} bytes by asyncpg",
-        "`POST /api/intake/v1/applications/{id}/admission` of intake's API process: token verified, Idempotency-Key looked "
-        "up and kept, the case and the application read, the step checked against the procedure, two facts written with "
-        "who did it",
+        "One command over HTTP, with authentication, validation and audit data",
+        f"A minimal FastAPI route validates one field and inserts {payload} bytes with asyncpg.",
+        "Intake's API process handles `POST /api/intake/v1/applications/{id}/admission`. It verifies the token, "
+        "looks up and stores the Idempotency-Key, loads the case and the application, checks the step against the "
+        "procedure, and writes two events.",
         lines,
-        ["Both behind the same uvicorn in a process of its own; the client is a third process on kept connections."],
+        [
+            "Each server runs under the same uvicorn in its own process. The client is a third process with persistent "
+            "connections."
+        ],
     )
 
 

@@ -27,7 +27,7 @@ async def _idle(stack: AsyncExitStack, release: Path) -> int:
 async def measure(scale: Scale) -> Report:
     settled, seconds = scale.of(60, 5), scale.of(30, 5)
     line = Line(
-        MEASURE, "ms a second", scale.beside_the_first(Goal(0.6, 0.3, fewer=True)), beside=scale.beside or FLOOR
+        MEASURE, "ms per second", scale.beside_the_first(Goal(0.6, 0.3, fewer=True)), beside=scale.beside or FLOOR
     )
     async with AsyncExitStack() as stack:
         pids = [await _idle(stack, CHECKOUT)]
@@ -44,10 +44,12 @@ async def measure(scale: Scale) -> Report:
     return Report(
         "An idle installation over Kafka",
         "",
-        "`reglament stack`, a new and real installation: its workers and API processes, PostgreSQL and one broker",
+        "`reglament stack` runs a new installation that is not a demo: workers, API processes, PostgreSQL and one "
+        "broker.",
         [line],
         [
-            f"Its last round, in ms a second: {by_name}.",
-            f"Rounds of {seconds:g} s, the first {settled:g} s after everything was ready; all that is compared runs at once.",
+            f"CPU time by process in the last round, in milliseconds per second: {by_name}.",
+            f"Each round lasts {seconds:g} s, and the first starts {settled:g} s after the stack is ready. The compared "
+            "installations run at the same time.",
         ],
     )

@@ -114,15 +114,18 @@ async def measure(scale: Scale) -> Report:
     if kept != len(load.acknowledged):
         raise RuntimeError(f"{len(load.acknowledged) - kept} acknowledged admissions are lost")
     return Report(
-        "Overload: five times what it bears",
-        f"the same admissions at its best: {BEST_AT} connections, each one request after another",
-        f"the same over {TIMES * BEST_AT} connections, each one request after another; and admissions asked for at {TIMES} "
-        f"times the floor's rate over {CONNECTIONS} connections, whatever is answered",
+        "Overload at five times the capacity",
+        f"Reglament admits applications at its best throughput: {BEST_AT} connections, each sending one request "
+        "after another.",
+        f"In the first row, {TIMES * BEST_AT} connections each send one request after another. In the second row, "
+        f"requests arrive at {TIMES} times the baseline rate over {CONNECTIONS} connections, regardless of the "
+        "responses.",
         [callers, requests],
         [
-            f"In all {load.answers[DONE]:,} were done, {load.answers[TURNED_AWAY]:,} turned away with 503 and Retry-After; "
-            f"all {kept:,} acknowledged are in the log.",
-            f"Resident memory of the process: {before:.0f} MB at its best, {after:.0f} MB after all overload.",
+            f"In total, {load.answers[DONE]:,} requests succeeded and {load.answers[TURNED_AWAY]:,} were rejected with "
+            f"503 and Retry-After. All {kept:,} acknowledged commands are in the event store.",
+            f"The process's resident memory was {before:.0f} MB at its best throughput and {after:.0f} MB after the "
+            "overload.",
         ],
     )
 

@@ -13,7 +13,7 @@ from tests.browser.scene import Place, places
 from tests.journeys.conftest import installed
 
 MEASURED = {
-    "work": "own work",
+    "work": "the work queue",
     "case": "a case",
     "command": "a command's form",
     "sitting": "a sitting",
@@ -39,7 +39,7 @@ class Watched(httpx.AsyncClient):
 
 async def measure(scale: Scale) -> Report:
     lines = {name: Line(title, "ms", Goal(2, 1.3, fewer=True)) for name, title in MEASURED.items()}
-    slowest = Line("the slowest of them, whole", "ms", Goal(300, 150, fewer=True))
+    slowest = Line("the slowest page", "ms", Goal(300, 150, fewer=True))
     with home() as folder:
         async with installed("embedded", None, folder) as town, Watched(base_url=town.url, timeout=60) as interface:
             there = await places(town, {})
@@ -53,11 +53,12 @@ async def measure(scale: Scale) -> Report:
                     note([lines[name]], {lines[name].name: whole}, on_floor=False)
                 slowest.subject.append(max(whole for _, whole in took.values()))
     return Report(
-        "An official's page",
-        "the time within the same requests in which the portal awaits an answer of the public interfaces",
-        "`GET` of the page by somebody logged in: calls, fields, template",
+        "Portal pages for an official",
+        "The time that the portal spends waiting for the API during the same requests.",
+        "A logged-in user requests the page. The time includes the API calls, building the form fields and "
+        "rendering the template.",
         [*lines.values(), slowest],
-        ["Pages and interfaces are one process here, as in `make run`."],
+        ["The portal and the APIs run in one process, as with `make run`."],
     )
 
 

@@ -25,10 +25,10 @@ from tests.faults.process import free_port
 LIST, CASE = "sozak-2015/memorial-days", "sozak-2015/hardship"
 PEOPLE, PATIENCE = 50_000, 1800.0
 TAKEN, GRANTED, DRAWN, SEEN = (
-    "its table taken in",
-    "granted to each",
-    "the pay list drawn",
-    "everybody sees it once paid",
+    "import the table",
+    "grant the benefit to everyone",
+    "create the pay list",
+    "show the payment in every cabinet",
 )
 BESIDE = "a registration meanwhile, p99"
 
@@ -48,9 +48,12 @@ async def measure(scale: Scale) -> Report:
                     line.subject.append(seconds)
                 registering.cancel()
                 beside.subject.append(1000 * at(took, 0.99))
-    notes = [f"{count} people; {len(took)} applications were registered meanwhile, one after another."]
-    said = "one installation in one process with its PostgreSQL: the list's commands over the interface"
-    return Report("A list of people, while cases go on", "", said, [*lines, beside], notes)
+    notes = [
+        f"The list has {count} people. While it was processed, {len(took)} applications were registered one after "
+        "another."
+    ]
+    said = "An embedded installation with its PostgreSQL receives the list's commands through the API."
+    return Report("Processing a list of people while other cases continue", "", said, [*lines, beside], notes)
 
 
 async def _serving(folder: Path) -> str:

@@ -45,7 +45,7 @@ def _sides(
 
 async def measure(scale: Scale) -> Report:
     wanted = scale.count(1_000_000, 20_000)
-    line = Line("rebuild", "facts/s", Goal(0.3, 0.45))
+    line = Line("rebuild", "events/s", Goal(0.3, 0.45))
     with server() as postgres:
         async with town(postgres) as at_work:
             application = await at_work.case()
@@ -58,10 +58,10 @@ async def measure(scale: Scale) -> Report:
             facts = await log.pool.fetchval("select count(*) from events where subject is not null")
             await take_turns(1 if wanted > 500_000 else scale.rounds, [line], *_sides(postgres, log, vault, facts))
     return Report(
-        f"Rebuild of the cabinet from {wanted:,} facts",
+        f"Rebuilding the cabinet's read model from {wanted:,} events",
         f"`{GROUPED}`",
-        "`Projector(CABINET).rebuild()`: every fact read, its personal fields opened, its body validated, each case folded "
-        "by its procedure into the whole state that the cabinet shows, and written beside the live table",
+        "The rebuild reads, decrypts and validates every event, calculates each case's full cabinet state, and "
+        "writes it to a new table next to the live one.",
         [line],
-        [f"{cases:,} cases of {len(seed.rows)} facts each, interleaved in the log."],
+        [f"The event store holds {cases:,} interleaved cases of {len(seed.rows)} events each."],
     )

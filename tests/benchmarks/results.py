@@ -5,17 +5,20 @@ from statistics import median
 
 from tests.benchmarks.frame import Line, Report
 
-HEAD = """# Measured
+HEAD = """# Benchmark results
 
-Each piece of work against the least that the same machine does for it, in the same run, in rounds that take turns. A
-figure is the median of its rounds, with the lowest and the highest; a ratio is the median of the rounds' ratios. Floor and
-subject have the same durability (every commit is on the disk), payload, number of clients and kind of connection. All
-checks are on. `make bench` measures everything and makes this page, `make bench ONLY=append,steps` puts these sections
-into it anew, `make bench QUICK=1` only prints. What limits the figures is said in [README.md](README.md).
+`make bench` generates this page. The [performance page](../../docs/performance.md) explains how to run the benchmarks and
+what limits the figures. To plan an installation, use "A whole case over HTTP"; the other sections measure single parts.
 
-The subject is Reglament; the floor is that least, and `d7efafa` the first release. "At least" and "aim" are goals that we set
-ourselves for the ratio, or for the figure where there is no floor. The last column says which of them is met: one that is missed
-is work to do, no fault of an installation. To plan an installation, take "A whole case over HTTP": the other rows measure parts.
+Most benchmarks compare Reglament with a baseline: the least work that the same machine must do for the same task. Both sides
+have the same durability, payload, number of clients and kind of connection, and all of Reglament's checks are on. A column
+named after a commit is an earlier release; `d7efafa` is the first one.
+
+Each benchmark runs in several rounds, alternating between Reglament and the baseline. A figure is the median of its rounds,
+with the lowest and highest value in brackets. A ratio is the median of Reglament's figure divided by the baseline's.
+
+The columns "minimum goal" and "target" are goals that we set ourselves for the ratio, or for the figure if there is no
+baseline. A missed goal means that there is optimisation left to do. It does not indicate a fault in an installation.
 """
 MACHINE = "Machine"
 
@@ -41,13 +44,13 @@ def _section(report: Report | str) -> tuple[str, str]:
         return report, "See the run's errors."
     others = dict.fromkeys(line.beside for line in report.lines)
     words = [row for beside in others for row in _compared(beside, report.lines)]
-    words += [f"- Floor: {report.floor}"] if report.floor else []
-    words += [f"- Subject: {report.subject}", *(f"- {note}" for note in (*report.notes, report.when))]
+    words += [f"- Baseline: {report.floor}"] if report.floor else []
+    words += [f"- Reglament: {report.subject}", *(f"- {note}" for note in (*report.notes, report.when))]
     return report.title, "\n".join(words)
 
 
 def _compared(beside: str, lines: Sequence[Line]) -> Iterator[str]:
-    yield f"| measure | {beside} | subject | ratio | at least | aim | |"
+    yield f"| measure | {beside} | Reglament | ratio | minimum goal | target | verdict |"
     yield "|---|---|---|---|---|---|---|"
     yield from (_row(line) for line in lines if line.beside == beside)
     yield ""
@@ -64,7 +67,7 @@ def _goals(line: Line) -> list[str]:
     sign = "≤ " if line.goal.fewer else ""
     shown = [f"{sign}{goal:g}" if goal is not None else "–" for goal in (line.goal.at_least, line.goal.aim)]
     reached = [line.goal.reached(line.value, goal) for goal in (line.goal.at_least, line.goal.aim)]
-    verdict = "aim reached" if reached[1] else "met" if reached[0] else "missed" if reached[0] is False else ""
+    verdict = "target met" if reached[1] else "minimum met" if reached[0] else "missed" if reached[0] is False else ""
     return [*shown, verdict]
 
 

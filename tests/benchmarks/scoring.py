@@ -29,9 +29,9 @@ from tests.scoring.reference.bodies import bodies
 
 PART = "state-enterprises"
 SEED, BODIES, AT_ONCE = 47, 12_000, 50_000
-SHEET, FIGURES = "the sheet as it stands", "the figures to be signed"
-SELDOM, APART = "the sheet, one in 10,000 decides", "the sheet, each stands in its own way"
-PEAK = "peak memory above the process's own: "
+SHEET, FIGURES = "the sheet, random facts", "the text to be signed"
+SELDOM, APART = "the sheet, one in 10,000 organisations decides a row", "the sheet, all organisations differ"
+PEAK = "extra peak memory: "
 PEAK_AGAIN, STATUS = Path("/proc/self/clear_refs"), Path("/proc/self/status")
 GROUPED = (
     "select count(*), sum(n) from (select standings, count(*) as n from views.organisations"
@@ -168,15 +168,16 @@ async def measure(scale: Scale) -> Report:
         await take_turns(scale.rounds, lines, *sides(log, edition, bodies))
         await log.close()
     return Report(
-        f"The sheet of {wanted:,} organisations",
-        f"`{GROUPED}`; to be signed also `{HASHED}`",
-        "`counted`: the read model's rows to the sheet, its reasons in three languages and the first hundred organisations that "
-        "decided each row. To be signed also: the first thousand, no reported fact is behind, and one digest over those of all "
-        "organisations' facts",
+        f"The evaluation sheet of {wanted:,} organisations",
+        f"`{GROUPED}`. For the text to be signed, also `{HASHED}`.",
+        "Scoring builds the sheet from the read model, with reasons in three languages and the first hundred "
+        "organisations that decided each row. For the text to be signed, it lists the first thousand, checks that "
+        "the read model is up to date, and calculates one digest of all facts.",
         lines,
         [
-            f"{len({standings for standings, _ in ways}):,} different ways to stand in the {len(edition.rows(PART))} rows of "
-            f"{PART}, folded from random facts. The two extremes are bodies of {fewer:,} organisations.",
+            f"Random facts gave {len({standings for standings, _ in ways}):,} different combinations of verdicts in the "
+            f"{len(edition.rows(PART))} rows of {PART}. The two extreme cases use state bodies with {fewer:,} "
+            "organisations.",
         ],
     )
 

@@ -31,7 +31,7 @@ update views.cabinet v set version = v.version + 1, tx = pg_current_xact_id()::t
 update cursors set tx = pg_current_xact_id(), position = (select count(*) from views.cabinet) where name = 'cabinet';
 notify log
 """
-LINES = ("open", "a change each", "all back at once")
+LINES = ("open", "one change per socket", "all reconnect at once")
 Change = Callable[[], Awaitable[None]]
 
 
@@ -57,17 +57,17 @@ class Readers:
         back = await self.talk.tell("open")
         await self.talk.tell("drop")
         rates = (self.amount / seconds for seconds in (opened["seconds"], took, back["seconds"]))
-        return dict(zip(LINES, rates, strict=True)) | {"missed": changed["missing"], "sent away": back["again"]}
+        return dict(zip(LINES, rates, strict=True)) | {"missed": changed["missing"], "rejected": back["again"]}
 
 
 async def measure(scale: Scale) -> Report:
     amount = scale.count(8000, 500)
     lines = [
         Line("open", "sockets/s"),
-        Line("a change each", "frames/s", Goal(0.12, 0.2)),
+        Line("one change per socket", "frames/s", Goal(0.12, 0.2)),
         Line(LINES[2], "sockets/s", Goal(0.5, 0.8)),
     ]
-    counts = [Line("missed", "frames", Goal(0, 0, fewer=True)), Line("sent away", "sockets")]
+    counts = [Line("missed", "frames", Goal(0, 0, fewer=True)), Line("rejected", "sockets")]
     with server() as postgres:
         async with AsyncExitStack() as stack, town(postgres) as at_work:
             hellos = await _prepared(at_work, amount)
@@ -82,14 +82,14 @@ async def measure(scale: Scale) -> Report:
     for line in counts:
         line.floor.clear()
     return Report(
-        f"{amount:,} open sockets",
-        f"a bare Starlette WebSocket behind the same uvicorn: on the first message one frame of {size} bytes, and one to each "
-        "socket when told to",
-        "notification's API process, straight: token verified, what has changed since the cursor read, rendered and sent; "
-        "then every application changes once, in one transaction on the read model; then all sockets are cut, every "
-        "application changes again, and all come back with their cursors at once",
+        f"{amount:,} open WebSockets",
+        f"A minimal Starlette WebSocket runs under the same uvicorn. It sends one frame of {size} bytes after the "
+        "first message, and one frame to every socket on request.",
+        "Clients connect directly to notification's API process, which verifies each token and sends the changes "
+        "since the client's cursor. Next, every application changes once, in one transaction on the read model. "
+        "Finally, all sockets are closed, every application changes again, and all clients reconnect at once.",
         [*lines, *counts],
-        ["Readers are raw sockets in a process of their own; each watches its own account with one application."],
+        ["The clients are raw sockets in a separate process. Each watches its own account, which has one application."],
     )
 
 

@@ -127,7 +127,7 @@ class Armed:
 
 async def measure(scale: Scale) -> Report:
     total, due = scale.count(1_000_000, 10_000), scale.count(100_000, 1_000)
-    look, rate = Line("a look while nothing is over", "ms"), Line("told, with a crash half-way", "deadlines/s")
+    look, rate = Line("one check with nothing overdue", "ms"), Line("escalated, with a crash halfway", "deadlines/s")
     wrongs = {what: Line(what, "deadlines", Goal(0, 0, fewer=True)) for what in ("early", "missed", "doubled")}
     grace = OVER + escalation().grace
     with server() as postgres:
@@ -138,10 +138,13 @@ async def measure(scale: Scale) -> Report:
             for what, count in (await armed.wrong()).items():
                 wrongs[what].subject.append(count)
     return Report(
-        f"The sweep of {total:,} armed deadlines, {due:,} of them due at once",
+        f"The deadline sweep with {total:,} open deadlines, of which {due:,} are missed at once",
         "",
-        "`sweep` and the view `queue` of notification's worker, each case read and folded from its facts and escalated by a "
-        "fact, 200 cases a commit; the worker is killed by SIGKILL when half of them are told, and another one started",
+        "Notification's worker loads each overdue case and escalates it, with 200 cases per commit. Halfway "
+        "through, the worker is killed with SIGKILL and a new one is started.",
         [look, rate, *wrongs.values()],
-        ["Reactions, the cabinet and the mail don't run: they have the same facts to take as from any other command."],
+        [
+            "Reactions, the cabinet and e-mail are switched off. They would process these events like those of any "
+            "other command."
+        ],
     )

@@ -151,11 +151,12 @@ async def measure(scale: Scale) -> Report:
             await warm()
         await take_turns(scale.rounds, lines, floor, subject, **others)
     return Report(
-        "A whole case over HTTP, with its cabinet",
-        "a case table written by hand with FastAPI and SQLAlchemy: token and body checked, a row of the case under its lock, a "
-        "row of the journal, one commit a step; then the case read with its journal",
-        "the same nine commands to `reglament run`, a real installation with all its services, copies, reactions and read "
-        "models; then the cabinet's state that has the last of them",
+        "A whole case over HTTP",
+        "A conventional FastAPI and SQLAlchemy application. For each step it checks the token and the body, locks "
+        "and updates the case's row, adds a journal row and commits. Finally it reads the case with its journal.",
+        "`reglament run` receives the nine commands from registration to decision, with all services, event copies,"
+        " reactions and read models running. Finally the client reads the cabinet state that includes the last "
+        "command.",
         lines,
-        ["Each has a PostgreSQL of its own, whose CPU counts; that of who asks doesn't."],
+        ["Each side has its own PostgreSQL, whose CPU time is included. The client's CPU time is not."],
     )

@@ -62,18 +62,19 @@ class Way:
 
 
 async def measure(scale: Scale) -> Report:
-    copied = Line("copied", "facts/s", Goal(0.3, 0.6))
-    reacted = Line("with a reaction each", "facts/s", Goal(0.15, 0.4))
+    copied = Line("copied", "events/s", Goal(0.3, 0.6))
+    reacted = Line("with a reaction each", "events/s", Goal(0.15, 0.4))
     size, facts = await _one_way(scale, copied, "commission", "intake", cases=scale.count(5000, 500))
     await _one_way(scale, reacted, "intake", "notification", cases=scale.count(2000, 200), answers=2)
     return Report(
-        "Own log → Kafka → another service's log",
-        f"`ProducerPerformance --record-size {size} --throughput -1 acks=all`, then `ConsumerPerformance` of the same topic, "
-        f"then `{COPY}` of as many rows of {size} bytes in one transaction; one after another, as records by all the seconds",
-        "the relay of one process and the receiver of another at once, from the commit of all facts until the last is in "
-        "the other log: headers and bodies checked, appended under the lock, offsets acknowledged afterwards. Copied: the "
-        f"commission's {facts} facts of a case to intake. With a reaction: registration and admission to "
-        "notification, which reads the case at each and tells the applicant of the admission by two facts of its own",
+        "Delivering events to another service through Kafka",
+        f"Three tools run one after another, and their times are added: `ProducerPerformance --record-size {size} "
+        f"--throughput -1 acks=all`, `ConsumerPerformance` on the same topic, and `{COPY}` with as many rows of "
+        f"{size} bytes in one transaction.",
+        "One process runs the outbox relay while another receives, validates and stores the events. The time runs "
+        f'from the commit until the last event is stored. The row "copied" sends the commission\'s {facts} events of '
+        'each case to intake. The row "with a reaction each" sends registrations and admissions to notification, '
+        "which loads each case and writes two events to notify the applicant.",
         [copied, reacted],
     )
 
