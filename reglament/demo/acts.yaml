@@ -1,24 +1,24 @@
 # What happens in a worked case, for whoever watches it: by what an act does.
-register: {kk: "Құжаттар қабылданып, тіркеледі", ru: "Документы принимают и регистрируют", en: "The documents are taken and registered"}
-assign: {kk: "Орындаушы тағайындалады", ru: "Назначают исполнителя", en: "An executor is named"}
+register: {kk: "Құжаттар қабылданып, тіркеледі", ru: "Документы принимают и регистрируют", en: "The documents are received and registered"}
+assign: {kk: "Орындаушы тағайындалады", ru: "Назначают исполнителя", en: "An executor is assigned"}
 check: {kk: "Құжаттар тексеріледі", ru: "Документы проверяют", en: "The documents are checked"}
-ask-for-corrections: {kk: "Өтініш берушіден құжатты түзету сұралады", ru: "Заявителя просят исправить документ", en: "The applicant is asked to put a document right"}
+ask-for-corrections: {kk: "Өтініш берушіден құжатты түзету сұралады", ru: "Заявителя просят исправить документ", en: "The applicant is asked to correct a document"}
 correct-package: {kk: "Түзетілген құжат тапсырылады", ru: "Исправленный документ сдают", en: "The corrected document is handed in"}
-send: {kk: "Материалдар сараптамаға жіберіледі", ru: "Материалы уходят на экспертизу", en: "The materials go to the expertise"}
-bring: {kk: "Өтініш беруші сұралған құжатты әкеледі", ru: "Заявитель приносит документ, о котором просили", en: "The applicant brings what was asked for"}
-examine: {kk: "Сарапшылар жобаны бағалайды", ru: "Эксперты оценивают проект", en: "Experts judge the project"}
-pass-on: {kk: "Құжаттар келесі лауазымды адамға жіберіледі", ru: "Документы передают дальше", en: "The papers go on to whoever is next"}
-inquire: {kk: "Құжаттардың толықтығы қаралады", ru: "Смотрят, все ли документы на месте", en: "It is looked whether a paper is missing"}
-compute-income: {kk: "Отбасының орташа табысы есептеледі", ru: "Считают среднедушевой доход семьи", en: "The household's income per head is worked out"}
-report: {kk: "Лауазымды адам тексеріп, қорытынды береді", ru: "Должностное лицо проводит проверку и даёт заключение", en: "An official looks into it and reports"}
+send: {kk: "Материалдар сараптамаға жіберіледі", ru: "Материалы уходят на экспертизу", en: "The materials are sent for expert review"}
+bring: {kk: "Өтініш беруші сұралған құжатты әкеледі", ru: "Заявитель приносит документ, о котором просили", en: "The applicant brings the requested documents"}
+examine: {kk: "Сарапшылар жобаны бағалайды", ru: "Эксперты оценивают проект", en: "Experts assess the project"}
+pass-on: {kk: "Құжаттар келесі лауазымды адамға жіберіледі", ru: "Документы передают дальше", en: "The documents are forwarded to the next office"}
+inquire: {kk: "Құжаттардың толықтығы қаралады", ru: "Смотрят, все ли документы на месте", en: "An official checks whether a document is missing"}
+compute-income: {kk: "Отбасының орташа табысы есептеледі", ru: "Считают среднедушевой доход семьи", en: "The household's income per person is calculated"}
+report: {kk: "Лауазымды адам тексеріп, қорытынды береді", ru: "Должностное лицо проводит проверку и даёт заключение", en: "An official investigates and files a report"}
 determine: {kk: "Лауазымды адам шешім қабылдайды", ru: "Должностное лицо принимает решение", en: "An official decides"}
 convene: {kk: "Отырыс тағайындалады", ru: "Назначают заседание", en: "A sitting is convened"}
 sit: {kk: "Отырыс ашылып, қатысушылар белгіленеді", ru: "Заседание открывают и отмечают присутствующих", en: "The sitting begins and the roll is called"}
 decide: {kk: "Мүшелер дауыс береді", ru: "Члены голосуют", en: "The members vote"}
-draw-protocol: {kk: "Хаттама ресімделеді", ru: "Оформляют протокол", en: "The protocol is drawn"}
+draw-protocol: {kk: "Хаттама ресімделеді", ru: "Оформляют протокол", en: "The protocol is drawn up"}
 sign-protocol: {kk: "Мүшелер хаттамаға қол қояды", ru: "Члены подписывают протокол", en: "The members sign the protocol"}
 approve-protocol: {kk: "Төраға хаттаманы бекітеді", ru: "Председатель утверждает протокол", en: "The chair approves the protocol"}
-notify: {kk: "Өтініш берушіге шешім хабарланады", ru: "Заявителю сообщают решение", en: "The applicant is told the decision"}
+notify: {kk: "Өтініш берушіге шешім хабарланады", ru: "Заявителю сообщают решение", en: "The applicant is notified of the decision"}
 pay: {kk: "Тізімдегілерге төленеді", ru: "Деньги выплачивают всем в списке", en: "Everybody on the list is paid"}
 prepare-result: {kk: "Нәтиже дайындалады", ru: "Готовят результат", en: "The result is prepared"}
 sign-result: {kk: "Нәтижеге қол қойылады", ru: "Результат подписывают", en: "The result is signed"}
@@ -28,5 +28,5 @@ sign-contract: {kk: "Шартқа қол қойылады", ru: "Подписы�
 withdraw: {kk: "Өтініш беруші өтінімін қайтарып алады", ru: "Заявитель отзывает заявку", en: "The applicant withdraws the application"}
 decline: {kk: "Өтініш беруші шарттан бас тартады", ru: "Заявитель отказывается от договора", en: "The applicant declines the contract"}
 close: {kk: "Қол қойылмаған шарт бойынша іс жабылады", ru: "Дело закрывают: договор не подписан", en: "The case is closed, since the contract wasn't signed"}
-overdue: {kk: "Мерзім өтеді, ешкім ештеңе істемейді", ru: "Срок проходит, никто ничего не делает", en: "The term runs out and nobody does anything"}
-failed: {kk: "Іс әрі қарай жүрмеді. Қайта бастап көріңіз.", ru: "Дело дальше не пошло. Начните заново.", en: "The case didn't get any further. Start it anew."}
+overdue: {kk: "Мерзім өтеді, ешкім ештеңе істемейді", ru: "Срок проходит, никто ничего не делает", en: "The deadline passes without any action"}
+failed: {kk: "Іс әрі қарай жүрмеді. Қайта бастап көріңіз.", ru: "Дело дальше не пошло. Начните заново.", en: "The case could not continue. Start it again."}

@@ -10,7 +10,7 @@ newest_days: 7
 title:
   kk: "Сізді жаңа жұмыс күтіп тұр: {count}"
   ru: "Вас ждёт новая работа: {count}"
-  en: "New work waits for you: {count}"
+  en: "New tasks are waiting for you: {count}"
 line:
   kk: "{title}. Өтінім: {number}."
   ru: "{title}. Заявка: {number}."
@@ -18,4 +18,4 @@ line:
 due: {kk: "Мерзімі: {due}.", ru: "Срок: {due}.", en: "Due: {due}."}
 overdue: {kk: Мерзімі өтті., ru: Просрочено., en: Overdue.}
 others: {kk: "Тағы: {count}.", ru: "И ещё: {count}.", en: "Others: {count}."}
-all_work: {kk: "Барлық жұмысыңыз: {at}", ru: "Вся ваша работа: {at}", en: "All your work: {at}"}
+all_work: {kk: "Барлық жұмысыңыз: {at}", ru: "Вся ваша работа: {at}", en: "All your tasks: {at}"}

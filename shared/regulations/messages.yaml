@@ -15,7 +15,7 @@ registration-corrected:
   text:
     kk: "Кеңсе тіркеу кезінде кеткен қатені түзетті. Түзетілгені: {field}."
     ru: "Канцелярия исправила ошибку регистрации. Исправлено: {field}."
-    en: "The chancellery put a slip of the registration right. Corrected: {field}."
+    en: "The chancellery corrected a mistake in the registration. Corrected: {field}."
 check-admitted:
   values: [number, body, ground, reasons, protocol, "protocol_day:day"]
   title: {kk: Өтінім қарауға жіберілді, ru: Заявка допущена к рассмотрению, en: The application is admitted}
@@ -32,11 +32,11 @@ check-refused:
     en: "You were refused the public service. Number of the application: {number}. Ground: {ground}. Reasons: {reasons}"
 materials-sent:
   values: [number, institute]
-  title: {kk: Материалдар сараптамаға жіберілді, ru: Материалы направлены на экспертизу, en: The materials went to the expertise}
+  title: {kk: Материалдар сараптамаға жіберілді, ru: Материалы направлены на экспертизу, en: The materials were sent for expert review}
   text:
     kk: "Сараптама жүргізетін ұйым: {institute}. Өтінім нөмірі: {number}."
     ru: "Экспертизу проводит: {institute}. Номер заявки: {number}."
-    en: "The expertise is carried out by: {institute}. Number of the application: {number}."
+    en: "The expert review is carried out by: {institute}. Number of the application: {number}."
 report-filed:
   values: [action, outcome, findings]
   title: {kk: Қорытынды берілді, ru: Дано заключение, en: A report was filed}
@@ -53,14 +53,14 @@ report-corrected:
     en: "{action}. Result: {outcome}. {findings} Why it was corrected: {reason}"
 expertise-concluded:
   values: [number, institute, body]
-  title: {kk: Сараптама аяқталды, ru: Экспертиза завершена, en: The expertise is concluded}
+  title: {kk: Сараптама аяқталды, ru: Экспертиза завершена, en: The expert review is complete}
   text:
     kk: "Қорытынды шешім қабылдайтын органға берілді. Шешім қабылдайтын орган: {body}. Өтінім нөмірі: {number}."
     ru: "Заключение передано органу, принимающему решение. Решение примет: {body}. Номер заявки: {number}."
-    en: "The conclusion went to the body that decides. It is decided by: {body}. Number of the application: {number}."
+    en: "The conclusion was sent to the deciding body: {body}. Number of the application: {number}."
 expertise-corrected:
   values: [number, institute, body]
-  title: {kk: Сараптама қорытындысы түзетілді, ru: Заключение экспертизы исправлено, en: The expertise's conclusion was corrected}
+  title: {kk: Сараптама қорытындысы түзетілді, ru: Заключение экспертизы исправлено, en: The experts' conclusion was corrected}
   text:
     kk: "Қорытындының жаңа нұсқасын берген ұйым: {institute}. Өтінім нөмірі: {number}."
     ru: "Новую версию заключения представил: {institute}. Номер заявки: {number}."
@@ -90,7 +90,7 @@ unscheduled-postponed:
   text:
     kk: Жаңа күні әлі белгіленген жоқ, ол туралы қосымша хабарланады.
     ru: Новая дата ещё не назначена, о ней будет сообщено дополнительно.
-    en: No new date is fixed yet; you will be told of it.
+    en: No new date is set yet. You will be notified of it.
 unscheduled-no-quorum:
   title: {kk: Отырыс кворум болмағандықтан өтпеді, ru: Заседание не состоялось из-за отсутствия кворума, en: The sitting had no quorum}
   text:
@@ -108,7 +108,7 @@ protocol-reopened:
   text:
     kk: Хаттама қайта ресімделеді, оған қайта қол қойылады.
     ru: Протокол будет оформлен и подписан заново.
-    en: The protocol will be drawn and signed anew.
+    en: The protocol will be drawn up and signed again.
 approve-protocol-granted:
   values: [number, body, ground, reasons, protocol, "protocol_day:day"]
   title: {kk: Оң шешім қабылданды, ru: Принято положительное решение, en: A positive decision was taken}
@@ -129,7 +129,7 @@ determine-granted:
   text:
     kk: "Сізге мемлекеттік қызмет көрсету туралы шешім қабылданды. Көмек: {what}, мөлшері: {sum}. Қай айлар үшін: {months}. Есебі: {reckoning}. Неге бұдан көп емес: {limit}. Заттай түрде: {goods}. Берілді: {what}, соңғы күні: {last}. Қайта өтініш қабылдана бастайтын күн: {renew}. Шешім қабылдаған: {body}. Өтінім нөмірі: {number}. Түсіндірме: {reasons}"
     ru: "Принято решение оказать Вам государственную услугу. Помощь: {what}, размер: {sum}. За какие месяцы: {months}. Расчёт: {reckoning}. Почему не больше: {limit}. В натуральной форме: {goods}. Выдано: {what}, последний день действия: {last}. Снова подать заявление можно с этого дня: {renew}. Решение принял: {body}. Номер заявки: {number}. Объяснение: {reasons}"
-    en: "It was decided to give you the public service. What is given: {what}, how much: {sum}. For the months: {months}. Worked out as: {reckoning}. Why not more: {limit}. In goods: {goods}. You were given: {what}, last day: {last}. You can apply for it again from: {renew}. Decided by: {body}. Number of the application: {number}. Explanation: {reasons}"
+    en: "It was decided to provide the public service to you. Benefit: {what}, amount: {sum}. For the months: {months}. Calculation: {reckoning}. Why not more: {limit}. In goods: {goods}. You were granted: {what}, last day: {last}. You can apply for it again from: {renew}. Decided by: {body}. Number of the application: {number}. Explanation: {reasons}"
 determine-refused:
   values: [number, body, ground, reasons, protocol, "protocol_day:day"]
   title: {kk: Бас тарту туралы дәлелді жауап, ru: Мотивированный ответ об отказе, en: Refusal with its reasons}
@@ -146,7 +146,7 @@ payment-made:
     en: "Paid: {sum} tenge."
 payment-sent-back:
   values: [sum]
-  title: {kk: Банк төлемді қайтарды, ru: Банк вернул выплату, en: The bank sent a payment back}
+  title: {kk: Банк төлемді қайтарды, ru: Банк вернул выплату, en: The bank returned a payment}
   text:
     kk: "{sum} теңге сізге жетпеді. Деректемелеріңізді нақтылау үшін бөлімге хабарласыңыз; ақша қайта төленеді."
     ru: "Вам не дошло {sum} тенге. Обратитесь в отдел, чтобы уточнить реквизиты; деньги выплатят снова."
@@ -157,35 +157,35 @@ grant-stopped:
   text:
     kk: "Негізі: {ground}. Артық төленген, қайтарылуға тиіс сома: {owed} теңге."
     ru: "Основание: {ground}. Излишне выплачено и подлежит возврату: {owed} тенге."
-    en: "The ground: {ground}. Overpaid, to be given back: {owed} tenge."
+    en: "Reason: {ground}. Overpaid, to be repaid: {owed} tenge."
 right-stopped:
   values: [ground, "since:day"]
-  title: {kk: Берілген құқық тоқтатылды, ru: Выданное больше не действует, en: What you were given is no longer valid}
+  title: {kk: Берілген құқық тоқтатылды, ru: Выданное больше не действует, en: What you were granted is no longer valid}
   text:
     kk: "Негізі: {ground}. Қай күннен бастап: {since:day}."
     ru: "Основание: {ground}. С этого дня: {since:day}."
-    en: "The ground: {ground}. Since: {since:day}."
+    en: "Reason: {ground}. Since: {since:day}."
 grant-resumed:
   values: []
-  title: {kk: Тоқтату қате болған, ru: Прекращение было ошибкой, en: The stop was a mistake}
+  title: {kk: Тоқтату қате болған, ru: Прекращение было ошибкой, en: The payments were stopped by mistake}
   text:
     kk: "Сізге тағайындалғанның бәрі күшінде. Ештеңе қайтарудың қажеті жоқ."
     ru: "Всё, что вам назначено, остаётся в силе. Возвращать ничего не нужно."
-    en: "All that you were granted holds. Nothing is to be given back."
+    en: "Everything that you were granted remains valid. You do not have to repay anything."
 goods-handed-over:
   values: [sum]
   title: {kk: Көмек заттай берілді, ru: Помощь выдана в натуральной форме, en: The goods were handed over}
   text:
     kk: "Шешімде аталған зат сізге берілді. Құны: {sum} теңге."
     ru: "Вам выдано то, что названо в решении. Стоимость: {sum} тенге."
-    en: "You were given what the decision names. Its worth: {sum} tenge."
+    en: "You received the goods named in the decision. Their value: {sum} tenge."
 money-returned:
   values: [sum, owed]
-  title: {kk: Қайтарған ақшаңыз түсті, ru: Возвращённые деньги получены, en: The money that you gave back has come}
+  title: {kk: Қайтарған ақшаңыз түсті, ru: Возвращённые деньги получены, en: Your repayment was received}
   text:
     kk: "Түскен сома: {sum} теңге. Қалғаны: {owed} теңге."
     ru: "Получено: {sum} тенге. Осталось: {owed} тенге."
-    en: "Received: {sum} tenge. Still to be given back: {owed} tenge."
+    en: "Received: {sum} tenge. Still to be repaid: {owed} tenge."
 told:
   values: [number, body, ground, reasons, protocol, "protocol_day:day"]
   title: {kk: Нәтиже туралы хабарлама, ru: Уведомление о результате, en: Notice of the result}
@@ -234,42 +234,42 @@ code-given:
   text:
     kk: "Кеңседе бір реттік код берілді. Кімге: {holder}. Берген: {clerk}. Код сұралмаған болса, кеңсеге бірден хабарласыңыз."
     ru: "В канцелярии выдан одноразовый код. Кому: {holder}. Выдал(а): {clerk}. Если кода не просили, сразу обратитесь в канцелярию."
-    en: "A one-time code was given at the counter to {holder}, by {clerk}. If nobody asked for one, turn to the counter at once."
+    en: "A one-time code was given at the counter to {holder}, by {clerk}. If nobody asked for one, contact the counter at once."
 withdrawal-asked:
   values: ["asked_at:instant"]
-  title: {kk: Өтінімді кері қайтарып алу сұралды, ru: Запрошен отзыв заявки, en: Withdrawal was asked for}
+  title: {kk: Өтінімді кері қайтарып алу сұралды, ru: Запрошен отзыв заявки, en: Withdrawal was requested}
   text:
     kk: "Сұрау уақыты: {asked_at:instant}. Жауап күтілуде."
     ru: "Время запроса: {asked_at:instant}. Ожидается ответ."
-    en: "Asked at: {asked_at:instant}. The answer is awaited."
+    en: "Requested at: {asked_at:instant}. The answer is awaited."
 withdrawal-granted:
   values: ["asked_at:instant"]
   title: {kk: Өтінім кері қайтарып алынды, ru: Заявка отозвана, en: The application was withdrawn}
   text:
     kk: "Сұрау уақыты: {asked_at:instant}. Іс аяқталды."
     ru: "Время запроса: {asked_at:instant}. Дело завершено."
-    en: "Asked at: {asked_at:instant}. The case has ended."
+    en: "Requested at: {asked_at:instant}. The case has ended."
 withdrawal-declined:
   values: ["asked_at:instant", "shut_at:instant"]
   title: {kk: Өтінімді кері қайтарып алуға болмайды, ru: Отозвать заявку уже нельзя, en: The application can't be withdrawn any more}
   text:
     kk: "Сұрау уақыты: {asked_at:instant}. Кері қайтарып алу мүмкіндігі аяқталған уақыт: {shut_at:instant}."
     ru: "Время запроса: {asked_at:instant}. Возможность отзыва закончилась: {shut_at:instant}."
-    en: "Asked at: {asked_at:instant}. Withdrawing was possible until: {shut_at:instant}."
+    en: "Requested at: {asked_at:instant}. Withdrawal was possible until: {shut_at:instant}."
 withdrawal-declined-contract:
   values: ["asked_at:instant", "shut_at:instant"]
   title: {kk: Өтінімді кері қайтарып алуға болмайды, ru: Отозвать заявку уже нельзя, en: The application can't be withdrawn any more}
   text:
     kk: "Сұрау уақыты: {asked_at:instant}. Кері қайтарып алу мүмкіндігі аяқталған уақыт: {shut_at:instant}. Грант беру туралы шарттан бас тартуға әлі де болады."
     ru: "Время запроса: {asked_at:instant}. Возможность отзыва закончилась: {shut_at:instant}. От договора о предоставлении гранта ещё можно отказаться."
-    en: "Asked at: {asked_at:instant}. Withdrawing was possible until: {shut_at:instant}. The grant contract can still be declined."
+    en: "Requested at: {asked_at:instant}. Withdrawal was possible until: {shut_at:instant}. The grant contract can still be declined."
 contract-drawn:
   values: [digest, "due:instant", parties, place]
   title: {kk: Грант беру туралы шарт дайын, ru: Договор о предоставлении гранта подготовлен, en: The grant contract is ready}
   text:
     kk: "Шартты оқып, қол қоюға болады. Қол қою мерзімінің соңы: {due:instant}. Қол қойылатын орын: {place}. Тараптар: {parties}."
     ru: "Договор можно прочитать и подписать. Срок подписания истекает: {due:instant}. Где подписать: {place}. Стороны: {parties}."
-    en: "The contract can be read and signed. The term for signing ends: {due:instant}. Where to sign: {place}. Parties: {parties}."
+    en: "The contract can be read and signed. Deadline for signing: {due:instant}. Where to sign: {place}. Parties: {parties}."
 contract-signed:
   title: {kk: Грант беру туралы шарт күшіне енді, ru: Договор о предоставлении гранта вступил в силу, en: The grant contract is in force}
   text:
@@ -288,7 +288,7 @@ case-closed:
   text:
     kk: "Шартқа мерзімінде қол қойылмады. Себебі: {reason}"
     ru: "Договор не был подписан в срок. Причина: {reason}"
-    en: "The contract wasn't signed in its term. Reason: {reason}"
+    en: "The contract was not signed by the deadline. Reason: {reason}"
 action-escalated:
   values: [action, "due:instant"]
   title:
@@ -298,24 +298,24 @@ action-escalated:
   text:
     kk: "{action}. Мерзімі: {due:instant}. Көрсетілетін қызметті берушінің басшысына хабарланды."
     ru: "{action}. Срок: {due:instant}. Об этом сообщено руководителю услугодателя."
-    en: "{action}. It was due: {due:instant}. The head of the provider was told."
+    en: "{action}. It was due: {due:instant}. The head of the provider was notified."
 outcome-escalated:
   values: [action, outcome, "due:instant"]
   title:
     kk: "Осындай шешімнің мерзімі өтіп кетті: {outcome}"
     ru: "Истёк срок для такого решения: {outcome}"
-    en: "The term for such a decision is over: {outcome}"
+    en: "The deadline for this decision has passed: {outcome}"
   text:
     kk: "{action}. Мұндай шешімнің мерзімі: {due:instant}. Көрсетілетін қызметті берушінің басшысына хабарланды."
     ru: "{action}. Срок для такого решения: {due:instant}. Об этом сообщено руководителю услугодателя."
-    en: "{action}. Such a decision was due: {due:instant}. The head of the provider was told."
+    en: "{action}. Such a decision was due: {due:instant}. The head of the provider was notified."
 escalation-withdrawn:
   values: [action, "due:instant"]
   title: {kk: Мерзім бұзылмаған, ru: Срок не был нарушен, en: The action was done in time}
   text:
     kk: "{action}: уақтылы орындалған, бірақ жазбасы кеш түскен. Мерзімі: {due:instant}."
     ru: "{action}: выполнено вовремя, запись поступила позже. Срок: {due:instant}."
-    en: "{action}: it was done in time, the record of it came later. It was due: {due:instant}."
+    en: "{action}: it was done in time, but recorded later. It was due: {due:instant}."
 convocation:
   values: [body, "starts_at:instant", place]
   title: {kk: Отырысқа шақыру, ru: Приглашение на заседание, en: Invitation to a sitting}
@@ -339,11 +339,11 @@ convocation-reminder:
     en: "{body}. The sitting is soon: {starts_at:instant}. Place: {place}."
 convocation-cancelled:
   values: [body, "starts_at:instant", place]
-  title: {kk: Отырыс белгіленген уақытта өтпейді, ru: Заседание в назначенное время не состоится, en: The sitting isn't held at its time}
+  title: {kk: Отырыс белгіленген уақытта өтпейді, ru: Заседание в назначенное время не состоится, en: The sitting will not be held as scheduled}
   text:
     kk: "{body}. Болмайтын отырыстың уақыты: {starts_at:instant}. Өтетін орны: {place}."
     ru: "{body}. Время отменённого заседания: {starts_at:instant}. Место: {place}."
-    en: "{body}. The sitting that isn't held: {starts_at:instant}. Place: {place}."
+    en: "{body}. It was scheduled for: {starts_at:instant}. Place: {place}."
 convocation-released:
   values: [body, "starts_at:instant", place]
   title: {kk: Отырысқа шақыру кері қайтарып алынды, ru: Приглашение на заседание отозвано, en: The invitation to the sitting is withdrawn}
@@ -353,11 +353,11 @@ convocation-released:
     en: "{body}. Its members have changed. Time of the sitting: {starts_at:instant}. Place: {place}."
 corrections-asked:
   values: [documents, reasons, "until:instant"]
-  title: {kk: Құжаттарды түзету сұралды, ru: Запрошено исправление документов, en: Documents are to be put right}
+  title: {kk: Құжаттарды түзету сұралды, ru: Запрошено исправление документов, en: Documents need to be corrected}
   text:
     kk: "Түзетілетін құжаттар: {documents}. Жауап беру мерзімінің соңы: {until:instant}. Осы уақытта қызмет көрсету мерзімі тоқтап тұрады. Себептері: {reasons}"
     ru: "Документы: {documents}. Срок ответа истекает: {until:instant}. В это время срок оказания услуги не течёт. Причины: {reasons}"
-    en: "Documents: {documents}. The term for the answer ends: {until:instant}. The term of the service stands still meanwhile. Reasons: {reasons}"
+    en: "Documents: {documents}. Deadline for your answer: {until:instant}. The time limit of the service is paused until you answer. Reasons: {reasons}"
 papers-asked:
   values: [documents, "due:instant"]
   title: {kk: Сізден құжат күтілуде, ru: От Вас ждут документы, en: It is your turn to bring documents}
@@ -374,18 +374,18 @@ papers-brought:
     en: "Received: {at:instant}. Documents: {documents}."
 papers-missed:
   values: [documents, "due:instant"]
-  title: {kk: Құжаттар мерзімінде тапсырылмады, ru: Документы не поступили в срок, en: The documents didn't come in time}
+  title: {kk: Құжаттар мерзімінде тапсырылмады, ru: Документы не поступили в срок, en: The documents did not arrive in time}
   text:
     kk: "Құжаттар: {documents}. Тапсыру мерзімі: {due:instant}. Өтінім оларсыз қаралады."
     ru: "Документы: {documents}. Срок был: {due:instant}. Заявка будет рассмотрена без них."
-    en: "Documents: {documents}. They were due: {due:instant}. The application goes on without them."
+    en: "Documents: {documents}. They were due: {due:instant}. The application continues without them."
 package-corrected:
   values: [documents]
   title: {kk: Түзетілген құжаттар қабылданды, ru: Исправленные документы приняты, en: The corrected documents were received}
   text:
     kk: "Қабылданған уақыты: {at:instant}. Құжаттар: {documents}. Мерзім одан әрі есептеледі."
     ru: "Приняты: {at:instant}. Документы: {documents}. Срок течёт дальше."
-    en: "Received: {at:instant}. Documents: {documents}. The term runs on."
+    en: "Received: {at:instant}. Documents: {documents}. The time limit is running again."
 case-suspended:
   values: ["until:instant", reason]
   title: {kk: Өтінімді қарау тоқтатыла тұрды, ru: Рассмотрение заявки приостановлено, en: The application is suspended}
@@ -395,11 +395,11 @@ case-suspended:
     en: "Suspended until: {until:instant}. Reason: {reason}"
 case-resumed:
   values: [reason]
-  title: {kk: Өтінімді қарау жалғастырылды, ru: Рассмотрение заявки возобновлено, en: The application is considered again}
+  title: {kk: Өтінімді қарау жалғастырылды, ru: Рассмотрение заявки возобновлено, en: The application was resumed}
   text:
     kk: "Жалғастырылған уақыты: {at:instant}. Себебі: {reason}"
     ru: "Возобновлено: {at:instant}. Причина: {reason}"
-    en: "It goes on from: {at:instant}. Reason: {reason}"
+    en: "Resumed at: {at:instant}. Reason: {reason}"
 term-extended:
   values: [action, "was:instant", reason]
   title:
@@ -412,8 +412,8 @@ term-extended:
     en: "{action}. It was due: {was:instant}. Reason: {reason}"
 escalation-moved:
   values: [action, "due:instant"]
-  title: {kk: Мерзім бұзылмаған, ru: Срок не был нарушен, en: The term isn't over}
+  title: {kk: Мерзім бұзылмаған, ru: Срок не был нарушен, en: The deadline has not passed}
   text:
     kk: "{action}: мерзімі кейінірек аяқталады. Бұрын көрсетілген мерзімі: {due:instant}."
     ru: "{action}: срок истекает позже. Прежде указанный срок: {due:instant}."
-    en: "{action}: its term ends later. It was said to be due: {due:instant}."
+    en: "{action}: its deadline is later. The deadline reported earlier was: {due:instant}."

@@ -4,60 +4,60 @@ commands:
     effect:
       kk: Бүгінге дейін төленуге тиістінің бәрі төленді деп саналады, алушыларға хабарланады. Содан кейін кестені жүктеп алып, банкке беріңіз. Бір тізімге мың алушыға дейін кіреді.
       ru: Всё, что причитается по сегодняшний день, считается выплаченным, получателям сообщат. Затем скачайте таблицу и передайте её в банк. В один список входит до тысячи получателей.
-      en: All that is due by today counts as paid, and the recipients are told. Then download the table and give it to the bank. One list takes up to a thousand recipients.
+      en: Everything due by today counts as paid, and the recipients are notified. Then download the table and give it to the bank. One list holds up to a thousand recipients.
     fields:
       most: {title: {kk: "Ең көп дегенде", ru: "Не больше", en: "At most"}}
       recipients: {title: {kk: "Алушылар саны", ru: "Получателей", en: "Recipients"}}
-      unbanked: {title: {kk: "Оның ішінде шоты көрсетілмегені", ru: "Из них без счёта", en: "Of them without an account"}}
+      unbanked: {title: {kk: "Оның ішінде шоты көрсетілмегені", ru: "Из них без счёта", en: "Of these, without a bank account"}}
   tell-circumstance:
-    title: {kk: "Бір адамның барлық төлемін тоқтату", ru: "Прекратить все выплаты человеку", en: "Stop all payments to somebody"}
+    title: {kk: "Бір адамның барлық төлемін тоқтату", ru: "Прекратить все выплаты человеку", en: "Stop all payments to a person"}
     effect:
       kk: Негіз туындаған айдан бастап оған өтініштері бойынша да, тізімдер бойынша да, кейінгілерін қоса, төленбейді. Бұл қағидасында осы негіз бар көмекке қатысты. Артық төленгені есептеледі.
       ru: С месяца, в котором возникло основание, ему не платят ни по заявлениям, ни по спискам, в том числе будущим, если их правила знают это основание. Излишне выплаченное посчитают.
-      en: From the month in which the ground arose they are paid by no application and no list, later ones included, whose rules know this ground. What was overpaid is worked out.
+      en: From the month in which the ground arose, this person is not paid under any application or list whose rules include this ground, including later ones. Any overpayment is calculated.
     fields:
-      ground: &ground {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground of the stop"}}
-      since: {title: {kk: "Қай күні туындады", ru: "Когда оно возникло", en: "On which day it arose"}}
+      ground: &ground {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground for stopping"}}
+      since: {title: {kk: "Қай күні туындады", ru: "Когда оно возникло", en: "Day on which the ground arose"}}
   send-registry:
-    title: {kk: "Тізілім кестесі бойынша тоқтату", ru: "Прекратить по таблице из реестра", en: "Stop by a registry's table"}
+    title: {kk: "Тізілім кестесі бойынша тоқтату", ru: "Прекратить по таблице из реестра", en: "Stop payments from a registry's table"}
     effect:
       kk: Кестедегі әр адамның барлық төлемі тоқтатылады; бекітілген тізімдерден, кейінгілерінен де, олар сызылады. Бір қате болса да ештеңе өзгермейді.
       ru: Каждому в таблице прекратят все выплаты; из утверждённых списков, в том числе будущих, их вычеркнут. Если есть хоть одна ошибка, ничего не изменится.
-      en: All payments to everybody in the table stop; they are struck from approved lists, later ones included. If anything is wrong nothing changes.
+      en: All payments to everybody in the table stop, and they are removed from approved lists, including later ones. If the table has a mistake, nothing changes.
     fields:
       ground: *ground
       table:
         title: {kk: "Кесте (XLSX немесе CSV)", ru: "Таблица (XLSX или CSV)", en: "Table (XLSX or CSV)"}
         hint: {kk: "Бағандары: ЖСН, күні", ru: "Столбцы: ИИН, дата", en: "Columns: IIN, date"}
   lift-circumstance:
-    title: {kk: "Адамнан тоқтату негізін алып тастау", ru: "Снять с человека основание прекращения", en: "Lift a ground from somebody"}
+    title: {kk: "Адамнан тоқтату негізін алып тастау", ru: "Снять с человека основание прекращения", en: "Lift a ground for stopping payments"}
     effect:
       kk: Ол бұдан былай тізімдерден сызылмайды.
       ru: Его больше не будут вычёркивать из списков.
-      en: They are struck from lists no more.
+      en: This person is no longer removed from lists.
     fields:
       ground: *ground
       why: {title: {kk: "Не болды", ru: "Что произошло", en: "What happened"}}
   take-stop-back:
-    title: {kk: "Қате тоқтатудың күшін жою", ru: "Отменить ошибочное прекращение", en: "Take back a mistaken stop"}
+    title: {kk: "Қате тоқтатудың күшін жою", ru: "Отменить ошибочное прекращение", en: "Undo a mistaken stop"}
     effect:
       kk: Осы іс бойынша тағайындалғанның бәрі, өткізіп алған айларды қоса, қайта күшіне енеді.
       ru: Всё назначенное по этому делу снова в силе, включая пропущенные месяцы.
-      en: All that was granted in this case holds again, the months that were missed too.
+      en: Everything granted in this case is valid again, including the missed months.
     fields:
       ground: *ground
   take-return-back:
-    title: {kk: "Қате жазылған қайтарудың күшін жою", ru: "Отменить ошибочную запись о возврате", en: "Take back a return that was entered wrongly"}
+    title: {kk: "Қате жазылған қайтарудың күшін жою", ru: "Отменить ошибочную запись о возврате", en: "Undo a wrongly entered repayment"}
     effect:
       kk: Соңғы жазылған қайтару есептелмейді, қарыз сонша өседі. Содан кейін дұрыс соманы жазыңыз.
       ru: Последний записанный возврат не считается, долг вырастет на эту сумму. Затем запишите верную.
-      en: The return that was entered last counts no more, and so much more is owed. Then enter the right sum.
+      en: The last repayment entered no longer counts, and that amount is owed again. Then enter the correct amount.
   name-account:
     title: {kk: "Банк шотын көрсету", ru: "Указать счёт в банке", en: "Enter the bank account"}
     effect:
       kk: Келесі төлем тізімдерінде осы шот тұрады.
       ru: Этот счёт будет в следующих платёжных списках.
-      en: This account stands on the pay lists from now on.
+      en: This account is used on pay lists from now on.
     fields:
       iban:
         title: {kk: "Алушының шоты", ru: "Счёт получателя", en: "The recipient's account"}
@@ -67,19 +67,19 @@ commands:
     effect:
       kk: Шешімде аталған зат берілді деп саналады. Ол үшін ақша төленбейді.
       ru: Названное в решении считается выданным. Деньги за него не выплачивают.
-      en: What the decision names counts as handed over. No money is paid for it.
+      en: The goods named in the decision count as handed over. No money is paid for them.
   record-share-sent-back:
-    title: {kk: "Банк біреудің ақшасын қайтарды", ru: "Банк вернул чью-то выплату", en: "The bank sent somebody's payment back"}
+    title: {kk: "Банк біреудің ақшасын қайтарды", ru: "Банк вернул чью-то выплату", en: "Record a person's payment returned by the bank"}
     effect:
       kk: Бұл адам келесі төлем тізіміне кіреді. Оған дейін шотын нақтылаңыз.
       ru: Этот человек войдёт в следующий платёжный список. До этого уточните его счёт.
-      en: They stand on the next pay list. Check their account before that.
+      en: This person is included in the next pay list. Check their bank account first.
 fields:
   each: {title: {kk: "Алушыға", ru: "Получателю", en: "To the recipient"}}
   for_months: {title: {kk: "Қай айлар үшін", ru: "За какие месяцы", en: "For the months"}}
   for_day: {title: {kk: "Қай күнге", ru: "К какому дню", en: "For the day"}}
-  recorded: {title: {kk: "Өтініш беруші туралы тоқтату негізі жазылған", ru: "О заявителе записано основание прекращения", en: "A ground to stop is recorded of the applicant"}}
+  recorded: {title: {kk: "Өтініш беруші туралы тоқтату негізі жазылған", ru: "О заявителе записано основание прекращения", en: "A ground for stopping payments is recorded for the applicant"}}
   budget_year: {title: {kk: "Қай жылға", ru: "На какой год", en: "For the year"}}
 values:
-  mistaken: {kk: "Қате жазылған: тоқтатылғаны қайта төленеді", ru: "Записано по ошибке: прекращённое выплатят", en: "It was a mistake: what was stopped is paid"}
-  no-longer-so: {kk: "Жағдай өзгерді: тоқтатылғаны сол күйі қалады", ru: "Больше не так: прекращённое не возобновляется", en: "It is so no longer: what was stopped stays so"}
+  mistaken: {kk: "Қате жазылған: тоқтатылғаны қайта төленеді", ru: "Записано по ошибке: прекращённое выплатят", en: "It was a mistake: the stopped payments are made"}
+  no-longer-so: {kk: "Жағдай өзгерді: тоқтатылғаны сол күйі қалады", ru: "Больше не так: прекращённое не возобновляется", en: "It no longer applies: the stopped payments stay stopped"}

@@ -5,7 +5,7 @@ commands:
     effect:
       kk: Осы қызмет сіздің актіңіз бойынша жарияланады. Мұнда сұралмағанның бәрі осындағыдай қалады; кейін актінің файлдарын жүктеп алып, өз мәтініңізбен салыстырыңыз.
       ru: Эта услуга будет опубликована по вашему акту. Всё, о чём здесь не спрашивают, останется как у этой; затем скачайте файлы акта и сверьте их со своим текстом.
-      en: This service is published under your own act. Whatever isn't asked here stays as it is in this one; then fetch the act's files and compare them with your text.
+      en: This service is published under your own act. Everything that is not asked here is copied from this act. Afterwards, download the act's files and compare them with your text.
     fields:
       code:
         title: {kk: "Актінің қысқа аты, латынша", ru: "Короткое имя акта латиницей", en: "A short name of the act"}
@@ -20,49 +20,49 @@ commands:
           kk: "Әрқайсысы жеке жолда. Атауы тілге қарай өзгерсе: қазақша / орысша / ағылшынша"
           ru: "По одному в строке. Если название зависит от языка: на казахском / на русском / на английском"
           en: "One on each line. Where the name differs by language: Kazakh / Russian / English"
-      offices: {title: {kk: "Мына органның орнында сізде кім", ru: "Кто у вас вместо этого органа", en: "Who stands in this office's place in your region"}}
+      offices: {title: {kk: "Мына органның орнында сізде кім", ru: "Кто у вас вместо этого органа", en: "The corresponding office in your region"}}
   set-figure:
     title: {kk: "Көрсеткішті енгізу", ru: "Внести показатель", en: "Enter the figure"}
     effect:
       kk: Осы күннен бастап сомалар мен табыс шегі осы бойынша есептеледі, қаралып жатқан істерде де. Бұрын есептелгені өзгермейді.
       ru: С этого дня по нему считают суммы и порог дохода, в том числе в идущих делах. Уже посчитанное не изменится.
-      en: From that day on sums and limits of income are counted by it, also in cases under way. What was counted before stays.
+      en: From that day, amounts and income limits are calculated with this figure, including in open cases. Earlier calculations do not change.
     fields:
       figure: {title: {kk: "Көрсеткіш", ru: "Показатель", en: "Figure"}}
       tenge: {title: {kk: "Мөлшері, теңге", ru: "Размер, тенге", en: "How much, in tenge"}, format: money}
       since:
         title: {kk: "Қай күннен бастап", ru: "С какого дня", en: "From which day"}
-        hint: {kk: "Қатені түзету үшін сол күнді қайта көрсетіңіз", ru: "Чтобы исправить ошибку, укажите тот же день", en: "To put a mistake right, give the same day again"}
+        hint: {kk: "Қатені түзету үшін сол күнді қайта көрсетіңіз", ru: "Чтобы исправить ошибку, укажите тот же день", en: "To correct a mistake, enter the same day again"}
       source:
-        title: {kk: "Немен белгіленген", ru: "Чем установлен", en: "What says so"}
-        hint: {kk: "Заң немесе статистика дерегі", ru: "Закон или данные статистики", en: "The law, or the statistics"}
+        title: {kk: "Немен белгіленген", ru: "Чем установлен", en: "Source"}
+        hint: {kk: "Заң немесе статистика дерегі", ru: "Закон или данные статистики", en: "The law or the official statistics"}
   open-account:
-    title: {kk: "Адам қосу", ru: "Добавить человека", en: "Add somebody"}
+    title: {kk: "Адам қосу", ru: "Добавить человека", en: "Add a person"}
     effect:
       kk: Ол есептік жазба алады. Кіру үшін оған бір реттік код беріңіз, құпиясөзді өзі таңдайды.
       ru: У человека появится учётная запись. Выдайте ему одноразовый код, и он сам выберет пароль.
-      en: They get an account. Give them a one-time code, and they choose the password themselves.
+      en: The person gets an account. Give them a one-time code, and they choose the password themselves.
     fields:
       number:
         title: {kk: "ЖСН", ru: "ИИН", en: "IIN"}
-        hint: {kk: "12 цифр, онымен адам жүйеге кіреді", ru: "12 цифр, с ним человек входит в систему", en: "12 digits, with which they log in"}
+        hint: {kk: "12 цифр, онымен адам жүйеге кіреді", ru: "12 цифр, с ним человек входит в систему", en: "12 digits, used to log in"}
         format: digits
       name:
         title: {kk: "Аты-жөні", ru: "Фамилия и имя", en: "Name"}
-        hint: {kk: "Құжаттар мен хаттамаларда осылай тұрады", ru: "Так он будет назван в документах и протоколах", en: "Papers and protocols call them so"}
+        hint: {kk: "Құжаттар мен хаттамаларда осылай тұрады", ru: "Так он будет назван в документах и протоколах", en: "This name appears in documents and protocols"}
       email:
         title: {kk: "Электрондық пошта", ru: "Электронная почта", en: "E-mail"}
-        hint: {kk: "Жұмысы туралы хаттар осында келеді", ru: "Сюда придут письма о работе", en: "Where letters about their work go"}
+        hint: {kk: "Жұмысы туралы хаттар осында келеді", ru: "Сюда придут письма о работе", en: "Where e-mails about their work are sent"}
         format: email
-      language: {title: {kk: "Хаттардың тілі", ru: "Язык писем", en: "Language of letters"}}
+      language: {title: {kk: "Хаттардың тілі", ru: "Язык писем", en: "Language of e-mails"}}
   hold-roles:
     title: {kk: "Рөлдерін өзгерту", ru: "Изменить роли", en: "Change the roles"}
     effect:
       kk: Белгіленген рөлдер ғана қалады. Жүйеге кіріп отырған адамда бұл он бес минут ішінде көрінеді.
       ru: Останутся только отмеченные роли. У того, кто сейчас в системе, это изменится в течение пятнадцати минут.
-      en: Only what is ticked stays. For somebody who is logged in it changes within fifteen minutes.
+      en: Only the ticked roles are kept. For a person who is logged in, the change takes effect within fifteen minutes.
   name-reporter:
-    title: {kk: "Ұйым бойынша мәлімет беруді тапсыру", ru: "Поручить сведения об организации", en: "Have them report of an organisation"}
+    title: {kk: "Ұйым бойынша мәлімет беруді тапсыру", ru: "Поручить сведения об организации", en: "Make them the reporter for an organisation"}
     effect:
       kk: Адам бағалауға осы ұйымның мәліметтерін енгізе алады.
       ru: Человек сможет вносить сведения этой организации в оценку.
@@ -78,7 +78,7 @@ commands:
     effect:
       kk: Код осында бір рет көрсетіледі. Онымен адам жаңа құпиясөз таңдайды, бұрынғы код жарамсыз болады.
       ru: Код появится здесь один раз. С ним человек выберет новый пароль, прежний код перестанет действовать.
-      en: The code is shown here once. With it they choose a new password; an earlier code is void.
+      en: The code is shown here once. The person uses it to choose a new password. Any earlier code stops working.
     fields:
       name: {title: {kk: "Кімге", ru: "Кому", en: "To whom"}}
   call-otherwise:
@@ -86,23 +86,23 @@ commands:
     effect:
       kk: Жаңа құжаттарда адам осылай аталады. Бұрын берілгендері өзгермейді.
       ru: В новых документах человек будет назван так. Выданные раньше не изменятся.
-      en: New papers call them so. Those issued before stay as they are.
+      en: New documents use this name. Documents issued earlier do not change.
     fields:
       name: {title: {kk: "Аты-жөні", ru: "Фамилия и имя", en: "Name"}}
   give-contact:
-    title: {kk: "Хаттар мекенжайын өзгерту", ru: "Изменить адрес для писем", en: "Change where letters go"}
+    title: {kk: "Хаттар мекенжайын өзгерту", ru: "Изменить адрес для писем", en: "Change the e-mail address"}
     effect:
       kk: Жұмысы туралы хаттар осы мекенжайға, осы тілде барады.
       ru: Письма о работе будут приходить сюда и на этом языке.
-      en: Letters about their work go there, in this language.
+      en: E-mails about their work are sent to this address, in this language.
     fields:
-      language: {title: {kk: "Хаттардың тілі", ru: "Язык писем", en: "Language of letters"}}
+      language: {title: {kk: "Хаттардың тілі", ru: "Язык писем", en: "Language of e-mails"}}
   form-body:
     title: {kk: "Орган құру", ru: "Создать орган", en: "Form the body"}
     effect:
       kk: Содан кейін оның мүшелерін тағайындауға болады, ал өтінімдер оның қарауына түседі.
       ru: После этого можно назначить его членов, и заявки попадут к нему на рассмотрение.
-      en: Then its members can be appointed, and applications come before it.
+      en: Its members can then be appointed, and it can hear applications.
     fields:
       kind: {title: {kk: "Не шешеді", ru: "Кто решает", en: "Who decides"}}
       provider: {title: {kk: "Кімнің жанында", ru: "При ком", en: "For whom"}}
@@ -111,21 +111,21 @@ commands:
     effect:
       kk: Осы күннен бастап болатын отырыстарға адам шақырылады.
       ru: С этого дня человека приглашают на заседания.
-      en: From that day on they are convened to sittings.
+      en: From that day they are invited to sittings.
     fields:
       seat: {title: {kk: "Лауазымы", ru: "Кем", en: "As"}}
       account:
         title: {kk: "Кімді", ru: "Кого", en: "Whom"}
-        hint: {kk: "Тізімде осы рөлі бар адамдар. Адам жоқ болса, алдымен оған «Адамдар» бетінде рөл беріңіз", ru: "В списке те, у кого есть такая роль. Если человека нет, сначала дайте ему роль на странице «Люди»", en: "Those who hold this role. If somebody isn't there, give them the role on the page “People” first"}
+        hint: {kk: "Тізімде осы рөлі бар адамдар. Адам жоқ болса, алдымен оған «Адамдар» бетінде рөл беріңіз", ru: "В списке те, у кого есть такая роль. Если человека нет, сначала дайте ему роль на странице «Люди»", en: "People who hold this role. If somebody is missing, first give them the role on the page “People”"}
       since: {title: {kk: "Бірінші күні", ru: "Первый день", en: "First day"}}
   relieve:
     title: {kk: "Босату", ru: "Освободить", en: "Relieve"}
     effect:
       kk: Осы күннен бастап адам отырыстарға шақырылмайды. Бұрынғы дауыстары сақталады.
       ru: С этого дня человека не приглашают на заседания. Прежние голоса остаются.
-      en: From that day on they aren't convened any more. Their earlier votes stay.
+      en: From that day they are no longer invited to sittings. Their earlier votes are kept.
     fields:
-      seat: {title: {kk: "Лауазымы", ru: "Кто он там", en: "What they are there"}}
+      seat: {title: {kk: "Лауазымы", ru: "Кто он там", en: "Their seat"}}
       account: {title: {kk: "Кімді", ru: "Кого", en: "Whom"}}
       until: {title: {kk: "Лауазымсыз бірінші күні", ru: "Первый день без этой должности", en: "First day without the seat"}}
 

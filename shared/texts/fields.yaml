@@ -3,7 +3,7 @@ missing:
   what:
     kk: "Бұл жер толтырылмаған"
     ru: "Здесь ничего не заполнено"
-    en: "Nothing is filled in here"
+    en: "This field is required"
   how:
     kk: "Толтырыңыз."
     ru: "Заполните."
@@ -83,17 +83,17 @@ pattern:
   what:
     kk: "Бұл жер басқаша толтырылады"
     ru: "Это заполняется иначе"
-    en: "This is written otherwise"
+    en: "The format is wrong"
   how:
     kk: "Артық таңба не бос орын жоқ па, тексеріңіз."
     ru: "Проверьте, нет ли лишних знаков или пробелов."
-    en: "Check for characters or blanks that don't belong there."
+    en: "Check for characters or spaces that don't belong there."
 choice:
   types: [enum, literal_error]
   what:
     kk: "Тізімде мұндай нәрсе жоқ"
     ru: "Такого нет в списке"
-    en: "The list has no such thing"
+    en: "This value is not in the list"
   how:
     kk: "Тізімнен таңдаңыз."
     ru: "Выберите из списка."
@@ -173,11 +173,11 @@ short-list:
   what:
     kk: "Кемінде {min_length} болуы керек"
     ru: "Нужно хотя бы {min_length}"
-    en: "At least {min_length} is needed"
+    en: "The list is too short, the minimum is {min_length}"
   how:
     kk: "Ең аз саны: {min_length}."
     ru: "Наименьшее количество: {min_length}."
-    en: "It needs at least {min_length}."
+    en: "Add items until there are at least {min_length}."
 long-list:
   types: [too_long]
   what:
@@ -187,7 +187,7 @@ long-list:
   how:
     kk: "Ең көп саны: {max_length}."
     ru: "Наибольшее количество: {max_length}."
-    en: "It takes at most {max_length}."
+    en: "The maximum is {max_length}."
 whole-number:
   types: [int_type, int_parsing, int_parsing_size, int_from_float]
   what:
@@ -213,11 +213,11 @@ thousands:
   what:
     kk: Мыңдықтардың арасына нүкте де, үтір де қойылмайды
     ru: Между тысячами не ставят ни точку, ни запятую
-    en: No point or comma stands between the thousands
+    en: Do not put a point or comma between the thousands
   how:
     kk: "Бөлмей жазыңыз, мысалы 500000. Нүктеден кейін тек тиын тұрады."
     ru: "Напишите слитно, например 500000. После точки стоят только тиыны."
-    en: "Write it in one piece, such as 500000. Only tiyn stand after a point."
+    en: "Write it without separators, such as 500000. Only tiyn may follow a point."
 amount-as-text:
   types: [no_decimal_text]
   what:
@@ -227,7 +227,7 @@ amount-as-text:
   how:
     kk: "Нүктемен, бос орынсыз жазыңыз, мысалы \"-1250000.50\"."
     ru: "Напишите через точку и без пробелов, например \"-1250000.50\"."
-    en: "Write it with a point and no blanks, such as \"-1250000.50\"."
+    en: "Write it with a point and no spaces, such as \"-1250000.50\"."
 source:
   types: [no_source]
   what:
@@ -243,7 +243,7 @@ last-day:
   what:
     kk: Төленуге тиіс сома бар, ал мерзімі жоқ
     ru: Есть сумма к уплате, но нет срока
-    en: A sum was due, and no last day is given
+    en: An amount was due, but no last day is given
   how:
     kk: "Төлеудің соңғы күнін көрсетіңіз."
     ru: "Укажите последний день уплаты."
@@ -257,7 +257,7 @@ precision:
   how:
     kk: "Ең көп саны: {decimal_places}."
     ru: "Наибольшее количество: {decimal_places}."
-    en: "It takes at most {decimal_places}."
+    en: "The maximum is {decimal_places}."
 long-number:
   types: [decimal_max_digits, decimal_whole_digits]
   what:
@@ -277,7 +277,7 @@ yes-or-no:
   how:
     kk: "Иә немесе жоқ деп белгілеңіз."
     ru: "Отметьте да или нет."
-    en: "Say yes or no."
+    en: "Answer yes or no."
 date:
   types: [date_type, date_parsing, date_from_datetime_parsing, date_from_datetime_inexact]
   what:

@@ -51,7 +51,7 @@ async def introduced(page: Page) -> None:
     days = dict.fromkeys(("adopted", "registered", "since"), str(before))
     await sent(page, code="abai-2027", prefix="ABA", number="12/3", registered_as="7001", **names, **days)
     await given(page, "Announce a call for applications", opens=f"{before}T09:00", closes=f"{ahead}T18:00")
-    await follow(page, "What is lacking before work can begin")
+    await follow(page, "What to set up before work can begin")
 
 
 async def employed(page: Page) -> str:
@@ -67,7 +67,7 @@ async def employed(page: Page) -> str:
 async def registered(page: Page) -> None:
     await page.locator("main .button").click()
     await follow(page, SERVICE)
-    await follow(page, "Take an application")
+    await follow(page, "Register an application")
     for choice in ("[value=entrepreneur]", "[name='applicant.language'][value=kk]", "[name=consent]"):
         await page.check(choice)
     for sheets in await page.locator("[name$='.sheets']").all():

@@ -50,7 +50,7 @@ class TestATermByTheProvidersHours:
         assert found.at == at(9, 17)
         told = [reason.render("en", stated.zone) for reason in found.because]
         assert "Working time of the office (§4): 08:00–17:00, break 12:00–13:00" in told
-        assert f"Calendar: {stated.version}; the acts state no rules of counting, these are assumed" in told
+        assert f"Calendar: {stated.version}; the acts state no counting rules, so these are assumed" in told
 
     def test_by_the_default_hours_says_nothing_of_a_provider(self) -> None:
         found = due(at(6, 10), Term(working_days=2), calendar("Asia/Almaty"))

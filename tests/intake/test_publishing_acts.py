@@ -146,10 +146,10 @@ def holding(**files: str) -> bytes:
 
 
 WRONG: dict[str, tuple[bytes, str, str]] = {
-    "no archive": (b"Rar!\x1a\x07", "no-archive", "The file is no ZIP archive"),
+    "no archive": (b"Rar!\x1a\x07", "no-archive", "The file is not a ZIP archive"),
     "one cut off on its way": (holding(act_yaml="code: a")[:-30], "broken-archive", "can't be unpacked"),
     "a bomb": (bomb(), "archive-too-large", "The limit is 1000 files, and 10 MB unpacked."),
-    "a table": (holding(xl__workbook_yaml="a: 1"), "no-act-in-archive", "It holds: xl/workbook.yaml."),
+    "a table": (holding(xl__workbook_yaml="a: 1"), "no-act-in-archive", "It contains: xl/workbook.yaml."),
     "two acts": (holding(a__act_yaml="code: a", b__act_yaml="code: b"), "several-acts", "Their folders: a, b."),
 }
 

@@ -69,7 +69,10 @@ class TestAMonthlyPayment:
         assert (await case.state(done["after"]))["given"]["owed"] == "1982.00"
         done = await executor.command(f"{path}/resumption", {"ground": "death", "reason": "-"})
         state = await case.state(done["after"])
-        assert (state["given"]["stopped"], state["messages"][-1]["title"]) == (None, "The stop was a mistake")
+        assert (state["given"]["stopped"], state["messages"][-1]["title"]) == (
+            None,
+            "The payments were stopped by mistake",
+        )
         [received] = await (await case.cabinet()).get("/api/cabinet/v1/received", after=done["after"])
         assert (received["paid_at"][:10], received["next"], received["owed"]) == ("2015-12-07", "2016-01-01", "0.00")
         await case.stage.move_clock(case.instant("2021-05-06 10:00"))

@@ -244,12 +244,12 @@ async def test_whoever_approves_a_list_reads_what_it_comes_to(town: Town) -> Non
         "grant-service"
     ]
     assert [line["title"] for line in offer["says"]] == [
-        "What is given",
+        "Benefit",
         "For the day",
         "People on the list",
         "To the recipient",
-        "In all, tenge",
-        "Left of the year's budget, tenge",
+        "Total, tenge",
+        "Remaining budget for the year, tenge",
     ]
 
 

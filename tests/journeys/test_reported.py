@@ -33,7 +33,7 @@ async def test_reports_are_read_by_those_who_may_read_the_case_and_by_their_code
     listed = await applicant.get(f"{at}/papers")
     assert [paper["title"] for paper in listed] == [
         "report, 26 November 2015",
-        "reckoning of the income, 27 November 2015",
+        "income calculation, 27 November 2015",
     ]
     [household, income] = [(await applicant.file(paper["href"]))[1] for paper in listed]
     assert "УЧАСТКОВАЯ КОМИССИЯ" in words(household)

@@ -19,7 +19,11 @@ from tests.notification.post_office import PostOffice
 pytestmark = pytest.mark.both_modes
 
 LANGUAGES = {"head": "kk", "executor": "ru", "institute-head": "en", "expert-1": "kk", "expert-2": "ru", "agency": "en"}
-TITLES = {"kk": "Сізді жаңа жұмыс күтіп тұр: 1", "ru": "Вас ждёт новая работа: 1", "en": "New work waits for you: 1"}
+TITLES = {
+    "kk": "Сізді жаңа жұмыс күтіп тұр: 1",
+    "ru": "Вас ждёт новая работа: 1",
+    "en": "New tasks are waiting for you: 1",
+}
 
 
 @pytest.fixture(autouse=True)

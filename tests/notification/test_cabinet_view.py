@@ -275,7 +275,7 @@ class TestWhenTheApplicantAsksToWithdraw:
         await story.declined_to_withdraw(request, utc(12, 9, 9, 1))
         told = await house.state(story, "en", utc(12, 9, 10))
         assert (told["status"]["code"], told["messages"][-1]["template"]) == ("refused", "withdrawal-declined")
-        assert told["messages"][-1]["text"].startswith("Asked at: 9 December 2019, 11:00.")
+        assert told["messages"][-1]["text"].startswith("Requested at: 9 December 2019, 11:00.")
 
 
 class TestWhenTheCaseWasClosed:

@@ -85,7 +85,7 @@ class TestWhenASittingIsConvened:
         await office.come("commission", office.sitting, fact)
         await office.mailed(utc(11, 28, 4))
         mail = office.server.taken[-1]
-        assert mail["Subject"] == "The sitting isn't held at its time"
+        assert mail["Subject"] == "The sitting will not be held as scheduled"
         [file] = mail.iter_attachments()
         said = file.get_payload(decode=True).decode()  # type: ignore[union-attr]
         assert "SEQUENCE:2\r\n" in said

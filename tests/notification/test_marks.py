@@ -38,7 +38,7 @@ def test_a_name_is_told_in_the_readers_language(language: Language) -> None:
 
 def test_a_reason_is_told_with_its_values() -> None:
     assert told({"because": why([Reason(code="term-working-days", params={"count": "2"})])}) == {
-        "because": ["Term: 2 working days"]
+        "because": ["Time limit: 2 working days"]
     }
 
 

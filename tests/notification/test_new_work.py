@@ -112,7 +112,7 @@ async def test_of_much_only_the_most_urgent_is_named(house, official, mailed, of
     await official(ERLAN, "executor", "en")
     await story.registered()
     await (await house.story()).registered(shift=timedelta(days=1))
-    assert await mailed() == [("executor@example.kz", "New work waits for you: 2")]
+    assert await mailed() == [("executor@example.kz", "New tasks are waiting for you: 2")]
     first = "Checking the documents. Application: KRG/2019/000001. Due: 27 November 2019, 18:30."
     assert office.taken[0].get_content().splitlines() == [first, "", "Others: 1."]
 

@@ -170,7 +170,7 @@ async def test_what_is_parked_is_taken_up_again_by_its_button():
 
 @pytest.mark.parametrize(
     ("error", "mark", "says"),
-    [("KeyError", "failed", "failed on it (KeyError)"), (None, "waits", "waits for other facts")],
+    [("KeyError", "failed", "failed to process it (KeyError)"), (None, "waits", "waits for other events")],
 )
 async def test_a_trace_marks_the_fact_that_failed_or_waits(error, mark, says):
     known = {"stream": "intake:1", "type": "", "readers": []}
@@ -179,7 +179,7 @@ async def test_a_trace_marks_the_fact_that_failed_or_waits(error, mark, says):
     operator = browser(to, session=token(role="operator"))
     text = (await operator.get(f"/traces/{ACCOUNT}", headers={"Accept-Language": "en"})).text
     assert re.findall(r'<li class="(\w+)"', text) == ["done", mark]
-    assert (says in text, "Stands still: 1" in text) == (True, True)
+    assert (says in text, "Stuck: 1" in text) == (True, True)
 
 
 async def test_however_much_stands_still_the_page_stays_small():

@@ -85,13 +85,15 @@ class TestAFactThatIsNoStep:
 class TestAnExplanation:
     def test_is_indented_and_names_the_calendar_once(self) -> None:
         paper = StringIO()
-        line = "Term: 2 working days; Calendar: of this country, with hours and rules of counting that are assumed"
+        line = (
+            "Time limit: 2 working days; Calendar: of this country, with hours and rules of counting that are assumed"
+        )
         fact = {"at": "2024-10-16T09:30:00+05:00", "event": "ApplicationAdmitted", "paragraph": "§5", "lines": [line]}
         facts = [{**fact, "place": place} for place in (1, 2)]
         explain.show({**CASE, "facts": facts}, Console(file=paper, width=60))
         lines = paper.getvalue().splitlines()[1:]
         assert [told.strip() for told in lines if "Calendar" in told] == [
-            "Term: 2 working days; Calendar: of this country, with"
+            "Time limit: 2 working days; Calendar: of this country, with"
         ]
         assert {told[:7].strip() for told in lines if "Admitted" not in told} == {""}
 

@@ -21,7 +21,7 @@ class TestAMomentAndATerm:
         """12:50 in Almaty: ten minutes to the break, ten after it."""
         told = due("2019-09-02T12:50+06:00", "20m").stdout.splitlines()
         assert told[0] == "2019-09-02T14:40:00+06:00"
-        assert "  Term: 20 minutes" in told
+        assert "  Time limit: 20 minutes" in told
 
     def test_are_counted_by_our_own_time_zones_whatever_the_machine_knows(self, tmp_path: Path) -> None:
         """Until March 2024 it was an hour later in Almaty, as it still is in Omsk: what an old system says of both."""

@@ -109,7 +109,7 @@ class TestKeepingUp:
 
     async def test_a_read_model_that_there_isnt_is_refused_with_those_there_are(self, served: Served) -> None:
         refused = served.command("rebuild", "notification", "cabinets")
-        assert (refused.returncode, "There are: cabinet, " in refused.stderr) == (2, True)
+        assert (refused.returncode, "Available: cabinet, " in refused.stderr) == (2, True)
 
     async def test_nothing_is_parked(self, served: Served) -> None:
         assert served.told("parked", "list", "--waiting") == []

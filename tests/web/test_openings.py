@@ -56,10 +56,10 @@ class TestWhenAnOfficialHasOpenedTwoApplications:
 @pytest.mark.parametrize(
     ("route", "what"),
     [
-        ("WEBSOCKET /live", "changes on a page that stood open"),
+        ("WEBSOCKET /live", "live updates on an open page"),
         ("/api/commission/v1/contracts/{application}/scan", "the contract"),
-        ("/api/commission/v1/results/{application}/papers/{paper}", "a paper to print"),
-        ("/api/intake/v1/papers/codes/{code}/file", "a paper opened by its code"),
+        ("/api/commission/v1/results/{application}/papers/{paper}", "a printable document"),
+        ("/api/intake/v1/papers/codes/{code}/file", "a document opened by its code"),
         ("/api/intake/v1/applications/{application}/people/repeated", "the list of people"),
         ("/somewhere/{application}", "other data"),
     ],

@@ -167,7 +167,7 @@ class TestWhoIsTurnedAway:
     async def test_reads_in_their_language_that_nothing_was_begun_and_when_to_repeat(self, language: str) -> None:
         async with asked(Overload(Slow(), at_once=0, patience=0), 0) as (client, _):
             answer = await client.post("/work", headers={"Accept-Language": language})
-        begun = {"kk": "Ештеңе басталған жоқ.", "ru": "Ничего не было начато.", "en": "Nothing was begun."}
+        begun = {"kk": "Ештеңе басталған жоқ.", "ru": "Ничего не было начато.", "en": "Nothing was done."}
         assert answer.json()["fix"].startswith(begun[language])
         assert (answer.json()["code"], answer.json()["status"]) == ("overloaded", 503)
         assert answer.headers["content-type"] == "application/problem+json"

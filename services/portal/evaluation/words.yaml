@@ -17,40 +17,40 @@ my-organisations: {kk: "Менің ұйымдарым", ru: "Мои органи
 sheet-on-paper: {kk: "Бағалау парағы", ru: "Оценочный лист", en: "Evaluation sheet"}
 versions: {kk: "Бекітілген нұсқалар", ru: "Утверждённые версии", en: "Approved versions"}
 version: {kk: "{0}-нұсқа", ru: "Версия {0}", en: "Version {0}"}
-what-is-missing: {kk: "Не жетіспейді және кімнен", ru: "Чего не хватает и от кого", en: "What is missing, and from whom"}
-all-that-lack: {kk: "Мәліметі толық емес барлық ұйым", ru: "Все организации, где чего-то не хватает", en: "All organisations that lack something"}
+what-is-missing: {kk: "Не жетіспейді және кімнен", ru: "Чего не хватает и от кого", en: "Missing facts and who must report them"}
+all-that-lack: {kk: "Мәліметі толық емес барлық ұйым", ru: "Все организации, где чего-то не хватает", en: "All organisations with missing facts"}
 from-whom: {kk: "Ұсынатын – {0}", ru: "Представляет {0}", en: "From {0}"}
 contradictory: {kk: "мәліметтер қайшы", ru: "сведения противоречат друг другу", en: "reports contradict each other"}
 sheet-of-points: {kk: "Балдар", ru: "Баллы", en: "Points"}
-being-counted: {kk: "Жаңа мәліметтер есептеліп жатыр, ұйымдар: {0}", ru: "Новые сведения подсчитываются, организаций: {0}", en: "New facts are being counted, organisations: {0}"}
+being-counted: {kk: "Жаңа мәліметтер есептеліп жатыр, ұйымдар: {0}", ru: "Новые сведения подсчитываются, организаций: {0}", en: "Organisations whose new facts are still being counted: {0}"}
 which-organisations: {kk: "Қай ұйымдар", ru: "Какие организации", en: "Which organisations"}
 row: {kk: "{0}-жол", ru: "Строка {0}", en: "Row {0}"}
 objections: {kk: "Қарсылықтар", ru: "Возражения", en: "Objections"}
 upheld: {kk: "Қабылданды", ru: "Принято", en: "Upheld"}
 not-upheld: {kk: "Қабылданбады", ru: "Не принято", en: "Not upheld"}
 not-answered: {kk: "Жауап әлі берілмеген", ru: "Ответа ещё нет", en: "Not answered yet"}
-that-lack: {kk: "Мәліметі толық емес", ru: "Не хватает сведений", en: "Something is missing"}
-that-cost: {kk: "Балды төмендететін", ru: "Снижают балл", en: "They cost points"}
-costs-points: {kk: "балды төмендетеді, жолдар: {0}", ru: "снижает балл, строки: {0}", en: "costs points, rows: {0}"}
-left-out: {kk: "Есептен шығарылған: {0}", ru: "Исключена: {0}", en: "Left out: {0}"}
-no-organisations: {kk: "Мұндай ұйым жоқ.", ru: "Таких организаций нет.", en: "There are none."}
-set-aside: {kk: "Есепке алынбайды", ru: "Не учитывается", en: "Doesn't count"}
+that-lack: {kk: "Мәліметі толық емес", ru: "Не хватает сведений", en: "With missing facts"}
+that-cost: {kk: "Балды төмендететін", ru: "Снижают балл", en: "Lowering the score"}
+costs-points: {kk: "балды төмендетеді, жолдар: {0}", ru: "снижает балл, строки: {0}", en: "lowers the score in rows: {0}"}
+left-out: {kk: "Есептен шығарылған: {0}", ru: "Исключена: {0}", en: "Excluded: {0}"}
+no-organisations: {kk: "Мұндай ұйым жоқ.", ru: "Таких организаций нет.", en: "No organisations found."}
+set-aside: {kk: "Есепке алынбайды", ru: "Не учитывается", en: "Not counted"}
 not-reported: {kk: "Мәлімет берілмеген", ru: "Не представлено", en: "Not reported"}
 how-it-came: {kk: "Кім не енгізді", ru: "Кто что внёс", en: "Who reported what"}
-what-was-said: {kk: "Не жазылды", ru: "Что записано", en: "What was written"}
+what-was-said: {kk: "Не жазылды", ru: "Что записано", en: "Submitted values"}
 parts-of-sheet: {kk: "Парақтың бөлімдері", ru: "Части листа", en: "Parts of the sheet"}
 nothing-approved: {kk: "Бұл бөлімде әзірге ештеңе бекітілмеген.", ru: "В этой части ещё ничего не утверждено.", en: "Nothing has been approved in this part yet."}
-taken: {kk: "Кесте жүктелді, ұйымдар: {0}, жаңалығы бары: {1}", ru: "Таблица загружена, организаций: {0}, с новыми сведениями: {1}", en: "The table was taken, organisations: {0}, with something new: {1}"}
-taken-before: {kk: "Бұл файл бұрын жүктелген, ештеңе өзгермеді", ru: "Этот файл уже загружали, ничего не изменилось", en: "This file was taken before, and nothing has changed"}
-sent-before-this: {kk: "Жіберілген кестелер", ru: "Отправленные таблицы", en: "Tables that were sent"}
+taken: {kk: "Кесте жүктелді, ұйымдар: {0}, жаңалығы бары: {1}", ru: "Таблица загружена, организаций: {0}, с новыми сведениями: {1}", en: "The table was imported. Organisations: {0}, with changes: {1}"}
+taken-before: {kk: "Бұл файл бұрын жүктелген, ештеңе өзгермеді", ru: "Этот файл уже загружали, ничего не изменилось", en: "This file was imported before, so nothing has changed"}
+sent-before-this: {kk: "Жіберілген кестелер", ru: "Отправленные таблицы", en: "Uploaded tables"}
 rows-of: {kk: "{1} жолдың {0} өңделді", ru: "Строк: {0} из {1}", en: "Rows: {0} of {1}"}
-to-mend: {kk: "Кестеде нені түзету керек", ru: "Что исправить в таблице", en: "What to mend in the table"}
+to-mend: {kk: "Кестеде нені түзету керек", ru: "Что исправить в таблице", en: "What to correct in the table"}
 sheet: {kk: "«{0}» парағы", ru: "Лист «{0}»", en: "Sheet “{0}”"}
 evaluation-of: {kk: "{0} жылғы бағалау", ru: "Оценка за {0} год", en: "Evaluation of {0}"}
 no-evaluations-how: {kk: "Алдымен бағаланатын органдарды қосып, содан кейін жылды ашыңыз.", ru: "Сначала добавьте оцениваемые органы, затем откройте год.", en: "First add the bodies that are evaluated, then open a year."}
 nothing-reported: {kk: "Әзірге бірде-бір ұйым енгізілмеген.", ru: "Пока не внесена ни одна организация.", en: "No organisation has been entered yet."}
 facts-lack: {kk: "Мәлімет толық болмайынша балдарды есептеу мүмкін емес.", ru: "Пока сведений не хватает, рассчитать баллы нельзя.", en: "The points can't be computed while facts are missing."}
-facts-whole: {kk: "Енгізілген ұйымдардың мәліметі толық. Балдар әзірге алдын ала.", ru: "По внесённым организациям есть всё. Баллы пока предварительные.", en: "Nothing is missing of the organisations entered. The points are provisional."}
+facts-whole: {kk: "Енгізілген ұйымдардың мәліметі толық. Балдар әзірге алдын ала.", ru: "По внесённым организациям есть всё. Баллы пока предварительные.", en: "No facts are missing for the organisations entered. The points are provisional."}
 this-part: {kk: "Осы бөлім", ru: "Эта часть", en: "This part"}
 all-parts: {kk: "Барлық бөлім", ru: "Все части", en: "All parts"}
 in-all: {kk: "Жиыны", ru: "Итого", en: "Total"}

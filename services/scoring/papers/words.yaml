@@ -31,7 +31,7 @@ digest: {kk: "Мәліметтер мен парақтың дайджесті (S
 version: {kk: "Нұсқасы", ru: "Версия", en: "Version"}
 drawn: {kk: "Есептелген күні", ru: "Рассчитан", en: "Computed on"}
 approved: {kk: "Бекітілген күні", ru: "Утверждён", en: "Approved on"}
-objections: {kk: "Қарсылықтар қабылданады (мерзімі болжамды)", ru: "Возражения принимаются до (срок принят предположительно)", en: "Objections may come until (the term is assumed)"}
+objections: {kk: "Қарсылықтар қабылданады (мерзімі болжамды)", ru: "Возражения принимаются до (срок принят предположительно)", en: "Objections are accepted until (the time limit is assumed)"}
 behind: {kk: "Жаңа мәліметтері әлі есептелмеген ұйымдар", ru: "Организаций, новые сведения которых ещё не подсчитаны", en: "Organisations whose newest facts aren't counted yet"}
 draft: {kk: "Бекітілмеген", ru: "Не утверждён", en: "Not approved"}
 by-criterion: {kk: "Өлшемшарттар бойынша балдар", ru: "Баллы по критериям", en: "Points by criterion"}

@@ -6,6 +6,6 @@ computation: {kk: "Есептеу керек", ru: "Нужно рассчита�
 sending: {kk: "Органға жіберу керек", ru: "Нужно направить органу", en: "To be sent"}
 body: {kk: "Орган қарап жатыр", ru: "Лист у органа", en: "With the body"}
 answer: {kk: "Қарсылық жауап күтуде", ru: "Возражение ждёт ответа", en: "An objection to answer"}
-correction: {kk: "Мәліметті түзету керек", ru: "Нужно исправить сведения", en: "Facts to put right"}
+correction: {kk: "Мәліметті түзету керек", ru: "Нужно исправить сведения", en: "Facts to correct"}
 approval: {kk: "Бекітуге болады", ru: "Можно утвердить", en: "To be approved"}
 nothing: {kk: "Бекітілді", ru: "Утверждено", en: "Approved"}

@@ -1,3 +1,3 @@
 intake: {kk: көрсетілетін қызметті беруші, ru: услугодатель, en: provider}
-expertise: {kk: сараптама жүргізетін ұйым, ru: "организация, которая проводит экспертизу", en: organisation that carries out the expertise}
-commission: {kk: шешім қабылдайтын орган, ru: "орган, который принимает решение", en: body that decides}
+expertise: {kk: сараптама жүргізетін ұйым, ru: "организация, которая проводит экспертизу", en: organisation that carries out the expert review}
+commission: {kk: шешім қабылдайтын орган, ru: "орган, который принимает решение", en: deciding body}

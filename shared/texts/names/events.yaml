@@ -2,28 +2,28 @@
 EditionPublished: {kk: Регламент жарияланды, ru: Опубликован регламент, en: The regulation was published}
 CalendarPublished: {kk: Күнтізбе жарияланды, ru: Опубликован календарь, en: The calendar was published}
 ApplicationRegistered: {kk: Өтінім тіркелді, ru: Заявка зарегистрирована, en: The application was registered}
-RegistrationCorrected: {kk: Тіркеудегі қате түзетілді, ru: Исправлена ошибка в регистрации, en: A slip in the registration was put right}
-CorrectionsAsked: {kk: Құжаттарды түзету сұралды, ru: Запрошено исправление документов, en: Documents were asked to be put right}
+RegistrationCorrected: {kk: Тіркеудегі қате түзетілді, ru: Исправлена ошибка в регистрации, en: A mistake in the registration was corrected}
+CorrectionsAsked: {kk: Құжаттарды түзету сұралды, ru: Запрошено исправление документов, en: Corrected documents were requested}
 PackageCorrected: {kk: Түзетілген құжаттар тапсырылды, ru: Переданы исправленные документы, en: Corrected documents were handed in}
-PapersBrought: {kk: Сұралған құжаттар бойынша жауап, ru: Ответ на запрос документов, en: The answer about documents that were asked for}
-ExecutorAssigned: {kk: Орындаушы тағайындалды, ru: Назначен исполнитель, en: The executor was named}
+PapersBrought: {kk: Сұралған құжаттар бойынша жауап, ru: Ответ на запрос документов, en: The request for documents was answered}
+ExecutorAssigned: {kk: Орындаушы тағайындалды, ru: Назначен исполнитель, en: The executor was assigned}
 AbsencesRecorded: {kk: Орындаушының болмауы жазылды, ru: Записано отсутствие исполнителя, en: An executor's absence was recorded}
 ApplicationAdmitted: {kk: Өтінім қарауға жіберілді, ru: Заявка допущена, en: The application was admitted}
 ApplicationRefused: {kk: Өтінім қабылданбады, ru: В приёме отказано, en: The application was refused}
-MaterialsSent: {kk: Материалдар сараптамаға жіберілді, ru: Материалы направлены на экспертизу, en: The materials went to the expertise}
-WithdrawalRequested: {kk: Өтінімді кері қайтару сұралды, ru: Запрошен отзыв заявки, en: The withdrawal was asked for}
+MaterialsSent: {kk: Материалдар сараптамаға жіберілді, ru: Материалы направлены на экспертизу, en: The materials were sent for expert review}
+WithdrawalRequested: {kk: Өтінімді кері қайтару сұралды, ru: Запрошен отзыв заявки, en: Withdrawal was requested}
 RepresentativeNamed: {kk: Өкіл ауыстырылды, ru: Изменён представитель, en: The representative was changed}
 PasswordCodeGiven: {kk: Кабинетке код берілді, ru: Выдан код для кабинета, en: A code for the cabinet was given}
-ContactGiven: {kk: Хаттар мекенжайы көрсетілді, ru: Указан адрес для писем, en: An address for letters was given}
-OfficialNamed: {kk: Лауазымды адамның аты жазылды, ru: Записано имя должностного лица, en: An official's name was told}
+ContactGiven: {kk: Хаттар мекенжайы көрсетілді, ru: Указан адрес для писем, en: An e-mail address was given}
+OfficialNamed: {kk: Лауазымды адамның аты жазылды, ru: Записано имя должностного лица, en: An official's name was recorded}
 ApplicantErased: {kk: Адамның деректері жойылды, ru: Данные человека стёрты, en: The person's data were erased}
-ExpertsNamed: {kk: Сарапшылар тағайындалды, ru: Назначены эксперты, en: The experts were named}
+ExpertsNamed: {kk: Сарапшылар тағайындалды, ru: Назначены эксперты, en: The experts were assigned}
 ExpertiseConcluded: {kk: Сараптама қорытындысы ұсынылды, ru: Представлено заключение экспертизы, en: The conclusion was filed}
 ExpertiseCorrected: {kk: Сараптама қорытындысы түзетілді, ru: Исправлено заключение экспертизы, en: The conclusion was corrected}
-PapersPassedOn: {kk: Құжаттар әрі қарай жіберілді, ru: Документы переданы дальше, en: The papers went on}
+PapersPassedOn: {kk: Құжаттар әрі қарай жіберілді, ru: Документы переданы дальше, en: The documents were forwarded}
 ReportCorrected: {kk: Лауазымды адамның қорытындысы түзетілді, ru: Заключение должностного лица исправлено, en: A report was corrected}
 ReportFiled: {kk: Қорытынды берілді, ru: Дано заключение, en: A report was filed}
-SittingScheduled: {kk: Отырыс тағайындалды, ru: Назначено заседание, en: The sitting was fixed}
+SittingScheduled: {kk: Отырыс тағайындалды, ru: Назначено заседание, en: The sitting was scheduled}
 SittingCancelled: {kk: Отырыс болмайды, ru: Заседание отменено, en: The sitting was cancelled}
 ApplicationScheduled: {kk: Өтінім күн тәртібіне енгізілді, ru: Заявка включена в повестку, en: The application was put on the agenda}
 ApplicationUnscheduled: {kk: Өтінім күн тәртібінен алынды, ru: Заявка снята с повестки, en: The application was taken off the agenda}
@@ -31,45 +31,45 @@ SittingHeld: {kk: Өтінім отырыста талқыланды, ru: Зая
 ApplicationDecided: {kk: Дауыс беру аяқталды, ru: Голосование завершено, en: The vote was closed}
 ApplicationDetermined: {kk: Лауазымды адам шешім қабылдады, ru: Решение принято должностным лицом, en: An official decided}
 PaymentMade: {kk: Ақша төленді, ru: Выплата произведена, en: A payment was made}
-PaymentSentBack: {kk: Банк төлемді қайтарды, ru: Банк вернул выплату, en: The bank sent the payment back}
+PaymentSentBack: {kk: Банк төлемді қайтарды, ru: Банк вернул выплату, en: The bank returned the payment}
 GrantStopped: {kk: Төлем тоқтатылды, ru: Выплаты прекращены, en: The payments were stopped}
-GrantResumed: {kk: Қате тоқтатудың күші жойылды, ru: Ошибочное прекращение отменено, en: A mistaken stop was taken back}
+GrantResumed: {kk: Қате тоқтатудың күші жойылды, ru: Ошибочное прекращение отменено, en: A mistaken stop was undone}
 ShareChanged: {kk: Тізімдегі адамның төлемі өзгерді, ru: Изменилась выплата человеку из списка, en: The payment to somebody on the list changed}
-MoneyReturned: {kk: Артық ақша қайтарылды, ru: Излишне выплаченное возвращено, en: Overpaid money came back}
-ProtocolDrawn: {kk: Хаттама ресімделді, ru: Протокол оформлен, en: The protocol was drawn}
+MoneyReturned: {kk: Артық ақша қайтарылды, ru: Излишне выплаченное возвращено, en: An overpayment was repaid}
+ProtocolDrawn: {kk: Хаттама ресімделді, ru: Протокол оформлен, en: The protocol was drawn up}
 ProtocolReopened: {kk: Хаттама түзетуге ашылды, ru: Протокол открыт для исправления, en: The protocol was reopened}
-ProtocolSigned: {kk: Хаттамаға қол қою, ru: Подпись под протоколом, en: A signer answered on the protocol}
+ProtocolSigned: {kk: Хаттамаға қол қою, ru: Подпись под протоколом, en: "A member's signature, or its absence, was recorded"}
 ProtocolApproved: {kk: Хаттама бекітілді, ru: Протокол утверждён, en: The protocol was approved}
-ContractDrawn: {kk: Шарт жасалды, ru: Договор составлен, en: The contract was drawn}
+ContractDrawn: {kk: Шарт жасалды, ru: Договор составлен, en: The contract was drawn up}
 ContractPartySigned: {kk: Бір тарап шартқа қол қойды, ru: Одна из сторон подписала договор, en: One party signed the contract}
 ContractSigned: {kk: Шартқа барлық тарап қол қойды, ru: Договор подписан всеми, en: All parties have signed the contract}
 ContractDeclined: {kk: Өтініш беруші шарттан бас тартты, ru: Заявитель отказался от договора, en: The applicant declined the contract}
 CaseClosed: {kk: Іс шартсыз жабылды, ru: Дело закрыто без договора, en: The case was closed without a contract}
-ResultPrepared: {kk: Нәтиже құжаттары дайындалды, ru: Документы о решении подготовлены, en: The papers of the decision were prepared}
+ResultPrepared: {kk: Нәтиже құжаттары дайындалды, ru: Документы о решении подготовлены, en: The decision documents were prepared}
 ResultSigned: {kk: Нәтижеге қол қойылды, ru: Результат подписан, en: The result was signed}
 ResultRegistered: {kk: Нәтиже тіркелді, ru: Результат зарегистрирован, en: The result was registered}
 ResultIssued: {kk: Нәтиже өтініш берушіге берілді, ru: Результат выдан заявителю, en: The applicant was given the result}
-ApplicantNotified: {kk: Өтініш берушіге хабарланды, ru: Заявителю сообщено, en: The applicant was told}
-ActionEscalated: {kk: Мерзімнің өткені басшыға хабарланды, ru: Руководителю сообщено о просрочке, en: The head was told that a term has passed}
-EscalationWithdrawn: {kk: Мерзім өтті деген хабар қайтарылды, ru: Сообщение о просрочке отозвано, en: That message was withdrawn}
-ActionDueSoon: {kk: Мерзім аяқталуға жақын екені ескертілді, ru: Напомнено о близком сроке, en: Somebody was reminded of a term}
+ApplicantNotified: {kk: Өтініш берушіге хабарланды, ru: Заявителю сообщено, en: The applicant was notified}
+ActionEscalated: {kk: Мерзімнің өткені басшыға хабарланды, ru: Руководителю сообщено о просрочке, en: The head was notified of a missed deadline}
+EscalationWithdrawn: {kk: Мерзім өтті деген хабар қайтарылды, ru: Сообщение о просрочке отозвано, en: The notice of a missed deadline was withdrawn}
+ActionDueSoon: {kk: Мерзім аяқталуға жақын екені ескертілді, ru: Напомнено о близком сроке, en: A deadline reminder was sent}
 NoticeDelivered: {kk: Хат пошта серверіне берілді, ru: Письмо передано почтовому серверу, en: The e-mail was handed to the mail server}
 NoticeNotDelivered: {kk: Хат жіберілмеді, ru: Письмо не удалось отправить, en: The e-mail couldn't be sent}
-ConvocationDelivered: {kk: Отырысқа шақыру жіберілді, ru: Приглашение на заседание отправлено, en: A letter about the sitting was sent}
-ConvocationNotDelivered: {kk: Отырысқа шақыру жіберілмеді, ru: Приглашение на заседание не отправлено, en: A letter about the sitting couldn't be sent}
+ConvocationDelivered: {kk: Отырысқа шақыру жіберілді, ru: Приглашение на заседание отправлено, en: An e-mail about the sitting was sent}
+ConvocationNotDelivered: {kk: Отырысқа шақыру жіберілмеді, ru: Приглашение на заседание не отправлено, en: An e-mail about the sitting couldn't be sent}
 SheetSent: {kk: Бағалау парағы органға жіберілді, ru: Оценочный лист направлен органу, en: The body was sent its sheet}
 EvaluationApproved: {kk: Бағалау бекітілді, ru: Оценка утверждена, en: The evaluation was approved}
 ApplicationWithdrawn: {kk: Өтінім кері қайтарылды, ru: Заявка отозвана, en: The application was withdrawn}
-WithdrawalDeclined: {kk: Кері қайтару кеш сұралды, ru: Отзыв запрошен слишком поздно, en: The withdrawal was asked for too late}
+WithdrawalDeclined: {kk: Кері қайтару кеш сұралды, ru: Отзыв запрошен слишком поздно, en: Withdrawal was requested too late}
 CaseSuspended: {kk: Іс тоқтатыла тұрды, ru: Дело приостановлено, en: The case was suspended}
-CaseResumed: {kk: Іс жалғасты, ru: Дело возобновлено, en: The case goes on}
-TermExtended: {kk: Мерзім ұзартылды, ru: Срок продлён, en: More time was given}
+CaseResumed: {kk: Іс жалғасты, ru: Дело возобновлено, en: The case was resumed}
+TermExtended: {kk: Мерзім ұзартылды, ru: Срок продлён, en: The time limit was extended}
 PeopleProposed: {kk: Адамдар тізімі ұсынылды, ru: Предложен список людей, en: A list of people was proposed}
-PeopleListed: {kk: Тізімнің бір бөлігі жазылды, ru: Записана часть списка, en: A part of the list was written down}
-PersonStruck: {kk: Адам тізімнен шығарылды, ru: Человек исключён из списка, en: Somebody was struck from the list}
-PeopleGranted: {kk: Тізімдегі адамдарға көмек тағайындалды, ru: Людям из списка назначена помощь, en: The people on the list were granted it}
+PeopleListed: {kk: Тізімнің бір бөлігі жазылды, ru: Записана часть списка, en: A part of the list was recorded}
+PersonStruck: {kk: Адам тізімнен шығарылды, ru: Человек исключён из списка, en: A person was removed from the list}
+PeopleGranted: {kk: Тізімдегі адамдарға көмек тағайындалды, ru: Людям из списка назначена помощь, en: The people on the list were granted the benefit}
 ListPaid: {kk: Тізім бойынша төленді, ru: По списку выплачено, en: The list was paid}
 FigureSet: {kk: Есептік көрсеткіш енгізілді, ru: Внесён расчётный показатель, en: A figure was entered}
-ActPapersPublished: {kk: Актінің өз құжат үлгілері жарияланды, ru: Опубликованы собственные бланки акта, en: An act's own papers were published}
-NewWorkDelivered: {kk: Лауазымды тұлғаға жаңа жұмыс туралы хат жіберілді, ru: Должностному лицу отправлено письмо о новых делах, en: An official was written to about new work}
+ActPapersPublished: {kk: Актінің өз құжат үлгілері жарияланды, ru: Опубликованы собственные бланки акта, en: An act's own document templates were published}
+NewWorkDelivered: {kk: Лауазымды тұлғаға жаңа жұмыс туралы хат жіберілді, ru: Должностному лицу отправлено письмо о новых делах, en: An official was e-mailed about new work}
 NewWorkNotDelivered: {kk: Жаңа жұмыс туралы хат жіберілмеді, ru: Письмо о новых делах не удалось отправить, en: The e-mail about new work couldn't be sent}

@@ -6,7 +6,7 @@ right: {kk: "{what}", ru: "{what}", en: "{what}"}
 up-to-mci: {kk: "{what} (ең көбі {count} АЕК)", ru: "{what} (до {count} МРП)", en: "{what} (up to {count} MCI)"}
 up-to-tenge: {kk: "{what} (ең көбі {count} теңге)", ru: "{what} (до {count} тенге)", en: "{what} (up to {count} tenge)"}
 renews: {kk: "{what} (№ {number} мерзімін ұзарту, алғашқы күні: {first})", ru: "{what} (продление № {number}, первый день: {first})", en: "{what} (renews {number}, first day: {first})"}
-separate: {kk: "Ешқайсысы: бұл бөлек құқық", ru: "Ничего: это отдельное право", en: "None: it is a separate right"}
+separate: {kk: "Ешқайсысы: бұл бөлек құқық", ru: "Ничего: это отдельное право", en: "None: this is a separate entitlement"}
 once: {kk: "{sum} теңге", ru: "{sum} тенге", en: "{sum} tenge"}
 again: {kk: "{sum} теңге, {every}, төлем саны: {payments}", ru: "{sum} тенге, {every}, выплат: {payments}", en: "{sum} tenge, {every}, payments: {payments}"}
 month: {kk: ай сайын, ru: каждый месяц, en: every month}

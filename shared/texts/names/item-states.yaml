@@ -6,5 +6,5 @@ taken-off: {kk: күн тәртібінен алынды, ru: снято с по
 moved: {kk: басқа отырысқа ауыстырылды, ru: перенесено на другое заседание, en: moved to another sitting}
 withdrawn: {kk: өтініш беруші қайтарып алды, ru: отозвано заявителем, en: withdrawn by the applicant}
 cancelled: {kk: отырыс болмайды, ru: заседание отменено, en: the sitting was cancelled}
-postponed: {kk: отырыс кейінге қалдырылды, ru: заседание отложено, en: the sitting was put off}
+postponed: {kk: отырыс кейінге қалдырылды, ru: заседание отложено, en: the sitting was postponed}
 no-quorum: {kk: кворум болмады, ru: не было кворума, en: there was no quorum}

@@ -1,24 +1,24 @@
 # What of a person's data an official opened, by the last word of the address that stands here.
 accounts: {kk: есептік жазба, ru: учётная запись, en: the account}
-searches: {kk: іздеу нәтижесіндегі аты-жөні, ru: имя в результатах поиска, en: the name among what a search found}
+searches: {kk: іздеу нәтижесіндегі аты-жөні, ru: имя в результатах поиска, en: the name in search results}
 applications: {kk: өтінім, ru: заявка, en: the application}
 documents: {kk: құжаттың сканы, ru: скан документа, en: a scan}
 receipt: {kk: қолхат, ru: расписка, en: the receipt}
-facts: {kk: істің барлық фактісі, ru: все факты дела, en: all facts of the case}
+facts: {kk: істің барлық фактісі, ru: все факты дела, en: all events of the case}
 expertises: {kk: сарапшылардың пікірлері, ru: мнения экспертов, en: the experts' opinions}
-conclusions: {kk: сараптама қорытындысы, ru: заключение экспертизы, en: the expertise's conclusion}
+conclusions: {kk: сараптама қорытындысы, ru: заключение экспертизы, en: the experts' conclusion}
 sittings: {kk: комиссия отырысы, ru: заседание комиссии, en: the sitting}
 protocol: {kk: хаттама, ru: протокол, en: the protocol}
 contracts: {kk: шарт, ru: договор, en: the contract}
-results: {kk: нәтиже құжаттары, ru: документы о решении, en: the papers of the decision}
+results: {kk: нәтиже құжаттары, ru: документы о решении, en: the decision documents}
 entitlements: {kk: тағайындалған көмек, ru: назначенная помощь, en: what was granted}
 pay-lists: &pay-list {kk: төлем тізімі, ru: платёжный список, en: a pay list}
 pay-list.xlsx: *pay-list
 people: &people {kk: адамдар тізімі, ru: список людей, en: the list of people}
 struck: *people
 letters: {kk: тізімдегі адамдарға хаттар, ru: письма людям из списка, en: letters to the people on the list}
-papers: &paper {kk: басып шығарылатын құжат, ru: документ для печати, en: a paper to print}
+papers: &paper {kk: басып шығарылатын құжат, ru: документ для печати, en: a printable document}
 paper: *paper
-codes: {kk: коды бойынша ашылған құжат, ru: "документ, открытый по его коду", en: a paper opened by its code}
-live: {kk: ашық беттегі өзгерістер, ru: изменения на открытой странице, en: changes on a page that stood open}
+codes: {kk: коды бойынша ашылған құжат, ru: "документ, открытый по его коду", en: a document opened by its code}
+live: {kk: ашық беттегі өзгерістер, ru: изменения на открытой странице, en: live updates on an open page}
 other: {kk: басқа деректер, ru: другие данные, en: other data}

@@ -7,7 +7,7 @@ positive: {kk: оң қорытынды, ru: положительное закл�
 negative: {kk: теріс қорытынды, ru: отрицательное заключение, en: a negative report}
 signed: {kk: қол қою, ru: подписание, en: signing}
 not-signed: {kk: қол қоймау, ru: отказ от подписи, en: not signing}
-complete: {kk: құжаттар толық, ru: документы на месте, en: all papers are there}
+complete: {kk: құжаттар толық, ru: документы на месте, en: all documents are present}
 asked: {kk: басқа органнан сұрату, ru: запрос в другой орган, en: asking another body}
-provider: {kk: уәкілетті орган қабылдады, ru: принято уполномоченным органом, en: taken by the provider}
-akim: {kk: әкім қабылдады, ru: принято акимом, en: taken by the akim}
+provider: {kk: уәкілетті орган қабылдады, ru: принято уполномоченным органом, en: received by the provider}
+akim: {kk: әкім қабылдады, ru: принято акимом, en: received by the akim}

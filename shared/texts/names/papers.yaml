@@ -10,7 +10,7 @@ notice: {kk: хабарлама, ru: уведомление, en: notice}
 signatures: {kk: қолтаңбалар парағы, ru: лист подписей, en: sheet of signatures}
 decision: {kk: шешім, ru: решение, en: decision}
 report: {kk: қорытынды, ru: заключение, en: report}
-income: {kk: табыс есебі, ru: расчёт дохода, en: reckoning of the income}
+income: {kk: табыс есебі, ru: расчёт дохода, en: income calculation}
 letters: {kk: хаттар, ru: письма, en: letters}
 pay-list: {kk: төлем тізімі, ru: платёжный список, en: pay list}
 evaluation-sheet: {kk: бағалау парағы, ru: оценочный лист, en: evaluation sheet}

@@ -1,10 +1,10 @@
 # What is told of an organisation in an evaluation: what happened, and what its facts say.
 organisation.enrolled: {kk: Ұйым енгізілді, ru: Организация внесена, en: The organisation was entered}
-organisation.described: {kk: Атауы не өңірі өзгерді, ru: Изменены название или регион, en: It was called or placed otherwise}
+organisation.described: {kk: Атауы не өңірі өзгерді, ru: Изменены название или регион, en: Its name or region was changed}
 organisation.facts-reported: {kk: Мәлімет берілді, ru: Представлены сведения, en: Facts were reported}
-organisation.fact-settled: {kk: Уәкілетті орган шешті, ru: Решил уполномоченный орган, en: The authority settled it}
-organisation.left-out: {kk: Есептен шығарылды, ru: Исключена из подсчёта, en: Left out of the count}
-organisation.counted-again: {kk: Есепке қайта алынды, ru: Снова учитывается, en: Counted again}
+organisation.fact-settled: {kk: Уәкілетті орган шешті, ru: Решил уполномоченный орган, en: The authority chose the correct fact}
+organisation.left-out: {kk: Есептен шығарылды, ru: Исключена из подсчёта, en: Excluded from the count}
+organisation.counted-again: {kk: Есепке қайта алынды, ru: Снова учитывается, en: Included again}
 known: {kk: "Қазір: {said}", ru: "Сейчас: {said}", en: "Now: {said}"}
 assumed: {kk: "болжам: {reason}", ru: "допущение: {reason}", en: "assumed: {reason}"}
 "yes": {kk: иә, ru: да, en: "yes"}

@@ -4,5 +4,5 @@ recorded: {kk: хаттамаға қол қойылып жатыр, ru: прот
 signed: {kk: хаттамаға қол қойылды, ru: протокол подписан, en: the protocol is signed}
 approved: {kk: хаттама бекітілді, ru: протокол утверждён, en: the protocol is approved}
 cancelled: {kk: болмайды, ru: отменено, en: cancelled}
-postponed: {kk: кейінге қалдырылды, ru: отложено, en: put off}
-no-quorum: {kk: кворумсыз өтпеді, ru: не состоялось без кворума, en: didn't take place for want of a quorum}
+postponed: {kk: кейінге қалдырылды, ru: отложено, en: postponed}
+no-quorum: {kk: кворумсыз өтпеді, ru: не состоялось без кворума, en: not held because there was no quorum}

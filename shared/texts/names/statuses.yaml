@@ -13,5 +13,5 @@ declined:
 closed:
   kk: Шартқа мерзімінде қол қойылмағандықтан іс жабылды
   ru: Дело закрыто, договор не подписан в срок
-  en: The case was closed, the contract wasn't signed in its term
+  en: The case was closed because the contract was not signed in time
 erased: {kk: жойылған, ru: удалено, en: erased}

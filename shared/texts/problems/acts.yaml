@@ -1,29 +1,29 @@
 no-archive:
-  title: {kk: "Файл ZIP мұрағаты емес", ru: "Файл не является архивом ZIP", en: "The file is no ZIP archive"}
+  title: {kk: "Файл ZIP мұрағаты емес", ru: "Файл не является архивом ZIP", en: "The file is not a ZIP archive"}
   fix: {kk: "Актінің қалтасын ZIP мұрағатына салып, соны жіберіңіз.", ru: "Упакуйте папку акта в архив ZIP и отправьте его.", en: "Pack the act's folder as a ZIP archive and send that."}
 locked-archive:
   title: {kk: "Мұрағат құпиясөзбен жабылған", ru: "Архив закрыт паролем", en: "The archive is locked by a password"}
-  fix: {kk: "Құпиясөзсіз қайта жасаңыз.", ru: "Упакуйте его заново без пароля.", en: "Pack it anew without one."}
+  fix: {kk: "Құпиясөзсіз қайта жасаңыз.", ru: "Упакуйте его заново без пароля.", en: "Pack it again without a password."}
 broken-archive:
-  title: {kk: "Мұрағат ашылмайды: ол бүлінген не ерекше тәсілмен сығылған", ru: "Архив не распаковывается: он повреждён или сжат особым способом", en: "The archive can't be unpacked: it is damaged, or packed in a way of its own"}
-  fix: {kk: "Қалтаны кәдімгі ZIP мұрағатына қайта салып, жіберіңіз.", ru: "Упакуйте папку заново как обычный ZIP и отправьте ещё раз.", en: "Pack the folder anew as an ordinary ZIP and send it again."}
+  title: {kk: "Мұрағат ашылмайды: ол бүлінген не ерекше тәсілмен сығылған", ru: "Архив не распаковывается: он повреждён или сжат особым способом", en: "The archive can't be unpacked: it is damaged or uses an unsupported format"}
+  fix: {kk: "Қалтаны кәдімгі ZIP мұрағатына қайта салып, жіберіңіз.", ru: "Упакуйте папку заново как обычный ZIP и отправьте ещё раз.", en: "Pack the folder again as an ordinary ZIP and send it."}
 archive-too-large:
-  title: {kk: "Мұрағатта акт үшін тым көп дерек бар", ru: "В архиве слишком много данных для акта", en: "The archive holds too much for an act"}
+  title: {kk: "Мұрағатта акт үшін тым көп дерек бар", ru: "В архиве слишком много данных для акта", en: "The archive is too large for an act"}
   detail: {kk: "Шегі: {files} файл, ашылғанда {megabytes} МБ.", ru: "Предел файлов: {files}, в распакованном виде {megabytes} МБ.", en: "The limit is {files} files, and {megabytes} MB unpacked."}
-  fix: {kk: "Мұрағатта актінің өз файлдарын ғана қалдырыңыз.", ru: "Оставьте в архиве только файлы самого акта.", en: "Leave in it the files of the act alone."}
+  fix: {kk: "Мұрағатта актінің өз файлдарын ғана қалдырыңыз.", ru: "Оставьте в архиве только файлы самого акта.", en: "Keep only the act's files in it."}
 no-act-in-archive:
   title: {kk: "Мұрағатта {file} жоқ", ru: "В архиве нет {file}", en: "There is no {file} in the archive"}
-  detail: {kk: "Ішіндегісі: {found}.", ru: "В нём есть: {found}.", en: "It holds: {found}."}
-  fix: {kk: "Бұл файл жатқан қалтаны тұтас салыңыз.", ru: "Упакуйте целиком папку, в которой лежит этот файл.", en: "Pack the whole folder in which this file lies."}
+  detail: {kk: "Ішіндегісі: {found}.", ru: "В нём есть: {found}.", en: "It contains: {found}."}
+  fix: {kk: "Бұл файл жатқан қалтаны тұтас салыңыз.", ru: "Упакуйте целиком папку, в которой лежит этот файл.", en: "Pack the whole folder that contains this file."}
 several-acts:
   title: {kk: "Мұрағатта бірнеше акт бар", ru: "В архиве несколько актов", en: "There are several acts in the archive"}
   detail: {kk: "Қалталары: {found}.", ru: "Их папки: {found}.", en: "Their folders: {found}."}
   fix: {kk: "Әрқайсысын жеке мұрағатпен жіберіңіз.", ru: "Отправьте каждый отдельным архивом.", en: "Send each in an archive of its own."}
 act-takes-too-much:
   title: {kk: "Актіні оқу тым көп жад не уақыт алады", ru: "Чтение акта занимает слишком много памяти или времени", en: "Reading the act takes too much memory or time"}
-  fix: {kk: "YAML файлдарында өзіне сілтейтін бөліктер мен үлгілерде бітпейтін циклдер бар-жоғын тексеріңіз.", ru: "Проверьте, нет ли в файлах YAML частей, которые множат сами себя, а в шаблонах бесконечных циклов.", en: "Look for parts of YAML files that multiply themselves, and for loops in templates that never end."}
+  fix: {kk: "YAML файлдарында өзіне сілтейтін бөліктер мен үлгілерде бітпейтін циклдер бар-жоғын тексеріңіз.", ru: "Проверьте, нет ли в файлах YAML частей, которые множат сами себя, а в шаблонах бесконечных циклов.", en: "Look for YAML aliases that expand without limit, and for endless loops in templates."}
 wrong-act:
-  title: {kk: "Актіде қателер бар, ештеңе жарияланбады", ru: "В акте есть ошибки, ничего не опубликовано", en: "The act has mistakes; nothing of it was published"}
+  title: {kk: "Актіде қателер бар, ештеңе жарияланбады", ru: "В акте есть ошибки, ничего не опубликовано", en: "The act has mistakes, so nothing was published"}
   detail: {kk: "Қателер саны: {problems}.", ru: "Ошибок: {problems}.", en: "Mistakes: {problems}."}
   fix: {kk: "Оларды түзетіп, мұрағатты қайта жіберіңіз.", ru: "Исправьте их и отправьте архив снова.", en: "Correct them and send the archive again."}
 in-file:
@@ -33,65 +33,65 @@ at-line:
   title: {kk: "{file}, {line}-жол: {what}", ru: "{file}, строка {line}: {what}", en: "{file}, line {line}: {what}"}
   fix: {kk: "Файлда түзетіп, мұрағатты қайта жіберіңіз.", ru: "Исправьте это в файле и отправьте архив снова.", en: "Correct it in the file and send the archive again."}
 act-of-the-product:
-  title: {kk: "{act} коды бағдарламамен бірге келетін актінікі", ru: "Код {act} принадлежит акту, который входит в программу", en: "The code {act} is that of an act that comes along with the program"}
+  title: {kk: "{act} коды бағдарламамен бірге келетін актінікі", ru: "Код {act} принадлежит акту, который входит в программу", en: "The code {act} belongs to an act that is included with the program"}
   detail: {kk: "{file}, {line}-жол.", ru: "{file}, строка {line}.", en: "{file}, line {line}."}
   fix: {kk: "Өз актіңізге басқа код беріңіз.", ru: "Дайте своему акту другой код.", en: "Give your act another code."}
 prefix-taken:
-  title: {kk: "{prefix} дегеннен басқа көрсетушінің нөмірлері басталады: {provider}", ru: "С {prefix} начинаются номера другого услугодателя: {provider}", en: "{prefix} begins the numbers of another provider: {provider}"}
+  title: {kk: "{prefix} дегеннен басқа көрсетушінің нөмірлері басталады: {provider}", ru: "С {prefix} начинаются номера другого услугодателя: {provider}", en: "The prefix {prefix} is used by another provider: {provider}"}
   detail: {kk: "{file}, {line}-жол.", ru: "{file}, строка {line}.", en: "{file}, line {line}."}
-  fix: {kk: "Басқа әріптерді таңдаңыз: әйтпесе екі өтінімнің нөмірі бірдей болар еді.", ru: "Выберите другие буквы: иначе у двух заявок был бы один номер.", en: "Choose other letters: else two applications would have one number."}
+  fix: {kk: "Басқа әріптерді таңдаңыз: әйтпесе екі өтінімнің нөмірі бірдей болар еді.", ru: "Выберите другие буквы: иначе у двух заявок был бы один номер.", en: "Choose other letters. Otherwise two applications could get the same number."}
 office-taken:
-  title: {kk: "{office} коды басқа көрсетушінің актісінде бар: {provider}", ru: "Код {office} уже есть в акте другого услугодателя: {provider}", en: "The act of another provider has the code {office} already: {provider}"}
+  title: {kk: "{office} коды басқа көрсетушінің актісінде бар: {provider}", ru: "Код {office} уже есть в акте другого услугодателя: {provider}", en: "Another provider's act already uses the code {office}: {provider}"}
   detail: {kk: "{file}, {line}-жол.", ru: "{file}, строка {line}.", en: "{file}, line {line}."}
   fix:
     kk: "Органға немесе елді мекенге басқа код беріңіз: әйтпесе оның қызметкерлері екеуінің де істерін көрер еді."
     ru: "Дайте органу или населённому пункту другой код: иначе его сотрудники видели бы дела обоих."
-    en: "Give the office or the settlement another code: else its officials would see the cases of both."
+    en: "Give the office or the settlement another code. Otherwise its officials would see the cases of both."
 letters-taken:
-  title: {kk: "Бұл әріптерден басқа көрсетушінің нөмірлері басталады: {provider}", ru: "С этих букв начинаются номера другого услугодателя: {provider}", en: "These letters begin the numbers of another provider: {provider}"}
+  title: {kk: "Бұл әріптерден басқа көрсетушінің нөмірлері басталады: {provider}", ru: "С этих букв начинаются номера другого услугодателя: {provider}", en: "This prefix is used by another provider: {provider}"}
   fix: {kk: "Басқа әріптерді таңдаңыз.", ru: "Выберите другие буквы.", en: "Choose other letters."}
 unknown-zone:
   title: {kk: "Мұндай уақыт белдеуі жоқ", ru: "Такого часового пояса нет", en: "There is no such time zone"}
   fix: {kk: "Халықаралық атауын жазыңыз: Қазақстанда бұл Asia/Almaty.", ru: "Напишите его международное имя: в Казахстане это Asia/Almaty.", en: "Write its international name: in Kazakhstan that is Asia/Almaty."}
 act-there:
-  title: {kk: "Мұндай атпен акт бар", ru: "Акт с таким именем уже есть", en: "There is an act of that name already"}
+  title: {kk: "Мұндай атпен акт бар", ru: "Акт с таким именем уже есть", en: "An act with that name already exists"}
   fix: {kk: "Басқа атау таңдаңыз, мысалы жылын қосыңыз.", ru: "Выберите другое имя, например добавьте год.", en: "Choose another name, for example with the year."}
 takes-applications-always:
-  title: {kk: "Бұл қызметке өтінім кез келген күні қабылданады", ru: "Заявки на эту услугу принимают в любой день", en: "Applications for this service are taken on any day"}
+  title: {kk: "Бұл қызметке өтінім кез келген күні қабылданады", ru: "Заявки на эту услугу принимают в любой день", en: "Applications for this service are accepted on any day"}
   fix: {kk: "Науқан жариялаудың қажеті жоқ.", ru: "Объявлять приём заявок не нужно.", en: "No call has to be announced."}
 unknown-call:
   title: {kk: "Мұндай қабылдау жарияланбаған", ru: "Такой приём заявок не объявлялся", en: "No such call was announced"}
-  fix: {kk: "Жарияланғандардың бірін таңдаңыз.", ru: "Выберите один из объявленных.", en: "Choose one of those that were."}
+  fix: {kk: "Жарияланғандардың бірін таңдаңыз.", ru: "Выберите один из объявленных.", en: "Choose one of the announced calls."}
 closes-before-it-opens:
   title: {kk: "Қабылдау ашылмай тұрып жабылады", ru: "Приём закрывается раньше, чем открывается", en: "The call closes before it opens"}
   fix: {kk: "Жабылатын уақытты кейінірек қойыңыз.", ru: "Укажите более позднее время закрытия.", en: "Give a later time for its close."}
 call-over:
   title: {kk: "Бұл уақыт өтіп кетті", ru: "Это время уже прошло", en: "That time has passed already"}
   detail: {kk: "Қазір: {now}.", ru: "Сейчас: {now}.", en: "It is now {now}."}
-  fix: {kk: "Болашақ уақытты көрсетіңіз.", ru: "Укажите время в будущем.", en: "Give a time ahead."}
+  fix: {kk: "Болашақ уақытты көрсетіңіз.", ru: "Укажите время в будущем.", en: "Give a time in the future."}
 calls-overlap:
   title: {kk: "Осы уақытта басқа қабылдау жарияланған", ru: "На это время уже объявлен другой приём", en: "Another call is announced for that time"}
   detail: {kk: "Ол {opens} ашылып, {closes} жабылады.", ru: "Он открывается {opens} и закрывается {closes}.", en: "It opens {opens} and closes {closes}."}
   fix: {kk: "Басқа күндерді таңдаңыз не сол қабылдаудың мерзімін жылжытыңыз.", ru: "Выберите другие дни или перенесите тот приём.", en: "Choose other days, or move that call."}
 provider-there:
-  title: {kk: "Бұл атау басқа қызмет берушіге тиесілі", ru: "Это имя занято другим услугодателем", en: "That name is another provider's"}
+  title: {kk: "Бұл атау басқа қызмет берушіге тиесілі", ru: "Это имя занято другим услугодателем", en: "That name belongs to another provider"}
   detail:
     kk: "Атауы тек жылымен ерекшеленетін актілердің қызмет берушісі ортақ: {provider}, нөмірлері {prefix}."
     ru: "У актов, чьи имена различаются только годом, услугодатель один: {provider}, номера {prefix}."
-    en: "Acts whose names differ by the year alone have one provider: {provider}, with numbers {prefix}."
+    en: "Acts whose names differ only by the year share one provider: {provider}, with the prefix {prefix}."
   fix:
     kk: "Сол болса, нөмірлерін солай бастаңыз; әйтпесе атауға сөз қосыңыз."
     ru: "Если это он, начните номера так же; иначе добавьте к имени слово."
-    en: "If it is that one, begin the numbers alike; else add a word to the name."
+    en: "If you mean that provider, use the same prefix. Otherwise add a word to the name."
 registered-before-adopted:
-  title: {kk: "Акт қабылданбай тұрып тіркелмейді", ru: "Акт не регистрируют раньше, чем он принят", en: "No act is registered before it is adopted"}
+  title: {kk: "Акт қабылданбай тұрып тіркелмейді", ru: "Акт не регистрируют раньше, чем он принят", en: "An act cannot be registered before it is adopted"}
   fix: {kk: "Екі күнді де тексеріңіз.", ru: "Проверьте обе даты.", en: "Check both days."}
 in-force-before-adopted:
-  title: {kk: "Акт қабылданбай тұрып қолданысқа енбейді", ru: "Акт не действует раньше, чем он принят", en: "No act is in force before it is adopted"}
+  title: {kk: "Акт қабылданбай тұрып қолданысқа енбейді", ru: "Акт не действует раньше, чем он принят", en: "An act cannot be in force before it is adopted"}
   fix: {kk: "Екі күнді де тексеріңіз.", ru: "Проверьте обе даты.", en: "Check both days."}
 wrong-unit:
   title:
     kk: "{line}-жол. Әр елді мекен бір рет, жеке жолда, үтірсіз жазылады; атауы үштен аспайды"
     ru: "Строка {line}. Каждый населённый пункт пишут один раз, в своей строке, без запятых, не больше трёх названий"
-    en: "Line {line}. Each settlement stands once, on a line of its own, without commas, with three names at most"
+    en: "Line {line}. List each settlement once, on its own line, without commas and with at most three names"
   fix: {kk: "Мысалы: Ақсуат / Аксуат.", ru: "Например: Ақсуат / Аксуат.", en: "For example: Ақсуат / Аксуат / Aksuat."}

@@ -22,14 +22,14 @@ already-done:
     ru: Посмотрите ход дела и выполните следующий открытый шаг.
     en: Look at the case and carry out the step that is open.
 not-in-this-case:
-  title: {kk: Бұл істе ондай қадам жоқ, ru: В этом деле такого шага нет, en: This case goes on without this step}
+  title: {kk: Бұл істе ондай қадам жоқ, ru: В этом деле такого шага нет, en: This step does not apply to this case}
   detail: {kk: "Қадам: {step}.", ru: "Шаг: {step}.", en: "The step is {step}."}
   fix:
     kk: Істің барысын қарап, келесі ашық қадамды орындаңыз.
     ru: Посмотрите ход дела и выполните следующий открытый шаг.
     en: Look at the case and carry out the step that is open.
 step-not-open-yet:
-  title: {kk: "Бұл қадамның кезегі әлі келген жоқ", ru: "Очередь этого шага ещё не наступила", en: "It isn't this step's turn yet"}
+  title: {kk: "Бұл қадамның кезегі әлі келген жоқ", ru: "Очередь этого шага ещё не наступила", en: "This step is not open yet"}
   detail:
     kk: "Қадам: {step}. Алдымен орындалуға тиіс: {awaited}. Қазір кезегі келгені: {expected}."
     ru: "Шаг: {step}. Сначала должно быть выполнено: {awaited}. Сейчас очередь за этим: {expected}."
@@ -37,21 +37,21 @@ step-not-open-yet:
   fix:
     kk: "Күтілген қадам орындалған болса, бір секундтан кейін қайталаңыз; әйтпесе алдымен сол қадамды орындаңыз."
     ru: "Если ожидаемый шаг уже выполнен, повторите через секунду; иначе сначала выполните его."
-    en: "If what is awaited has been done, try again in a second; otherwise do that first."
+    en: "If the earlier step has just been done, try again in a second. Otherwise do that step first."
 not-begun-yet:
-  title: {kk: "Бұл қадамның уақыты әлі келген жоқ", ru: "Время этого шага ещё не наступило", en: "The time of this step hasn't come yet"}
+  title: {kk: "Бұл қадамның уақыты әлі келген жоқ", ru: "Время этого шага ещё не наступило", en: "It is too early for this step"}
   detail: {kk: "Басталады: {begins}.", ru: "Начало: {begins}.", en: "It begins: {begins}."}
   fix: {kk: "Сол уақыттан кейін қайталаңыз.", ru: "Повторите после этого времени.", en: "Do it after that."}
 not-in-custody:
-  title: {kk: "Іс қазір басқа жерде қаралып жатыр", ru: "Дело сейчас рассматривают в другом месте", en: "The case is with somebody else now"}
+  title: {kk: "Іс қазір басқа жерде қаралып жатыр", ru: "Дело сейчас рассматривают в другом месте", en: "Another office is handling the case now"}
   detail:
     kk: "Қазір кімде: {custodian:custodians}."
     ru: "У кого оно сейчас: {custodian:custodians}."
-    en: "Who has it now: {custodian:custodians}."
+    en: "It is now with: {custodian:custodians}."
   fix:
     kk: "Шешімді солар қабылдайды; істің барысын жеке кабинеттен қараңыз."
     ru: "Решение примут там; следите за ходом дела в личном кабинете."
-    en: "They decide; follow the case in the personal cabinet."
+    en: "That office decides. Follow the case in the personal cabinet."
 no-such-step:
   title: {kk: "Рәсімде мұндай қадам жоқ", ru: "В процедуре нет такого шага", en: "The procedure has no such step"}
   fix:
@@ -63,7 +63,7 @@ far-from-now:
   detail: {kk: "Көрсетілгені: {stated}. Қазір: {now}.", ru: "Указано: {stated}. Сейчас: {now}.", en: "Given: {stated}. It is now {now}."}
   fix: {kk: Жылын тексеріңіз., ru: Проверьте год., en: Check the year.}
 in-the-future:
-  title: {kk: "Көрсетілген уақыт әлі келген жоқ", ru: "Указанное время ещё не наступило", en: "The time given hasn't come yet"}
+  title: {kk: "Көрсетілген уақыт әлі келген жоқ", ru: "Указанное время ещё не наступило", en: "The time given is in the future"}
   detail: {kk: "Көрсетілгені: {stated}. Қазір: {now}.", ru: "Указано: {stated}. Сейчас: {now}.", en: "Given: {stated}. It is now {now}."}
   fix: {kk: "Қазіргі уақыттан кеш емес уақытты көрсетіңіз.", ru: "Укажите время не позже настоящего.", en: "Give a time that isn't later than now."}
 before-its-ground:
@@ -72,34 +72,34 @@ before-its-ground:
     kk: "Көрсетілгені: {stated}. Ең ерте мүмкін уақыт: {ground}."
     ru: "Указано: {stated}. Самое раннее возможное время: {ground}."
     en: "Given: {stated}. The earliest possible time is {ground}."
-  fix: {kk: "Алдыңғы қадамнан кейінгі уақытты көрсетіңіз.", ru: "Укажите время после предыдущего шага.", en: "Give a time after the step before."}
+  fix: {kk: "Алдыңғы қадамнан кейінгі уақытты көрсетіңіз.", ru: "Укажите время после предыдущего шага.", en: "Give a time after the previous step."}
 not-provided-for:
   title:
     kk: "Қызмет тәртібі мұны көздемейді"
     ru: "Порядок оказания услуги этого не предусматривает"
     en: "The rules of the service don't provide for this"
-  detail: {kk: "Сұралғаны: {what:changes}.", ru: "Запрошено: {what:changes}.", en: "Asked for: {what:changes}."}
-  fix: {kk: "Істі бұл әрекетсіз жалғастырыңыз.", ru: "Продолжайте дело без этого действия.", en: "Go on with the case without it."}
+  detail: {kk: "Сұралғаны: {what:changes}.", ru: "Запрошено: {what:changes}.", en: "Requested: {what:changes}."}
+  fix: {kk: "Істі бұл әрекетсіз жалғастырыңыз.", ru: "Продолжайте дело без этого действия.", en: "Continue the case without it."}
 corrections-awaited:
   title: {kk: Өтініш берушінің түзетулері күтілуде, ru: Ожидаются исправления заявителя, en: The applicant's corrections are awaited}
-  detail: {kk: "Жауап беру мерзімінің соңы: {until}.", ru: "Срок ответа истекает: {until}.", en: "The term for the answer ends at {until}."}
+  detail: {kk: "Жауап беру мерзімінің соңы: {until}.", ru: "Срок ответа истекает: {until}.", en: "The deadline for the answer is {until}."}
   fix:
     kk: Жауапты немесе осы мерзімнің өтуін күтіңіз; осы уақытта мерзімдер тоқтап тұрады.
     ru: Дождитесь ответа или окончания этого срока; сроки в это время не текут.
-    en: Wait for the answer or the end of that term; no other term runs meanwhile.
+    en: Wait for the answer or for that deadline. All other time limits are paused meanwhile.
 stands-already:
   title: {kk: Өтінімді қарау тоқтатыла тұрған, ru: Рассмотрение заявки уже приостановлено, en: The case is suspended already}
   detail: {kk: "Қай уақытқа дейін: {until}.", ru: "До какого времени: {until}.", en: "It is suspended until {until}."}
   fix:
     kk: Алдымен істі жалғастырыңыз немесе осы мерзімді күтіңіз.
     ru: Сначала возобновите дело или дождитесь этого момента.
-    en: Let the case go on first, or wait until then.
+    en: Resume the case first, or wait until then.
 not-suspended:
   title: {kk: Өтінімді қарау тоқтатыла тұрған жоқ, ru: Рассмотрение заявки не приостановлено, en: The case isn't suspended}
   fix:
     kk: Жалғастыратын ештеңе жоқ; істің барысын қараңыз.
     ru: Возобновлять нечего; посмотрите ход дела.
-    en: There is nothing to let go on; look at the case.
+    en: There is nothing to resume. Check the state of the case.
 ends-before-it-begins:
   title: {kk: Тоқтата тұрудың соңы басынан бұрын, ru: Приостановление кончается раньше начала, en: The suspension ends before it begins}
   detail:
@@ -109,24 +109,24 @@ ends-before-it-begins:
   fix:
     kk: Басталуынан кейінгі уақытты көрсетіңіз.
     ru: Укажите момент позже начала.
-    en: State an instant after the beginning.
+    en: Give an end that is later than the beginning.
 not-longer:
-  title: {kk: "Мұндай мерзім беруге болмайды", ru: "Такой срок дать нельзя", en: "This term can't be given"}
-  detail: {kk: "Ең ұзақ мерзім: {most}.", ru: "Самый долгий срок: {most}.", en: "The longest term is {most}."}
+  title: {kk: "Мұндай мерзім беруге болмайды", ru: "Такой срок дать нельзя", en: "This time limit is not allowed"}
+  detail: {kk: "Ең ұзақ мерзім: {most}.", ru: "Самый долгий срок: {most}.", en: "The longest time limit is {most}."}
   fix:
     kk: "Қазіргіден ұзақ, бірақ рұқсат етілгеннен аспайтын мерзімді көрсетіңіз."
     ru: "Укажите срок дольше нынешнего, но не дольше разрешённого."
-    en: "Give a term longer than the present one and no longer than is allowed."
+    en: "Give a time limit that is longer than the current one and within the maximum."
 term-over:
-  title: {kk: Мерзім өтіп кеткен, ru: Срок уже истёк, en: The term is over already}
+  title: {kk: Мерзім өтіп кеткен, ru: Срок уже истёк, en: The deadline has already passed}
   detail: {kk: "Мерзімнің соңы: {due}.", ru: "Срок истёк: {due}.", en: "It was due at {due}."}
   fix:
     kk: Өткен мерзім ұзартылмайды; рәсімді (іс-қимылды) орындаңыз, кешіккені істің барысында көрінеді.
     ru: Истёкший срок не продлевают; выполните процедуру (действие), опоздание будет видно в ходе дела.
-    en: A term that is over isn't extended; carry the action out, the case shows that it was late.
+    en: A deadline that has passed cannot be extended. Carry out the action; the case will show that it was late.
 assigned-to-another:
-  title: {kk: Өтінім басқа орындаушыға берілген, ru: Заявка поручена другому исполнителю, en: The application was given to another executor}
+  title: {kk: Өтінім басқа орындаушыға берілген, ru: Заявка поручена другому исполнителю, en: The application is assigned to another executor}
   fix:
     kk: Орындаушыны ауыстыру үшін басшыға хабарласыңыз.
     ru: Чтобы сменить исполнителя, обратитесь к руководителю.
-    en: Ask the head to name another executor.
+    en: Ask the head to assign another executor.

@@ -11,20 +11,20 @@ seat-taken:
   fix:
     kk: Алдымен қазір сол орындағы адамды босатыңыз немесе кейінгі күнді көрсетіңіз.
     ru: Сначала освободите того, кто его занимает, или укажите более поздний день.
-    en: Relieve whoever holds it first, or give a later day.
+    en: Relieve its current holder first, or give a later day.
 appointed-already:
   title: {kk: "Бұл адам осы орынға тағайындалып қойған", ru: "Этот человек уже назначен на это место", en: "The person is appointed to this seat already"}
   detail: {kk: "Тағайындалған күні: {since}.", ru: "Назначение действует с: {since}.", en: "Appointed from {since}."}
   fix:
     kk: Басқа күн қажет болса, алдымен қазіргі тағайындауды аяқтаңыз.
     ru: Если нужен другой день, сначала завершите действующее назначение.
-    en: If another day is needed, end the present appointment first.
+    en: If another day is needed, end the current appointment first.
 not-seated:
   title: {kk: "Бұл адам бұл орында емес", ru: "Этот человек не занимает этого места", en: "The person doesn't hold this seat"}
   fix:
     kk: Органның құрамын қарап, сол орындағы адамды таңдаңыз.
     ru: Посмотрите состав органа и выберите того, кто занимает это место.
-    en: Look at the membership of the body and choose who holds the seat.
+    en: Check the members of the body and choose the person who holds the seat.
 unknown-person:
   title: {kk: "Бұл адамның есептік жазбасы жоқ", ru: "У этого человека нет учётной записи", en: "The person has no account"}
   fix:
@@ -48,7 +48,7 @@ sitting-not-ahead:
   fix:
     kk: Мүшелер алдын ала білуі үшін алдағы күн мен уақытты таңдаңыз.
     ru: Выберите день и час впереди, чтобы члены узнали о нём заранее.
-    en: Choose a day and time ahead, so that the members know before.
+    en: Choose a day and time in the future, so that the members can be notified.
 body-without-chair:
   title: {kk: "Бұл күні органның төрағасы жоқ", ru: "В этот день у органа нет председателя", en: "The body has no chair on that day"}
   fix:
@@ -63,7 +63,7 @@ rules-differ:
   fix:
     kk: Оларды бөлек отырыстарға енгізіңіз.
     ru: Разнесите их по отдельным заседаниям.
-    en: Put them before sittings of their own.
+    en: Put them on the agendas of separate sittings.
 not-on-agenda:
   title: {kk: "Өтінім бұл отырыстың күн тәртібінде жоқ", ru: "Заявки нет в повестке этого заседания", en: "The application isn't on this agenda"}
   fix:
@@ -74,14 +74,14 @@ same-sitting:
   title: {kk: "Өтінім осы отырыстың күн тәртібінде тұр", ru: "Заявка и так стоит на этом заседании", en: "The application is at this sitting already"}
   fix: {kk: "Басқа отырысты таңдаңыз.", ru: "Выберите другое заседание.", en: "Choose another sitting."}
 sitting-over:
-  title: {kk: "Бұл отырыс болмайды немесе кворумсыз аяқталды", ru: "Заседание не состоится или завершилось без кворума", en: "The sitting is off or ended without a quorum"}
+  title: {kk: "Бұл отырыс болмайды немесе кворумсыз аяқталды", ru: "Заседание не состоится или завершилось без кворума", en: "The sitting was called off or ended without a quorum"}
   fix: {kk: "Жаңа отырыс тағайындаңыз.", ru: "Назначьте новое заседание.", en: "Convene a new sitting."}
 roll-call-held:
   title: {kk: "Отырыс басталып кетті", ru: "Заседание уже началось", en: "The sitting has begun"}
   fix:
     kk: Қатысушылар қате белгіленсе, хатшы түзетеді; қаралмаған мәселені басқа отырысқа ауыстыруға болады.
     ru: Если присутствующие отмечены неверно, секретарь это исправит; нерассмотренный вопрос можно перенести на другое заседание.
-    en: The secretary can correct who is there; an undecided item can be moved to another sitting.
+    en: The secretary can correct the attendance. An undecided item can be moved to another sitting.
 
 # -- at the sitting
 sitting-not-begun:
@@ -90,10 +90,10 @@ sitting-not-begun:
   fix:
     kk: Қатысушыларды сол уақытта белгілеңіз немесе отырысты басқа күнге ауыстырыңыз.
     ru: Отметьте присутствующих в это время или перенесите заседание.
-    en: Note who is there at that time, or put the sitting off.
+    en: Call the roll at that time, or postpone the sitting.
 before-roll-call:
   title: {kk: "Көрсетілген уақытта отырыс әлі басталмаған", ru: "В указанное время заседание ещё не началось", en: "At the time given the sitting hadn't begun"}
-  detail: {kk: "Қатысушылар белгіленген уақыт: {at}.", ru: "Присутствующие отмечены: {at}.", en: "Who is there was noted on {at}."}
+  detail: {kk: "Қатысушылар белгіленген уақыт: {at}.", ru: "Присутствующие отмечены: {at}.", en: "The roll was called on {at}."}
   fix: {kk: "Одан кейінгі уақытты көрсетіңіз.", ru: "Укажите время после этого.", en: "Give a later time."}
 not-member:
   title:
@@ -106,7 +106,7 @@ no-roll-call:
   fix:
     kk: Хатшы қатысушыларды белгілегенше күтіңіз.
     ru: Дождитесь, пока секретарь отметит присутствующих.
-    en: Wait until the secretary has noted who is there.
+    en: Wait until the secretary has called the roll.
 no-quorum:
   title: {kk: "Кворум жоқ", ru: "Нет кворума", en: "There is no quorum"}
   detail:
@@ -122,13 +122,13 @@ not-discussed:
   fix:
     kk: Дауыс беру хатшы талқылауды жазғаннан кейін басталады.
     ru: Голосование начнётся, когда секретарь запишет обсуждение.
-    en: The vote begins once the secretary has noted the discussion.
+    en: Voting begins when the secretary has recorded the discussion.
 not-present:
-  title: {kk: "Бұл мүше отырысқа қатысып отырған жоқ", ru: "Этот член отсутствует на заседании", en: "The member isn't at the sitting"}
+  title: {kk: "Бұл мүше отырысқа қатысып отырған жоқ", ru: "Этот член отсутствует на заседании", en: "The member is not recorded as present"}
   fix:
     kk: Қатысып отырса, хатшыдан оны белгілеуді сұраңыз.
     ru: Если он здесь, попросите секретаря отметить его.
-    en: If the member is there after all, ask the secretary to note it.
+    en: If the member is present, ask the secretary to record it.
 recused-from-item:
   title:
     kk: Бұл мүше осы мәселе бойынша дауыс бермейді
@@ -136,13 +136,13 @@ recused-from-item:
     en: The member is recused from this item
   fix: {kk: "Басқа мәселелер бойынша дауыс беруге болады.", ru: "По другим вопросам голосовать можно.", en: "The member may vote on other items."}
 voted-already:
-  title: {kk: "Дауыс беріліп қойған", ru: "Голос уже отдан", en: "The vote has been given"}
+  title: {kk: "Дауыс беріліп қойған", ru: "Голос уже отдан", en: "This member has already voted"}
   fix:
     kk: Қате болса, хатшыға айтыңыз, ол хаттама бекітілгенше түзете алады.
     ru: Если это ошибка, скажите секретарю, до утверждения протокола он может её исправить.
-    en: If it was a slip, tell the secretary, who can correct it until the protocol is approved.
+    en: If it was a mistake, tell the secretary, who can correct it until the protocol is approved.
 abstention-not-allowed:
-  title: {kk: "Бұл органда қалыс қалуға болмайды", ru: "В этом органе нельзя воздержаться", en: "Nobody abstains in this body"}
+  title: {kk: "Бұл органда қалыс қалуға болмайды", ru: "В этом органе нельзя воздержаться", en: "Abstaining is not allowed in this body"}
   fix: {kk: "Жақтап немесе қарсы дауыс беріңіз.", ru: "Голосуйте за или против.", en: "Vote for or against."}
 item-decided:
   title: {kk: "Бұл мәселе шешіліп қойған", ru: "Этот вопрос уже решён", en: "This item is decided"}
@@ -156,7 +156,7 @@ votes-missing:
   fix:
     kk: Дауыстарды күтіңіз немесе кімнің дауыс бермейтінін белгілеңіз, олар қалыс қалған болып саналады.
     ru: Дождитесь их или отметьте, кто не голосует; они считаются воздержавшимися.
-    en: Wait for them, or mark who doesn't vote; they count as abstaining.
+    en: Wait for them, or mark the members who do not vote. They count as abstaining.
 conclusion-changed:
   title: {kk: "Талқылаудан кейін сарапшылар қорытындысын түзетті", ru: "После обсуждения эксперты исправили заключение", en: "The experts corrected their conclusion after the discussion"}
   fix:
@@ -175,11 +175,11 @@ reasons-needed:
   title:
     kk: Түзету шешімді өзгертеді, жаңа негіздеме қажет
     ru: Исправление меняет решение, нужно новое обоснование
-    en: The correction turns the decision round and needs new reasons
+    en: The correction reverses the decision and needs new reasons
   fix:
     kk: Шешімнің неге енді басқаша екенін жазыңыз, өтініш беруші осы мәтінді оқиды.
     ru: Напишите, почему решение теперь другое; заявитель прочтёт этот текст.
-    en: Write why the decision is another one now; the applicant reads these words.
+    en: Explain why the decision has changed. The applicant reads this text.
 items-undecided:
   title: {kk: "Шешілмеген мәселелер бар", ru: "Есть нерешённые вопросы", en: "There are undecided items"}
   detail: {kk: "Қалғаны: {undecided}.", ru: "Осталось: {undecided}.", en: "Left: {undecided}."}
@@ -192,13 +192,13 @@ nothing-decided:
   fix:
     kk: Хаттама кемінде бір шешім болғанда ресімделеді.
     ru: Протокол оформляется, когда есть хотя бы одно решение.
-    en: A protocol is drawn once there is a decision.
+    en: A protocol can be drawn up only after a decision.
 no-protocol:
   title: {kk: "Хаттама әлі ресімделмеген", ru: "Протокол ещё не оформлен", en: "There is no protocol yet"}
   fix:
     kk: Хатшы хаттаманы ресімдегенше күтіңіз; түзетуден кейін ол қайта ресімделеді.
     ru: Дождитесь, пока секретарь его оформит; после исправления он оформляется заново.
-    en: Wait until the secretary draws it; after a correction it is drawn anew.
+    en: Wait until the secretary draws it up. After a correction it is drawn up again.
 protocol-text-changed:
   title: {kk: "Хаттама мәтіні өзгерген", ru: "Текст протокола изменился", en: "The protocol's text has changed"}
   fix:
@@ -210,7 +210,7 @@ not-signer:
   fix:
     kk: Оған мүшелер қол қояды, соңынан отырысқа төрағалық еткен адам бекітеді.
     ru: Его подписывают члены органа, последним утверждает председательствовавший.
-    en: The members sign it, and whoever presided approves it last.
+    en: The members sign it, and the presiding member approves it last.
 signed-already:
   title: {kk: "Бұл мүше қол қойып қойған", ru: "Этот член уже подписал протокол", en: "The member has signed"}
   fix: {kk: "Ештеңе белгілеудің қажеті жоқ.", ru: "Ничего отмечать не нужно.", en: "Nothing needs to be recorded."}
@@ -220,16 +220,16 @@ signatures-missing:
   fix:
     kk: Оларды күтіңіз; кім қол қоймайтынын хатшы себебімен белгілейді.
     ru: Дождитесь их; кто не подпишет, того секретарь отметит с причиной.
-    en: Wait for them; the secretary records who won't sign, and why.
+    en: Wait for them. If a member will not sign, the secretary records that with the reason.
 not-presiding:
   title:
     kk: Хаттаманы отырысқа төрағалық еткен адам бекітеді
     ru: Протокол утверждает председательствовавший на заседании
-    en: The protocol is approved by whoever presided
+    en: Only the member who presided can approve the protocol
   fix:
     kk: Оның аты хаттамада жазылған.
     ru: Его имя есть в протоколе.
-    en: The protocol has the name.
+    en: The protocol names the presiding member.
 protocol-final:
   title: {kk: "Хаттама бекітілген", ru: "Протокол утверждён", en: "The protocol is approved"}
   fix:
@@ -245,11 +245,11 @@ not-party:
     ru: Откройте договор и посмотрите, кто его подписывает.
     en: Open the contract to see who signs it.
 signs-for-another:
-  title: {kk: "Басқа тарап үшін қол қойылмайды", ru: "За другую сторону не подписывают", en: "Nobody signs for another party"}
+  title: {kk: "Басқа тарап үшін қол қойылмайды", ru: "За другую сторону не подписывают", en: "You cannot sign for another party"}
   fix:
     kk: Бұл тараптың өкілі өз есептік жазбасымен кіріп, өзі қол қояды.
     ru: Пусть представитель этой стороны войдёт под своей учётной записью и подпишет сам.
-    en: That party signs itself, logged in with an account of its own.
+    en: That party must log in with their own account and sign.
 not-on-paper:
   title:
     kk: Өтінім қағаз түрінде берілмеген
@@ -270,12 +270,12 @@ contract-in-force:
   fix:
     kk: Барлық тарап қол қойған шарттан мұнда бас тартуға немесе оны жабуға болмайды.
     ru: Подписанный всеми сторонами договор здесь нельзя отклонить или закрыть.
-    en: Signed by all parties, it can't be declined or closed here.
+    en: All parties have signed it, so it can't be declined or closed here.
 contract-over:
   title: {kk: "Шарттан бас тартылған немесе іс жабылған", ru: "От договора отказались, или дело закрыто", en: "The contract was declined or the case closed"}
   fix: {kk: "Істің немен аяқталғанын оның бетінен қараңыз.", ru: "Чем кончилось дело, видно на его странице.", en: "The page of the case says how it ended."}
 term-not-over:
-  title: {kk: "Қол қою мерзімі әлі аяқталған жоқ", ru: "Срок подписания ещё не истёк", en: "The term for signing isn't over"}
+  title: {kk: "Қол қою мерзімі әлі аяқталған жоқ", ru: "Срок подписания ещё не истёк", en: "The deadline for signing has not passed"}
   detail: {kk: "Мерзімі: {due}.", ru: "Срок: {due}.", en: "Due: {due}."}
   fix:
     kk: Істі осы мерзім өткеннен кейін ғана жабуға болады.
@@ -284,30 +284,30 @@ term-not-over:
 
 # -- results
 no-result-yet:
-  title: {kk: "Шешім құжаттары әлі дайын емес", ru: "Документы о решении ещё не готовы", en: "The papers of the decision aren't there yet"}
+  title: {kk: "Шешім құжаттары әлі дайын емес", ru: "Документы о решении ещё не готовы", en: "The decision documents are not ready yet"}
   fix:
     kk: Құжаттар дайындалып, берілгенше күтіңіз.
     ru: Дождитесь, пока документы будут подготовлены и выданы.
     en: Wait until they have been prepared and issued.
 papers-changed:
-  title: {kk: "Құжаттар содан бері өзгерген", ru: "Документы с тех пор изменились", en: "The papers have changed since"}
+  title: {kk: "Құжаттар содан бері өзгерген", ru: "Документы с тех пор изменились", en: "The documents have changed"}
   fix:
     kk: Құжаттарды қайта оқып, жаңа мәтініне қол қойыңыз.
     ru: Прочитайте документы заново и подпишите их новый текст.
-    en: Read the papers again and sign their new text.
+    en: Read the documents again and sign the new text.
 unknown-help:
-  title: {kk: Бұл қызмет ондай көмек бермейді, ru: Эта услуга такой помощи не даёт, en: This service doesn't give that}
+  title: {kk: Бұл қызмет ондай көмек бермейді, ru: Эта услуга такой помощи не даёт, en: This service does not provide that benefit}
   fix: {kk: Тізімнен таңдаңыз., ru: Выберите из списка., en: Choose one from the list.}
 amount-missing:
-  title: {kk: Мөлшері көрсетілмеген, ru: Не указан размер, en: How much it is has to be said}
+  title: {kk: Мөлшері көрсетілмеген, ru: Не указан размер, en: The amount is missing}
   detail: {kk: "Ең көбі: {most}.", ru: "Не больше: {most}.", en: "At most {most}."}
-  fix: {kk: Мөлшерін жазыңыз., ru: Укажите размер., en: Say how much it is.}
+  fix: {kk: Мөлшерін жазыңыз., ru: Укажите размер., en: Enter the amount.}
 more-than-allowed:
   title: {kk: Рұқсат етілгеннен көп, ru: "Больше, чем допускают правила", en: More than the rules allow}
   detail: {kk: "Ең көбі: {most}.", ru: "Не больше: {most}.", en: "At most {most}."}
-  fix: {kk: Мөлшерін азайтыңыз., ru: Уменьшите размер., en: Lower it.}
+  fix: {kk: Мөлшерін азайтыңыз., ru: Уменьшите размер., en: Lower the amount.}
 amount-printed:
-  title: {kk: Мөлшері қағиданың өзінде жазылған, ru: Размер напечатан в самих правилах, en: The rules themselves say how much}
+  title: {kk: Мөлшері қағиданың өзінде жазылған, ru: Размер напечатан в самих правилах, en: The amount is fixed by the rules}
   detail: {kk: "Мөлшері: {count}.", ru: "Размер: {count}.", en: "It is {count}."}
   fix: {kk: Өрісті бос қалдырыңыз., ru: Оставьте поле пустым., en: Leave the field empty.}
 nothing-proposed:
@@ -315,7 +315,7 @@ nothing-proposed:
   fix:
     kk: Алдымен хатшы көмектің түрі мен мөлшерін жазады, содан кейін дауыс беріледі.
     ru: Сначала секретарь записывает вид и размер помощи, потом голосуют.
-    en: The secretary first enters what is to be given; then the members vote.
+    en: The secretary first proposes the benefit. Then the members vote.
 proposed-before:
   title: {kk: Ұсынысқа дауыс беріліп қойған, ru: За предложение уже голосуют, en: Members have voted on the proposal}
   fix:
@@ -329,12 +329,12 @@ found-unneeded:
     ru: Откажите на основании заключения комиссии.
     en: Refuse it on the commission's conclusion.
 given-already:
-  title: {kk: Бұл көмек осы жылы берілген, ru: Такая помощь в этом году уже оказана, en: The same was given this year already}
-  detail: {kk: "Көмек: {what}. Өтінім нөмірі: {number}.", ru: "Помощь: {what}. Номер заявки: {number}.", en: "What was given: {what}. In application {number}."}
+  title: {kk: Бұл көмек осы жылы берілген, ru: Такая помощь в этом году уже оказана, en: The same benefit was already granted this year}
+  detail: {kk: "Көмек: {what}. Өтінім нөмірі: {number}.", ru: "Помощь: {what}. Номер заявки: {number}.", en: "Benefit: {what}. In application {number}."}
   fix:
     kk: Осы негізбен бас тартыңыз; көмекті келесі жылы қайта сұрауға болады.
     ru: Откажите на этом основании; в следующем году помощь можно попросить снова.
-    en: Refuse it on that ground; it can be asked for again next year.
+    en: Refuse it on that ground. The applicant can apply again next year.
 no-budget:
   title: {kk: Бұл жылдың бюджеті енгізілмеген, ru: Бюджет этого года не внесён, en: There is no budget for this year yet}
   detail: {kk: "Жылы: {year}.", ru: "Год: {year}.", en: "The year: {year}."}
@@ -343,7 +343,7 @@ no-budget:
     ru: Сначала внесите сумму, утверждённую на год.
     en: First enter the sum approved for the year.
 budget-spent:
-  title: {kk: Бюджетте мұндай қаражат қалмаған, ru: В бюджете столько не осталось, en: The budget hasn't that much left}
+  title: {kk: Бюджетте мұндай қаражат қалмаған, ru: В бюджете столько не осталось, en: Not enough of the budget is left}
   detail: {kk: "{year} ж. қалғаны: {left:money} теңге. Керегі: {needed:money} теңге.", ru: "Остаток {year} г.: {left:money} тенге. Нужно: {needed:money} тенге.", en: "Left for {year}: {left:money} tenge. Needed: {needed:money} tenge."}
   fix:
     kk: Бюджет толықтырылғанша күтіңіз; іс ашық қалады.
@@ -357,8 +357,8 @@ nothing-due:
   title: {kk: Қазір төлейтін ештеңе жоқ, ru: Сейчас нечего выплачивать, en: Nothing is due now}
   fix: {kk: Келесі айды күтіңіз., ru: Дождитесь следующего месяца., en: Wait for the next month.}
 not-told-yet:
-  title: {kk: Өтініш берушіге шешім әлі хабарланған жоқ, ru: Заявителю ещё не сообщили о решении, en: The applicant hasn't been told of the decision yet}
-  fix: {kk: "Алдымен оған хабарлау керек. Жаңа ғана хабарланса, сәлден соң қайталаңыз.", ru: "Сначала его нужно уведомить. Если это только что сделано, повторите чуть позже.", en: "They have to be told first. If that was done just now, try again in a moment."}
+  title: {kk: Өтініш берушіге шешім әлі хабарланған жоқ, ru: Заявителю ещё не сообщили о решении, en: The applicant has not been notified of the decision yet}
+  fix: {kk: "Алдымен оған хабарлау керек. Жаңа ғана хабарланса, сәлден соң қайталаңыз.", ru: "Сначала его нужно уведомить. Если это только что сделано, повторите чуть позже.", en: "Notify the applicant first. If that was done just now, try again in a moment."}
 never-paid:
   title: {kk: Бұл ай үшін төлем жасалмаған, ru: За этот месяц не платили, en: Nothing was paid for this month}
   fix: {kk: Басқа айды таңдаңыз., ru: Выберите другой месяц., en: Choose another month.}
@@ -370,11 +370,11 @@ nothing-to-stop:
   title: {kk: Ол күні тоқтататын ештеңе қалмайды, ru: К этому дню прекращать уже нечего, en: By that day nothing is left to stop}
   fix: {kk: Күнді тексеріңіз., ru: Проверьте день., en: Check the day.}
 returned-too-much:
-  title: {kk: Артық төленгені бұдан аз, ru: Излишне выплачено меньше, en: Less than that was overpaid}
+  title: {kk: Артық төленгені бұдан аз, ru: Излишне выплачено меньше, en: The repayment is larger than the amount owed}
   detail: {kk: "Қайтарылуға тиісі: {owed:money} теңге.", ru: "Осталось вернуть: {owed:money} тенге.", en: "Still owed: {owed:money} tenge."}
   fix: {kk: Соманы тексеріңіз., ru: Проверьте сумму., en: Check the sum.}
 still-giving:
-  title: {kk: Тізім әлі өңделіп жатыр, ru: Список ещё обрабатывается, en: The list is still being worked through}
+  title: {kk: Тізім әлі өңделіп жатыр, ru: Список ещё обрабатывается, en: The list is still being processed}
   fix: {kk: Бір минуттан кейін қайталаңыз., ru: Повторите через минуту., en: Try again in a minute.}
 nobody-left:
   title: {kk: Тізімде ешкім қалмаған, ru: В списке никого не осталось, en: Nobody is left on the list}

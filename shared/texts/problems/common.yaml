@@ -35,17 +35,17 @@ stale:
   title:
     kk: "Жазба сіз оқығаннан кейін өзгерді"
     ru: "Запись изменилась после того, как вы её прочли"
-    en: "The record has changed since you read it"
+    en: "The record has changed since you opened it"
   detail: {kk: "Қазіргі нұсқасы: {current}.", ru: "Текущая версия: {current}.", en: "Its version is now {current}."}
   fix:
     kk: "Бетті жаңартып, өзгерістерді қараңыз, содан кейін шешіміңізді қайта беріңіз."
     ru: "Обновите страницу, посмотрите, что изменилось, и примите решение заново."
-    en: "Open the page anew, see what has changed, and decide again."
+    en: "Reload the page, check what has changed, and decide again."
 bad-version:
   title:
     kk: If-Match тақырыбында нұсқа жоқ
     ru: В заголовке If-Match нет версии
-    en: The If-Match header holds no version
+    en: The If-Match header does not contain a version
   fix:
     kk: ETag тақырыбындағы мәнді тырнақшасымен бірге қайтарыңыз, мысалы "7", немесе If-Match тақырыбын жібермеңіз.
     ru: Верните значение заголовка ETag вместе с кавычками, например "7", или не передавайте If-Match.
@@ -54,11 +54,11 @@ not-to-be-tried:
   title:
     kk: Бұл әрекетті сынап көруге болмайды
     ru: Это действие нельзя выполнить на пробу
-    en: This can't be done as a trial
+    en: This request does not support a dry run
   fix:
     kk: Сұрауды Reglament-Trial тақырыбынсыз жіберіңіз, сонда ол шынымен орындалады.
     ru: Отправьте запрос без заголовка Reglament-Trial, тогда действие будет выполнено на самом деле.
-    en: Send the request without the Reglament-Trial header, and it is done in earnest.
+    en: Send the request without the Reglament-Trial header to carry it out.
 key-needed:
   title:
     kk: Команданың Idempotency-Key кілті жоқ
@@ -108,25 +108,25 @@ replaced:
   title:
     kk: Бұл құжат түзетілді, оның орнына {day} күні жаңасы жасалды
     ru: "Этот документ исправлен: {day} вместо него составлен новый"
-    en: This document was corrected, and a new one was drawn on {day}
+    en: This document was corrected, and a new one was issued on {day}
   fix:
     kk: Жаңа құжатты оны бергендерден сұраңыз; оның өз коды бар.
     ru: Попросите новый документ у тех, кто его выдал; у него свой код.
-    en: Ask for the new one where you got this; it has a code of its own.
+    en: Ask for the new document where you got this one. It has its own code.
 never-completed:
   title:
     kk: Бұл шарт жасалған жоқ
     ru: Этот договор не был заключён
-    en: This contract never came about
+    en: This contract was never concluded
   fix:
     kk: Өтініш беруші одан бас тартты немесе оған мерзімінде қол қойылмады. Мұндай қағазға сенбеңіз.
     ru: Заявитель от него отказался, или его не подписали в срок. Не полагайтесь на такую бумагу.
-    en: The applicant declined it, or it wasn't signed in time. Don't rely on such a paper.
+    en: The applicant declined it, or it wasn't signed in time. Don't rely on this document.
 not-open-yet:
-  title: {kk: "Бұл қадамға қажет мәліметтер әлі жолда", ru: "Сведения для этого шага ещё в пути", en: "What this step needs is still on its way"}
+  title: {kk: "Бұл қадамға қажет мәліметтер әлі жолда", ru: "Сведения для этого шага ещё в пути", en: "The data for this step has not arrived yet"}
   fix: {kk: "Бірнеше секундтан кейін қайталаңыз.", ru: "Повторите через несколько секунд.", en: "Try again in a few seconds."}
 too-large:
-  title: {kk: "Жіберілген мәлімет тым үлкен", ru: "Отправлено слишком много данных", en: "Too much was sent at once"}
+  title: {kk: "Жіберілген мәлімет тым үлкен", ru: "Отправлено слишком много данных", en: "The request is too large"}
   detail: {kk: "Ең үлкен көлем: {megabytes} МБ.", ru: "Наибольший объём: {megabytes} МБ.", en: "At most {megabytes} MB can be sent."}
   fix:
     kk: "Файлды кішірейтіңіз немесе бірнеше құжатқа бөліңіз."
@@ -134,7 +134,7 @@ too-large:
     en: "Make the file smaller or split it into several documents."
 invalid-input:
   title: {kk: "Кейбір жерлері дұрыс толтырылмаған", ru: "Не всё заполнено верно", en: "Something isn't filled in correctly"}
-  fix: {kk: "Белгіленген жерлерді түзетіңіз.", ru: "Исправьте отмеченные места.", en: "Correct the places that are marked."}
+  fix: {kk: "Белгіленген жерлерді түзетіңіз.", ru: "Исправьте отмеченные места.", en: "Correct the marked fields."}
 malformed:
   title:
     kk: Сұрауды оқу мүмкін болмады
@@ -148,20 +148,20 @@ other-media-type:
   title:
     kk: Мазмұн басқа пішімде келді
     ru: Содержание пришло в другом формате
-    en: The body came as another type
+    en: The request body has the wrong media type
   detail:
     kk: "Күтілетін пішім: {expected}."
     ru: "Ожидается формат: {expected}."
-    en: "What is taken here is {expected}."
+    en: "Expected: {expected}."
   fix:
     kk: Мазмұнды осы пішімде жіберіп, пішімді сұраудың тақырыбында көрсетіңіз.
     ru: Отправьте содержание в этом формате и назовите формат в заголовке запроса.
-    en: Send the body in this type, and name the type in the header of the request.
+    en: Send the body in this type, and name the type in the Content-Type header.
 upgrade-needed:
   title:
     kk: Бұл мекенжай тек WebSocket арқылы жауап береді
     ru: Этот адрес отвечает только по WebSocket
-    en: This address answers over a WebSocket alone
+    en: This address accepts only WebSocket connections
   fix:
     kk: Осы мекенжаймен WebSocket байланысын ашыңыз.
     ru: Откройте соединение WebSocket с этим адресом.
@@ -188,20 +188,20 @@ method-not-allowed:
   title:
     kk: Бұл мекенжай мұндай әдісті қабылдамайды
     ru: Этот адрес не принимает такой метод
-    en: This address doesn't take that method
+    en: This address doesn't support that method
   fix:
     kk: Allow тақырыбында көрсетілген әдістердің бірін қолданыңыз.
     ru: Используйте один из методов, указанных в заголовке Allow.
     en: Use one of the methods in the Allow header.
 too-many-requests:
-  title: {kk: "Әрекеттер тым жиі қайталанып жатыр", ru: "Слишком много попыток подряд", en: "Too many tries in a row"}
+  title: {kk: "Әрекеттер тым жиі қайталанып жатыр", ru: "Слишком много попыток подряд", en: "Too many attempts in a row"}
   fix: {kk: "Бір минут күтіп, қайталаңыз.", ru: "Подождите минуту и повторите.", en: "Wait a minute, then try again."}
 overloaded:
   title: {kk: "Қазір жүйеде адам тым көп", ru: "Сейчас в системе слишком много людей", en: "The system is very busy just now"}
   fix:
     kk: "Ештеңе басталған жоқ. Бірнеше секундтан кейін қайталаңыз."
     ru: "Ничего не было начато. Повторите через несколько секунд."
-    en: "Nothing was begun. Try again in a few seconds."
+    en: "Nothing was done. Try again in a few seconds."
 restored-behind:
   title:
     kk: "Жүйенің бұл бөлігі сақтық көшірмеден қалпына келтіріліп жатыр"
@@ -211,17 +211,17 @@ restored-behind:
   fix:
     kk: "Операторға хабарлаңыз; қалпына келтірілгенше мұнда ештеңе өзгертілмейді."
     ru: "Сообщите оператору; до окончания восстановления здесь ничего нельзя изменить."
-    en: "Tell the operator; nothing can be changed here until it is whole again."
+    en: "Tell the operator. Nothing can be changed here until the restore is complete."
 internal-error:
-  title: {kk: "Жүйеде күтпеген қате болды", ru: "В системе произошла непредвиденная ошибка", en: "Something unforeseen went wrong on our side"}
+  title: {kk: "Жүйеде күтпеген қате болды", ru: "В системе произошла непредвиденная ошибка", en: "An unexpected error occurred on our side"}
   detail:
     kk: "Операторға айтатын белгі: {correlation}."
     ru: "Обозначение для оператора: {correlation}."
-    en: "Mark for the operator: {correlation}."
+    en: "Reference for the operator: {correlation}."
   fix:
     kk: "Қайталап көріңіз: әрекет екі рет орындалмайды. Қате қайталанса, операторға осы белгіні айтыңыз."
     ru: "Попробуйте ещё раз: дважды действие не выполнится. Если ошибка повторится, назовите оператору это обозначение."
-    en: "Try again: it won't be done twice. If it fails again, tell the operator this mark."
+    en: "Try again: it won't be done twice. If it fails again, give the operator this reference."
 unavailable:
   title: {kk: "Жүйе уақытша қолжетімсіз", ru: "Система временно недоступна", en: "The system is unavailable for the moment"}
   fix:
@@ -229,14 +229,14 @@ unavailable:
     ru: "Повторите через несколько секунд: дважды действие не выполнится."
     en: "Try again in a few seconds: it won't be done twice."
 bad-after:
-  title: {kk: after параметрі жарамсыз, ru: Неверный параметр after, en: The parameter after is wrong}
+  title: {kk: after параметрі жарамсыз, ru: Неверный параметр after, en: The parameter “after” is invalid}
   fix:
     kk: Әрекетке берілген жауаптағы after мәнін өзгертпей жіберіңіз.
     ru: Передайте значение after из ответа на команду без изменений.
-    en: Send the value of after from a command's answer unchanged.
+    en: Send the value of “after” from a command's response unchanged.
 unknown-view:
   title: {kk: "Мұндай оқу үлгісі жоқ", ru: "Такой модели чтения нет", en: "There is no such read model"}
-  detail: {kk: "Барлары: {known}.", ru: "Есть: {known}.", en: "There are: {known}."}
+  detail: {kk: "Барлары: {known}.", ru: "Есть: {known}.", en: "Available: {known}."}
   fix: {kk: "Осылардың бірін атаңыз.", ru: "Назовите одну из них.", en: "Name one of them."}
 missing-figure:
   title: {kk: Есептік көрсеткіш белгісіз, ru: Расчётный показатель неизвестен, en: A figure isn't known yet}

@@ -2,7 +2,7 @@ signature-broken:
   title:
     kk: Қолтаңба бұл мәтінге сәйкес келмейді
     ru: Подпись не подходит к этому тексту
-    en: The signature doesn't fit this text
+    en: The signature doesn't match this text
   fix:
     kk: Бетті қайта ашып, тағы бір рет қол қойыңыз.
     ru: Откройте страницу заново и подпишите ещё раз.
@@ -59,7 +59,7 @@ revocation-unknown:
   fix:
     kk: "Сіздің кілтіңіз дұрыс болуы мүмкін: он минуттан кейін қайта көріңіз."
     ru: "С вашим ключом, возможно, всё в порядке: попробуйте через десять минут."
-    en: "Your key may well be in order: try again in ten minutes."
+    en: "Your key may be valid. Try again in ten minutes."
 certificate-not-for-signing:
   title:
     kk: Бұл куәлік қол қоюға құқық бермейді
@@ -68,12 +68,12 @@ certificate-not-for-signing:
   fix:
     kk: Қол қоюға арналған кілтті таңдаңыз; ұйым атынан оның басшысы немесе қол қою құқығы бар қызметкер қол қояды.
     ru: Выберите ключ для подписи; за организацию подписывает руководитель или сотрудник с правом подписи.
-    en: Choose a key for signing; for an organisation its head signs, or an employee with the right to sign.
+    en: Choose a signing key. For an organisation, its head or an employee with the right to sign must sign.
 other-iin:
   title:
     kk: Бұл куәлік басқа адамдікі
     ru: Это сертификат другого человека
-    en: The certificate is somebody else's
+    en: The certificate belongs to somebody else
   fix:
     kk: Осында кіретін ЖСН немесе БСН-ге берілген кілтпен қол қойыңыз.
     ru: Подпишите ключом, выданным на тот ИИН или БИН, с которым вы входите.
@@ -82,7 +82,7 @@ other-bin:
   title:
     kk: Бұл куәлік басқа ұйымдікі
     ru: Это сертификат другой организации
-    en: The certificate is another organisation's
+    en: The certificate belongs to another organisation
   detail:
     kk: "Қажетті БСН: {bin}."
     ru: "Нужен БИН {bin}."
@@ -104,7 +104,7 @@ signature-not-taken:
   title:
     kk: Мұнда ЭЦҚ қабылданбайды
     ru: ЭЦП здесь не принимается
-    en: No electronic signatures are taken here
+    en: Electronic signatures are not accepted here
   fix:
     kk: Тіркелгіңізбен растаңыз.
     ru: Подтвердите своей учётной записью.

@@ -38,7 +38,7 @@ challenge-over:
   title:
     kk: Кіруге рұқсат уақыты өтіп кетті
     ru: Время на вход вышло
-    en: The time for this log-in is over
+    en: This login attempt has expired
   fix:
     kk: "Батырманы қайта басып, екі минут ішінде қол қойыңыз."
     ru: "Нажмите кнопку ещё раз и подпишите в течение двух минут."
@@ -47,7 +47,7 @@ token-expired:
   title:
     kk: Сеанс уақыты аяқталды
     ru: Время сеанса истекло
-    en: The session is over
+    en: The session has expired
   fix:
     kk: Жүйеге қайта кіріңіз.
     ru: Войдите в систему заново.
@@ -65,7 +65,7 @@ wrong-role:
   title:
     kk: Бұл әрекет басқа рөлге арналған
     ru: Это действие для другой роли
-    en: This is for another role
+    en: This action needs another role
   detail:
     kk: "Қажетті рөлдер: {roles:roles}."
     ru: "Нужные роли: {roles:roles}."
@@ -96,16 +96,16 @@ not-your-body:
     en: Ask somebody who belongs to that body.
 unknown-provider:
   title: {kk: "Мұндай көрсетілетін қызметті беруші жоқ", ru: "Такого услугодателя нет", en: "There is no such provider"}
-  detail: {kk: "Бар көрсетілетін қызметті берушілер: {known}.", ru: "Есть услугодатели: {known}.", en: "There are: {known}."}
+  detail: {kk: "Бар көрсетілетін қызметті берушілер: {known}.", ru: "Есть услугодатели: {known}.", en: "Available: {known}."}
   fix:
     kk: Осылардың бірін таңдаңыз. Жаңа көрсетілетін қызметті беруші оның қызметтерімен бірге пайда болады.
     ru: Выберите одного из них. Новый услугодатель появляется вместе со своими услугами.
-    en: Choose one of them. A new provider comes with the services that it gives.
+    en: Choose one of them. A new provider is added by publishing an act with its services.
 provider-missing:
   title:
     kk: Бұл рөл белгілі бір көрсетілетін қызметті беруші үшін беріледі
     ru: Эту роль дают для определённого услугодателя
-    en: This role is held for a provider
+    en: This role needs a provider
   detail: {kk: "Рөл: {role:roles}.", ru: "Роль: {role:roles}.", en: "The role: {role:roles}."}
   fix: {kk: "Көрсетілетін қызметті берушіні де атаңыз.", ru: "Назовите и услугодателя.", en: "Name the provider too."}
 unknown-kind-of-body:
@@ -113,13 +113,13 @@ unknown-kind-of-body:
     kk: Бұл көрсетілетін қызметті берушіде мұндай орган шешім қабылдамайды
     ru: У этого услугодателя такой орган решений не принимает
     en: No such body decides for this provider
-  detail: {kk: "Шешім қабылдайтындар: {known}.", ru: "Решения принимают: {known}.", en: "Those that do: {known}."}
+  detail: {kk: "Шешім қабылдайтындар: {known}.", ru: "Решения принимают: {known}.", en: "Its deciding bodies: {known}."}
   fix: {kk: "Осылардың бірін таңдаңыз.", ru: "Выберите один из них.", en: "Choose one of them."}
 own-role:
   title:
     kk: Оператор рөлін өзіңізден ала алмайсыз
     ru: Нельзя забрать роль оператора у самого себя
-    en: You can't take the operator's role from yourself
+    en: You can't remove your own operator role
   fix:
     kk: Мұны басқа оператор жасайды.
     ru: Это может сделать другой оператор.
@@ -129,5 +129,5 @@ password-guessable:
   detail:
     kk: Тек цифрлар, қатар тұрған пернелер, қайталау және «құпиясөз» сияқты сөздер жарамайды.
     ru: Не подходят одни цифры, клавиши подряд, повторы и слова вроде «пароль».
-    en: Digits alone, keys in a row, repetitions and words like “password” won't do.
-  fix: {kk: Өзара байланыссыз бірнеше сөз алыңыз., ru: Возьмите несколько не связанных между собой слов., en: Take a few unrelated words.}
+    en: Digits only, keyboard sequences, repetitions and words like “password” are not accepted.
+  fix: {kk: Өзара байланыссыз бірнеше сөз алыңыз., ru: Возьмите несколько не связанных между собой слов., en: Use a few unrelated words.}

@@ -3,28 +3,28 @@ unknown-format:
   fix:
     kk: PDF, JPEG немесе PNG файлын жүктеңіз; атауы емес, мазмұны тексеріледі.
     ru: Загрузите файл PDF, JPEG или PNG; проверяется содержимое, а не имя.
-    en: Upload a PDF, JPEG or PNG; its content is looked at, not its name.
+    en: Upload a PDF, JPEG or PNG. The format is detected from the content, not from the file name.
 still-unfit:
-  title: {kk: Жазба журналға әлі енгізілмейді, ru: Запись по-прежнему нельзя внести в журнал, en: The record still can't enter the log}
+  title: {kk: Жазба журналға әлі енгізілмейді, ru: Запись по-прежнему нельзя внести в журнал, en: The record still can't be saved to the event store}
   detail: {kk: "Себебі: {reason}.", ru: "Причина: {reason}.", en: "The reason is: {reason}."}
   fix:
     kk: Себебін жойып, қайталаңыз; жазба ешқашан жарамаса, одан бас тартыңыз.
     ru: Устраните причину и повторите; если запись никогда не подойдёт, откажитесь от неё.
-    en: Mend the reason and try again; discard the record if it will never fit.
+    en: Fix the cause and try again. Discard the record if it can never be saved.
 login-failed:
   title: {kk: ЖСН/БСН немесе құпиясөз дұрыс емес, ru: Неверный ИИН/БИН или пароль, en: The IIN or BIN or the password is wrong}
   fix:
     kk: Екеуін де тексеріңіз; құпиясөзді ұмытсаңыз, кеңседен немесе оператордан код сұраңыз.
     ru: Проверьте оба значения; если пароль забыт, попросите код в канцелярии или у оператора.
-    en: Check both; if you have forgotten the password, ask for a code at the counter, or the operator.
+    en: Check both. If you forgot the password, ask for a code at the counter or from the operator.
 session-over:
-  title: {kk: Сеанс аяқталды, ru: Сеанс завершён, en: The session is over}
+  title: {kk: Сеанс аяқталды, ru: Сеанс завершён, en: The session has ended}
   fix:
     kk: Жүйеге қайта кіріңіз. Құпиясөзіңізді басқа біреу білуі мүмкін деп ойласаңыз, оны ауыстырыңыз.
     ru: Войдите в систему заново. Если ваш пароль мог узнать кто-то другой, смените его.
     en: Log in again. If somebody else may know your password, change it.
 old-password-wrong:
-  title: {kk: Қазіргі құпиясөз дұрыс емес, ru: Действующий пароль указан неверно, en: The present password is wrong}
+  title: {kk: Қазіргі құпиясөз дұрыс емес, ru: Действующий пароль указан неверно, en: The current password is wrong}
   fix:
     kk: Қазір жүйеге кіріп жүрген құпиясөзіңізді енгізіңіз; ұмытсаңыз, операторға хабарласыңыз.
     ru: Введите пароль, с которым вы входите сейчас; если он забыт, обратитесь к оператору.
@@ -40,7 +40,7 @@ code-not-accepted:
   fix:
     kk: Өтінімнің нөмірін, ЖСН/БСН мен кодты қолхаттағыдай енгізіңіз.
     ru: Введите номер заявки, ИИН/БИН и код так, как они указаны в расписке.
-    en: Enter the application's number, the IIN or BIN and the code as they stand on the receipt.
+    en: Enter the application number, the IIN or BIN and the code exactly as printed on the receipt.
 password-code-not-accepted:
   title: {kk: Бір реттік код қабылданбады, ru: Одноразовый код не принят, en: The one-time code isn't accepted}
   fix:
@@ -51,12 +51,12 @@ body-missing:
   title:
     kk: Бұл рөл бағаланатын белгілі бір орган үшін беріледі
     ru: Эту роль дают для определённого оцениваемого органа
-    en: This role is held for a body that is evaluated
+    en: This role needs an evaluated body
   detail: {kk: "Рөл: {role:roles}.", ru: "Роль: {role:roles}.", en: "The role: {role:roles}."}
   fix:
     kk: "Органды да атаңыз; есеп беретін ұйымның қызметкері үшін ұйымның БСН-ін де көрсетіңіз."
     ru: "Назовите и орган; для того, кто отчитывается за организацию, укажите также её БИН."
-    en: "Name the body too; for somebody who reports for an organisation also its BIN."
+    en: "Name the body too. For an organisation's reporter, also give the organisation's BIN."
 account-there:
   title:
     kk: Бұл ЖСН/БСН бойынша есептік жазба бар
@@ -71,7 +71,7 @@ installation-code-not-accepted:
   fix: {kk: "Оны жүйе іске қосылған терезеде жазылғандай енгізіңіз.", ru: "Введите его так, как он напечатан там, где запустили систему.", en: "Enter it as it was printed where the system was started."}
 operator-there:
   title: {kk: "Жүйенің операторы бар", ru: "Оператор системы уже есть", en: "The system has an operator already"}
-  fix: {kk: "Басқа операторды сол тағайындайды.", ru: "Другого оператора назначит он.", en: "That one appoints other operators."}
+  fix: {kk: "Басқа операторды сол тағайындайды.", ru: "Другого оператора назначит он.", en: "The existing operator can appoint other operators."}
 no-account-yet:
   title:
     kk: Бұл ЖСН/БСН бойынша есептік жазба жоқ
@@ -80,7 +80,7 @@ no-account-yet:
   fix:
     kk: Нөмірді тексеріңіз. Жаңа қызметкерге алдымен есептік жазба ашылады.
     ru: Проверьте номер. Новому сотруднику сначала открывают учётную запись.
-    en: Check the number. For a new official an account is opened first.
+    en: Check the number. For a new official, open an account first.
 unknown-account:
   title: {kk: "Мұндай адам тіркелмеген", ru: "Такой человек не зарегистрирован", en: "No such person is registered"}
   fix:
@@ -88,7 +88,7 @@ unknown-account:
     ru: "Выберите человека из списка или обратитесь к оператору."
     en: "Choose somebody from the list, or ask the operator."
 account-erased:
-  title: {kk: Бұл адамның деректері жойылған, ru: Данные этого лица удалены, en: This person was erased}
+  title: {kk: Бұл адамның деректері жойылған, ru: Данные этого лица удалены, en: This person's data was erased}
   fix:
     kk: Қажет болса, ЖСН/БСН бойынша жаңа есептік жазба ашыңыз.
     ru: При необходимости откройте новую учётную запись по ИИН/БИН.
@@ -105,9 +105,9 @@ cases-open:
   fix:
     kk: Істер аяқталғаннан кейін және сақтау мерзімі өткен соң қайталаңыз.
     ru: Повторите после завершения дел и истечения срока хранения.
-    en: Try again when the cases have ended and their retention term is over.
+    en: Try again when the cases have ended and their retention period is over.
 retention-runs:
-  title: {kk: Сақтау мерзімі әлі өткен жоқ, ru: Срок хранения ещё не истёк, en: The retention term isn't over}
+  title: {kk: Сақтау мерзімі әлі өткен жоқ, ru: Срок хранения ещё не истёк, en: The retention period isn't over}
   detail: {kk: "Мерзімнің соңы: {until}.", ru: "Окончание срока: {until}.", en: "It ends on {until}."}
   fix:
     kk: Осы күннен кейін қайталаңыз.
@@ -117,15 +117,15 @@ unknown-procedure:
   title: {kk: "Мұндай қызмет жоқ", ru: "Такой услуги нет", en: "There is no such service"}
   fix: {kk: "Қызметті тізімнен таңдаңыз.", ru: "Выберите услугу из списка.", en: "Choose a service from the list."}
 not-in-force:
-  title: {kk: "Қызмет бұл күні көрсетілмейді", ru: "Услуга в этот день не оказывается", en: "The service isn't given on that day"}
+  title: {kk: "Қызмет бұл күні көрсетілмейді", ru: "Услуга в этот день не оказывается", en: "The service isn't available on that day"}
   detail:
     kk: "Қызмет: {procedure}. Күні: {day}. Көрсетілетін кезеңі: {in_force:days}."
     ru: "Услуга: {procedure}. День: {day}. Оказывается: {in_force:days}."
-    en: "Service: {procedure}. Day: {day}. It is given: {in_force:days}."
+    en: "Service: {procedure}. Day: {day}. It is available: {in_force:days}."
   fix:
     kk: "Сол күні көрсетілетін қызметті таңдаңыз."
     ru: "Выберите услугу, которая оказывается в этот день."
-    en: "Choose a service that is given on that day."
+    en: "Choose a service that is available on that day."
 applicant-not-eligible:
   title:
     kk: "Қызмет мұндай өтініш берушіге көрсетілмейді"
@@ -140,7 +140,7 @@ applicant-not-eligible:
     ru: "Проверьте, кто подаёт заявку, или выберите другую услугу."
     en: "Check who applies, or choose another service."
 channel-not-offered:
-  title: {kk: "Өтінім бұл жолмен қабылданбайды", ru: "Заявка не принимается этим способом", en: "Applications aren't taken this way"}
+  title: {kk: "Өтінім бұл жолмен қабылданбайды", ru: "Заявка не принимается этим способом", en: "Applications aren't accepted this way"}
   detail:
     kk: "Көрсетілгені: {channel:filing}. Мүмкін жолдары: {offered:filing}."
     ru: "Указано: {channel:filing}. Возможно: {offered:filing}."
@@ -162,11 +162,11 @@ not-at-the-counter:
   title:
     kk: Лауазымды тұлғаға код кеңседе берілмейді
     ru: Должностному лицу код в канцелярии не выдают
-    en: Somebody who holds an office gets no code at the counter
+    en: An official cannot get a code at the counter
   fix:
     kk: Кодты жүйе операторы береді.
     ru: Код выдаст оператор системы.
-    en: The operator of the system gives it.
+    en: Officials get their codes from the system's operator.
 no-newcomer:
   title: {kk: Бұл адамның мұнда ісі бар, ru: У этого лица здесь уже есть дело, en: This person has a case here already}
   fix:
@@ -210,8 +210,8 @@ form-not-met:
   title:
     kk: "Жоба туралы мәлімет толық емес немесе қате"
     ru: "Сведения о проекте неполны или неверны"
-    en: "What is said of the project is incomplete or wrong"
-  fix: {kk: "Белгіленген жерлерді түзетіңіз.", ru: "Исправьте отмеченные места.", en: "Correct the places that are marked."}
+    en: "The project details are incomplete or wrong"
+  fix: {kk: "Белгіленген жерлерді түзетіңіз.", ru: "Исправьте отмеченные места.", en: "Correct the marked fields."}
 unknown-documents:
   title: {kk: "Бұл қызметке ондай құжаттар керек емес", ru: "Таких документов для этой услуги не нужно", en: "The service asks for no such documents"}
   detail: {kk: "Керек құжаттар: {known}.", ru: "Нужны: {known}.", en: "Documents of the service: {known}."}
@@ -224,12 +224,12 @@ missing-documents:
     ru: Приложите недостающие документы.
     en: Add the documents that are missing.
 originals-not-compared:
-  title: {kk: Құжаттар түпнұсқамен салыстырылмаған, ru: Документы не сверены с оригиналами, en: Papers weren't compared with their originals}
+  title: {kk: Құжаттар түпнұсқамен салыстырылмаған, ru: Документы не сверены с оригиналами, en: Some documents weren't compared with their originals}
   detail: {kk: "Мынаны салыстырыңыз: {codes}.", ru: "Сверьте: {codes}.", en: "To be compared: {codes}."}
   fix:
     kk: Түпнұсқасымен салыстырып, оны өтініш берушіге қайтарыңыз және әр құжатта белгілеңіз.
     ru: Сверьте с оригиналом, верните его заявителю и отметьте это у каждого документа.
-    en: Compare each with its original, give that back to the applicant, and say so beside the document.
+    en: Compare each with its original, return the original to the applicant, and tick the box beside the document.
 unit-missing:
   title: {kk: Елді мекен көрсетілмеген, ru: Не указан населённый пункт, en: The settlement is missing}
   detail: {kk: "Таңдаңыз: {units}.", ru: "Выберите: {units}.", en: "Choose one of: {units}."}
@@ -253,7 +253,7 @@ named-twice:
     ru: Проверьте ИИН. Самого заявителя в этот список не вносят.
     en: Check the IIN. The applicant isn't entered in this list.
 documents-not-uploaded:
-  title: {kk: "Құжаттың сканы сақталмаған", ru: "Скан документа не сохранился", en: "The scan wasn't kept"}
+  title: {kk: "Құжаттың сканы сақталмаған", ru: "Скан документа не сохранился", en: "The scan was not saved"}
   detail: {kk: "Құжаттар: {codes}.", ru: "Документы: {codes}.", en: "Documents: {codes}."}
   fix:
     kk: "Файлды осы өтініш берушінің ЖСН немесе БСН нөмірімен қайта жүктеңіз."
@@ -296,7 +296,7 @@ draft-handed-in:
   title:
     kk: Өтінім тапсырылып қойған
     ru: Заявка уже подана
-    en: The application is handed in already
+    en: The application is already submitted
   fix:
     kk: "Куәландырушы орталықтың жауабын күтіңіз: нөмір осы бетте шығады."
     ru: "Дождитесь ответа удостоверяющего центра: номер появится на этой странице."
@@ -318,18 +318,18 @@ not-an-executor:
     ru: Выберите исполнителя этого услугодателя.
     en: Choose an executor of this provider.
 nothing-to-correct:
-  title: {kk: "Тіркеуде мұндай мәлімет жоқ", ru: "В регистрации нет таких сведений", en: "The registration has nothing of the kind"}
+  title: {kk: "Тіркеуде мұндай мәлімет жоқ", ru: "В регистрации нет таких сведений", en: "The registration has no such field"}
   fix:
     kk: "Не түзетілетінін өтінімнің өзінен таңдаңыз."
     ru: "Выберите, что исправить, из самой заявки."
     en: "Choose what to correct from the application itself."
 still-in-office:
-  title: {kk: Бұл адам әлі қызметте, ru: Это лицо ещё исполняет обязанности, en: This person is still in office}
+  title: {kk: Бұл адам әлі қызметте, ru: Это лицо ещё исполняет обязанности, en: This person still holds official roles}
   detail: {kk: "Рөлдері: {roles:roles}.", ru: "Роли: {roles:roles}.", en: "The roles are: {roles:roles}."}
   fix:
     kk: Алдымен барлық рөлін алып тастаңыз, содан кейін қайталаңыз.
     ru: Сначала отзовите все роли, затем повторите.
-    en: Take every role away first, then ask again.
+    en: Remove all roles first, then try again.
 documents-without-scan:
   title: {kk: "Қағаз құжаттардың көшірмесі жоқ", ru: "У бумажных документов нет скана", en: "Paper documents have no scan"}
   detail: {kk: "Құжаттар: {codes}.", ru: "Документы: {codes}.", en: "Documents: {codes}."}
@@ -341,15 +341,15 @@ no-call-open:
 
 # -- absences
 acts-for-themselves:
-  title: {kk: "Ешкім өзіне орынбасар бола алмайды", ru: "Никто не замещает самого себя", en: "Nobody is their own deputy"}
-  fix: {kk: "Басқа орындаушыны көрсетіңіз.", ru: "Укажите другого исполнителя.", en: "Name another executor."}
+  title: {kk: "Ешкім өзіне орынбасар бола алмайды", ru: "Никто не замещает самого себя", en: "An executor cannot be their own deputy"}
+  fix: {kk: "Басқа орындаушыны көрсетіңіз.", ru: "Укажите другого исполнителя.", en: "Choose another executor."}
 back-before-away:
-  title: {kk: "Қайту күні кету күнінен кейін емес", ru: "День возвращения не позже дня ухода", en: "The day back isn't after the day away"}
-  detail: {kk: "Кеткен күні: {since}.", ru: "Отсутствует с: {since}.", en: "Away from {since}."}
-  fix: {kk: "Бірінші жұмыс күнін кейінірек көрсетіңіз.", ru: "Укажите более поздний первый день на месте.", en: "Give a later first day back."}
+  title: {kk: "Қайту күні кету күнінен кейін емес", ru: "День возвращения не позже дня ухода", en: "The day of return must be after the first day of absence"}
+  detail: {kk: "Кеткен күні: {since}.", ru: "Отсутствует с: {since}.", en: "Absent from {since}."}
+  fix: {kk: "Бірінші жұмыс күнін кейінірек көрсетіңіз.", ru: "Укажите более поздний первый день на месте.", en: "Give a later day of return."}
 away-already:
   title: {kk: "Бұл күндерге болмауы тіркелген", ru: "На эти дни отсутствие уже записано", en: "An absence is recorded for these days"}
-  detail: {kk: "Болмайтын кезеңі: {since} – {until}.", ru: "Период отсутствия: {since} – {until}.", en: "Away: {since} – {until}."}
+  detail: {kk: "Болмайтын кезеңі: {since} – {until}.", ru: "Период отсутствия: {since} – {until}.", en: "Absent: {since} – {until}."}
   fix:
     kk: "Алдымен ол аяқталсын немесе басқа күндерді көрсетіңіз."
     ru: "Сначала завершите его или укажите другие дни."
@@ -359,14 +359,14 @@ not-away:
   detail: {kk: "Күні: {day}.", ru: "День: {day}.", en: "Day: {day}."}
   fix: {kk: "Күнін тексеріңіз.", ru: "Проверьте день.", en: "Check the day."}
 asked-too-often:
-  title: {kk: Түзетулер енді сұралмайды, ru: Исправлений больше не запрашивают, en: Corrections can't be asked for again}
-  detail: {kk: "Рұқсат етілген рет саны: {times}.", ru: "Разрешено раз: {times}.", en: "Times that are allowed: {times}."}
+  title: {kk: Түзетулер енді сұралмайды, ru: Исправлений больше не запрашивают, en: Corrections can't be requested again}
+  detail: {kk: "Рұқсат етілген рет саны: {times}.", ru: "Разрешено раз: {times}.", en: "Requests allowed: {times}."}
   fix:
     kk: Құжаттарды сол күйінде тексеріп, шешім қабылдаңыз.
     ru: Проверьте документы такими, какие они есть, и примите решение.
     en: Check the documents as they are and decide.
 still-their-turn:
-  title: {kk: Өтініш берушінің мерзімі әлі өткен жоқ, ru: Срок заявителя ещё не истёк, en: The applicant's term isn't over}
+  title: {kk: Өтініш берушінің мерзімі әлі өткен жоқ, ru: Срок заявителя ещё не истёк, en: The applicant's deadline has not passed}
   detail:
     kk: "Құжат тапсыру мерзімі: {until}."
     ru: "Документы можно принести до: {until}."
@@ -374,22 +374,22 @@ still-their-turn:
   fix:
     kk: Мерзім өткенше күтіңіз.
     ru: Подождите, пока срок истечёт.
-    en: Wait until the term is over.
+    en: Wait until the deadline has passed.
 nothing-asked:
-  title: {kk: Жауап күтетін сұрау жоқ, ru: Ни один запрос не ожидает ответа, en: No request waits for an answer}
+  title: {kk: Жауап күтетін сұрау жоқ, ru: Ни один запрос не ожидает ответа, en: No request is waiting for an answer}
   fix:
     kk: Істің барысын жеке кабинеттен қараңыз.
     ru: Посмотрите ход дела в личном кабинете.
     en: Look at the case in the personal cabinet.
 answer-too-late:
-  title: {kk: Түзету мерзімі өтіп кетті, ru: Срок для исправлений истёк, en: The term for corrections is over}
+  title: {kk: Түзету мерзімі өтіп кетті, ru: Срок для исправлений истёк, en: The deadline for corrections has passed}
   detail: {kk: "Мерзімнің соңы: {until}.", ru: "Срок истёк: {until}.", en: "It ended at {until}."}
   fix:
     kk: Тексерудің нәтижесін күтіңіз; бас тартылса, жаңа өтінім тапсыруға болады.
     ru: Дождитесь результата проверки; при отказе можно подать новую заявку.
     en: Wait for the result of the check; after a refusal a new application can be filed.
 too-many-found:
-  title: {kk: Мұндай өтінімдер тым көп, ru: Таких заявок слишком много, en: There are too many such applications}
+  title: {kk: Мұндай өтінімдер тым көп, ru: Таких заявок слишком много, en: Too many applications match}
   fix:
     kk: Тағы бір сөз, өтінімнің нөмірін немесе ЖСН жазыңыз.
     ru: Добавьте ещё одно слово, номер заявки или ИИН.
@@ -399,11 +399,11 @@ what-missing:
   fix: {kk: Не берілетінін таңдаңыз., ru: "Выберите, что получат люди.", en: Choose what the people on it are to be given.}
 wrong-list:
   title: {kk: Кестеде қате бар, ru: В таблице есть ошибки, en: Something in the table is wrong}
-  detail: {kk: "Қате саны: {problems}. Ешкім қабылданған жоқ.", ru: "Ошибок: {problems}. Никто не принят.", en: "Wrong places: {problems}. Nobody was taken."}
+  detail: {kk: "Қате саны: {problems}. Ешкім қабылданған жоқ.", ru: "Ошибок: {problems}. Никто не принят.", en: "Mistakes: {problems}. Nobody was added."}
   fix:
     kk: Көрсетілген ұяшықтарды түзетіп, кестені қайта жіберіңіз.
     ru: Исправьте названные ячейки и пришлите таблицу снова.
-    en: Put the named cells right and send the table again.
+    en: Correct the listed cells and send the table again.
 nobody-proposed:
   title: {kk: Адамдар тізімі жоқ, ru: Списка людей нет, en: There is no list of people yet}
   fix: {kk: Алдымен кестені жүктеңіз., ru: Сначала загрузите таблицу., en: Send its table first.}
@@ -412,13 +412,13 @@ another-list:
   fix:
     kk: Тізім дұрыс болмаса, өтінімді қайтарып алып, қайта тіркеңіз.
     ru: Если список неверен, отзовите заявку и зарегистрируйте её заново.
-    en: If it is the wrong one, withdraw the application and register it anew.
+    en: If it is the wrong one, withdraw the application and register it again.
 list-incomplete:
-  title: {kk: Тізім толық жүктелмеген, ru: Список загружен не полностью, en: The list wasn't taken to its end}
+  title: {kk: Тізім толық жүктелмеген, ru: Список загружен не полностью, en: The list was not imported completely}
   fix: {kk: Сол файлды қайта жіберіңіз., ru: Пришлите тот же файл ещё раз., en: Send the same file again.}
 not-on-the-list:
   title: {kk: Тізімде мұндай адам жоқ, ru: Такого человека в списке нет, en: Nobody with this IIN is on the list}
   fix: {kk: ЖСН-ді тексеріңіз., ru: Проверьте ИИН., en: Check the IIN.}
 struck-already:
-  title: {kk: Бұл адам тізімнен сызылған, ru: Этот человек уже вычеркнут, en: This person was struck already}
+  title: {kk: Бұл адам тізімнен сызылған, ru: Этот человек уже вычеркнут, en: This person was already removed}
   fix: {kk: Ештеңе істеудің қажеті жоқ., ru: Ничего делать не нужно., en: Nothing needs to be done.}

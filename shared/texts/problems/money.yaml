@@ -2,19 +2,19 @@ not-stopped:
   title: {kk: "Бұл негіз жазылмаған", ru: "Такое основание не записано", en: "No such ground is recorded"}
   fix: {kk: "Адамды және негізді тексеріңіз.", ru: "Проверьте, тот ли это человек и то ли основание.", en: "Check the person and the ground."}
 given-back-already:
-  title: {kk: "Осы тоқтату бойынша ақша қайтарылып қойған", ru: "По этому прекращению уже вернули деньги", en: "Money was already given back because of this stop"}
-  fix: {kk: "Оның күшін жою мүмкін емес: жаңа шешім қажет.", ru: "Отменить его нельзя: нужно новое решение.", en: "It can't be taken back: a new decision is needed."}
+  title: {kk: "Осы тоқтату бойынша ақша қайтарылып қойған", ru: "По этому прекращению уже вернули деньги", en: "Money was already repaid because of this stop"}
+  fix: {kk: "Оның күшін жою мүмкін емес: жаңа шешім қажет.", ru: "Отменить его нельзя: нужно новое решение.", en: "The stop can't be undone. A new decision is needed."}
 no-bank-account:
   title: {kk: "Қазақстанда мұндай банк шоты болмайды", ru: "Такого счёта в банке Казахстана быть не может", en: "No bank account in Kazakhstan can have this number"}
-  fix: {kk: "KZ әріптерінен басталатын 20 таңбаны банк анықтамасымен салыстырыңыз.", ru: "Сверьте все 20 знаков, начиная с KZ, со справкой банка.", en: "Compare all 20 characters, from KZ on, with the bank's letter."}
+  fix: {kk: "KZ әріптерінен басталатын 20 таңбаны банк анықтамасымен салыстырыңыз.", ru: "Сверьте все 20 знаков, начиная с KZ, со справкой банка.", en: "Compare all 20 characters, starting with KZ, with the bank's letter."}
 not-paid-yet:
   title: {kk: "Тізім әлі төлеуге берілген жоқ", ru: "Список ещё не передан к выплате", en: "The list isn't paid yet"}
-  fix: {kk: "Алдымен оны төлеуге беріңіз: банк кестесіне кім кіретіні сонда анықталады.", ru: "Сначала передайте его к выплате: тогда определится, кто войдёт в таблицу для банка.", en: "Pay it first: that settles who stands in the bank's table."}
+  fix: {kk: "Алдымен оны төлеуге беріңіз: банк кестесіне кім кіретіні сонда анықталады.", ru: "Сначала передайте его к выплате: тогда определится, кто войдёт в таблицу для банка.", en: "Pay it first. The payment determines who is included in the bank's table."}
 not-paid-by-list:
   title: {kk: "Бұл адамда осы тізім бойынша төленген ақша жоқ", ru: "За этим человеком нет выплаты по этому списку", en: "This person has no payment from this list"}
   fix: {kk: "ЖСН-ді төлем тізімімен салыстырыңыз; қайтару бұрын жазылған болуы мүмкін.", ru: "Сверьте ИИН с платёжным списком; возможно, возврат уже записан.", en: "Compare the IIN with the pay list; it may have been recorded before."}
 not-arisen-yet:
-  title: {kk: "Бұл күн әлі келген жоқ", ru: "Этот день ещё не наступил", en: "This day is still to come"}
+  title: {kk: "Бұл күн әлі келген жоқ", ru: "Этот день ещё не наступил", en: "This day is in the future"}
   fix: {kk: "Күнін құжатпен салыстырыңыз.", ru: "Сверьте дату с документом.", en: "Compare the date with the document."}
 too-long-ago:
   title: {kk: "Күні тым ерте", ru: "Дата слишком ранняя", en: "The date is too early"}
@@ -24,29 +24,29 @@ wrong-registry:
   detail: {kk: "Қате саны: {problems}.", ru: "Ошибок: {problems}.", en: "Mistakes: {problems}."}
   fix: {kk: "Көрсетілген ұяшықтарды түзетіп, кестені қайта жіберіңіз.", ru: "Исправьте названные ячейки и отправьте таблицу снова.", en: "Correct the cells that are named and send the table again."}
 grant-runs:
-  title: {kk: "Тағайындалғаны әлі күшінде немесе есеп айырысу аяқталмаған", ru: "Назначенное ещё действует или расчёты не закончены", en: "What was granted still runs, or money is still owed"}
+  title: {kk: "Тағайындалғаны әлі күшінде немесе есеп айырысу аяқталмаған", ru: "Назначенное ещё действует или расчёты не закончены", en: "A benefit is still active, or money is still owed"}
   detail: {kk: "Істер: {numbers}.", ru: "Дела: {numbers}.", en: "Cases: {numbers}."}
-  fix: {kk: "Бәрі төленгеннен немесе тоқтатылғаннан және артық төленгені қайтарылғаннан кейін қайталаңыз.", ru: "Повторите, когда всё будет выплачено или прекращено, а излишне выплаченное возвращено.", en: "Try again when all is paid or stopped, and what was overpaid is back."}
+  fix: {kk: "Бәрі төленгеннен немесе тоқтатылғаннан және артық төленгені қайтарылғаннан кейін қайталаңыз.", ru: "Повторите, когда всё будет выплачено или прекращено, а излишне выплаченное возвращено.", en: "Try again when everything is paid or stopped, and any overpayment is repaid."}
 months-given-anew:
   title: {kk: "Бұл айлар жаңа өтініш бойынша тағайындалып қойған", ru: "Эти месяцы уже назначены по новому заявлению", en: "These months were granted on a later application"}
   detail: {kk: "Өтінім нөмірі: {number}.", ru: "Номер заявки: {number}.", en: "In application {number}."}
   fix: {kk: "Бір ай екі рет төленбейді: тоқтатуды сол күйі қалдырыңыз немесе алдымен жаңасын тоқтатыңыз.", ru: "Один месяц дважды не платят: оставьте прекращение в силе или сначала прекратите новые выплаты.", en: "No month is paid twice: leave the stop as it is, or stop the later payments first."}
 not-in-kind:
-  title: {kk: "Мұны заттай беруге болмайды", ru: "Это нельзя выдать в натуральной форме", en: "No goods can be given for this"}
+  title: {kk: "Мұны заттай беруге болмайды", ru: "Это нельзя выдать в натуральной форме", en: "This benefit can't be given as goods"}
   fix: {kk: "Бұл жерді бос қалдырыңыз.", ru: "Оставьте это поле пустым.", en: "Leave this field empty."}
 sum-changed:
   title: {kk: "Сома сіз көргеннен бері өзгерді", ru: "Сумма изменилась с тех пор, как вы её видели", en: "The sum has changed since you read it"}
   detail: {kk: "Қазір: {total:money} теңге.", ru: "Теперь это {total:money} тенге.", en: "It is {total:money} tenge now."}
-  fix: {kk: "Іс бетінен шешімді қайта ашып, соманы тексеріңіз.", ru: "Откройте решение заново со страницы дела и проверьте сумму.", en: "Open the decision anew from the case's page, and check the sum."}
+  fix: {kk: "Іс бетінен шешімді қайта ашып, соманы тексеріңіз.", ru: "Откройте решение заново со страницы дела и проверьте сумму.", en: "Open the decision again from the case's page, and check the sum."}
 before-applying:
   title: {kk: "Бұл күн өтініш берілген күннен бір жылдан астам ерте", ru: "Этот день раньше обращения больше чем на год", en: "This day is more than a year before the application"}
   fix: {kk: "Жылын тексеріңіз. Негіз одан бұрын туындаса, өтініш берілген күнді жазыңыз.", ru: "Проверьте год. Если основание возникло ещё раньше, укажите день обращения.", en: "Check the year. If the ground arose earlier still, enter the day of the application."}
 nothing-returned:
-  title: {kk: "Қайтару жазылмаған", ru: "Возврат не записан", en: "No return is recorded"}
+  title: {kk: "Қайтару жазылмаған", ru: "Возврат не записан", en: "No repayment is recorded"}
   fix: {kk: "Істі тексеріңіз.", ru: "Проверьте, то ли это дело.", en: "Check that this is the right case."}
 no-such-day:
-  title: {kk: "Мұндай күн жоқ немесе ол әлі келген жоқ", ru: "Такого дня нет или он ещё не наступил", en: "There is no such day, or it is still to come"}
+  title: {kk: "Мұндай күн жоқ немесе ол әлі келген жоқ", ru: "Такого дня нет или он ещё не наступил", en: "This date does not exist or is in the future"}
   fix: {kk: "Күнін құжатпен салыстырыңыз.", ru: "Сверьте дату с документом.", en: "Compare the date with the document."}
 of-another-ground:
-  title: {kk: "Күн бағанының тақырыбы таңдалған негізге сай емес", ru: "Заголовок столбца с датой говорит о другом основании", en: "The heading of the dates tells of another ground"}
+  title: {kk: "Күн бағанының тақырыбы таңдалған негізге сай емес", ru: "Заголовок столбца с датой говорит о другом основании", en: "The heading of the date column refers to another ground"}
   fix: {kk: "Файлды және таңдалған негізді тексеріңіз.", ru: "Проверьте, тот ли это файл и то ли выбрано основание.", en: "Check the file, and the ground that you chose."}

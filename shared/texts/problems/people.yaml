@@ -1,33 +1,33 @@
 no-iin-column:
   title: {kk: "ЖСН бағаны бар тақырып жолы табылмады", ru: "Не найдена строка заголовков со столбцом ИИН", en: "There is no row of headings with an IIN column"}
-  fix: {kk: "Тақырыптарды үлгідегідей алғашқы жиырма жолдың біріне жазыңыз; кесте емес парақты алып тастаңыз немесе жасырыңыз.", ru: "Поместите заголовки как в шаблоне в одну из первых двадцати строк; лист, который не таблица, удалите или скройте.", en: "Put the headings, as in the template, into one of the first twenty rows; remove or hide a sheet that is no table."}
+  fix: {kk: "Тақырыптарды үлгідегідей алғашқы жиырма жолдың біріне жазыңыз; кесте емес парақты алып тастаңыз немесе жасырыңыз.", ru: "Поместите заголовки как в шаблоне в одну из первых двадцати строк; лист, который не таблица, удалите или скройте.", en: "Put the headings from the template in one of the first twenty rows. Remove or hide any sheet that is not a table."}
 nobody-listed:
   title: {kk: "Тақырыптардың астында ешкім жоқ", ru: "Под заголовками никого нет", en: "There is nobody below the headings"}
   fix: {kk: "Әр адамға бір жол толтырыңыз.", ru: "Заполните по строке на человека.", en: "Fill in a row for each person."}
 no-iin-in-row:
   title: {kk: "Бұл жолда ЖСН жоқ", ru: "В этой строке нет ИИН", en: "This row has no IIN"}
-  fix: {kk: "Оны жазыңыз; жол адам туралы болмаса (тақырыпша, қорытынды, қол), жолды алып тастаңыз.", ru: "Впишите его; если строка не о человеке (подзаголовок, итог, подпись), удалите её.", en: "Write it there; if the row is about no person (a subtitle, a total, a signature), remove it."}
+  fix: {kk: "Оны жазыңыз; жол адам туралы болмаса (тақырыпша, қорытынды, қол), жолды алып тастаңыз.", ru: "Впишите его; если строка не о человеке (подзаголовок, итог, подпись), удалите её.", en: "Enter the IIN. If the row is not about a person (a subtitle, a total, a signature), remove it."}
 no-day-of-birth:
   title: {kk: "ЖСН мүмкін емес туған күннен басталады", ru: "ИИН начинается с невозможной даты рождения", en: "The IIN begins with an impossible date of birth"}
-  fix: {kk: "Нөмірді құжатпен салыстырыңыз; ұйымның БСН-і мұнда жарамайды.", ru: "Сверьте номер с документом; БИН организации здесь не подходит.", en: "Compare the number with the document; the BIN of an organisation won't do here."}
+  fix: {kk: "Нөмірді құжатпен салыстырыңыз; ұйымның БСН-і мұнда жарамайды.", ru: "Сверьте номер с документом; БИН организации здесь не подходит.", en: "Compare the number with the document. An organisation's BIN is not accepted here."}
 listed-twice:
   title: {kk: "Бұл ЖСН тізімде басқа аты-жөнімен немесе шотымен бар: {earlier}", ru: "Этот ИИН уже есть в списке с другим именем или счётом: {earlier}", en: "This IIN is in the list already, with another name or account: {earlier}"}
   fix: {kk: "Бір жолын ғана қалдырыңыз немесе ЖСН-ді түзетіңіз.", ru: "Оставьте одну строку или исправьте ИИН.", en: "Keep one of the rows, or correct the IIN."}
 digit-in-name:
   title: {kk: "Аты-жөнінде цифр бар", ru: "В имени есть цифра", en: "The name has a digit"}
-  fix: {kk: "Тек аты-жөнін жазыңыз, құжаттағыдай.", ru: "Напишите только имя, как в документе.", en: "Write the name alone, as in the document."}
+  fix: {kk: "Тек аты-жөнін жазыңыз, құжаттағыдай.", ru: "Напишите только имя, как в документе.", en: "Write only the name, as in the document."}
 no-name:
   title: {kk: "Бұл аты-жөніне ұқсамайды", ru: "Это не похоже на имя", en: "This isn't a name"}
-  fix: {kk: "Тек аты-жөнін жазыңыз: ескертпесіз, жақшасыз, басқа белгілерсіз.", ru: "Напишите только имя: без пометок, скобок и других знаков.", en: "Write the name alone, without notes, brackets or other signs."}
+  fix: {kk: "Тек аты-жөнін жазыңыз: ескертпесіз, жақшасыз, басқа белгілерсіз.", ru: "Напишите только имя: без пометок, скобок и других знаков.", en: "Write only the name, without notes, brackets or other signs."}
 row-set-aside:
   title: {kk: "Жол жасырылған немесе сызылған", ru: "Строка скрыта или зачёркнута", en: "The row is hidden or struck through"}
-  fix: {kk: "Бұл адам кестеде болмауы керек болса, жолды жойыңыз. Әйтпесе сүзгіні немесе сызықты алып тастаңыз.", ru: "Если этого человека не должно быть в таблице, удалите строку. Иначе снимите фильтр или зачёркивание.", en: "Delete it if this person isn't meant. Else take the filter or the line off."}
+  fix: {kk: "Бұл адам кестеде болмауы керек болса, жолды жойыңыз. Әйтпесе сүзгіні немесе сызықты алып тастаңыз.", ru: "Если этого человека не должно быть в таблице, удалите строку. Иначе снимите фильтр или зачёркивание.", en: "Delete the row if this person should not be listed. Otherwise remove the filter or the strikethrough."}
 letters-lost:
-  title: {kk: "Әріптің орнында «?» тұр", ru: "Вместо буквы стоит «?»", en: "“?” stands in place of a letter"}
-  fix: {kk: "Қазақ әріптері файл сақталғанда жоғалған. Кестені XLSX немесе «CSV UTF-8» түрінде қайта сақтаңыз.", ru: "Казахские буквы потерялись при сохранении файла. Сохраните таблицу заново как XLSX или «CSV UTF-8».", en: "Kazakh letters were lost when the file was saved. Save the table anew as XLSX or “CSV UTF-8”."}
+  title: {kk: "Әріптің орнында «?» тұр", ru: "Вместо буквы стоит «?»", en: "A letter was replaced by “?”"}
+  fix: {kk: "Қазақ әріптері файл сақталғанда жоғалған. Кестені XLSX немесе «CSV UTF-8» түрінде қайта сақтаңыз.", ru: "Казахские буквы потерялись при сохранении файла. Сохраните таблицу заново как XLSX или «CSV UTF-8».", en: "Kazakh letters were lost when the file was saved. Save the table again as XLSX or “CSV UTF-8”."}
 no-account:
-  title: {kk: "Ұяшықта Қазақстандағы банк шоты жоқ", ru: "В ячейке нет счёта в банке Казахстана", en: "The cell holds no bank account in Kazakhstan"}
-  fix: {kk: "KZ әріптерінен басталатын 20 таңбаны толық жазыңыз немесе ұяшықты тазалаңыз.", ru: "Впишите полностью 20 знаков, начиная с KZ, или очистите ячейку.", en: "Write all 20 characters, from KZ on, or clear the cell."}
+  title: {kk: "Ұяшықта Қазақстандағы банк шоты жоқ", ru: "В ячейке нет счёта в банке Казахстана", en: "The cell does not contain a Kazakhstan bank account"}
+  fix: {kk: "KZ әріптерінен басталатын 20 таңбаны толық жазыңыз немесе ұяшықты тазалаңыз.", ru: "Впишите полностью 20 знаков, начиная с KZ, или очистите ячейку.", en: "Write all 20 characters, starting with KZ, or clear the cell."}
 wrong-account:
   title: {kk: "Банк шотының бақылау цифрлары сәйкес келмейді", ru: "Контрольные цифры счёта не сходятся", en: "The check digits of the account are wrong"}
   fix: {kk: "Шотты банктің анықтамасымен салыстырыңыз; кемінде бір таңба қате терілген.", ru: "Сверьте счёт со справкой банка; по меньшей мере один знак набран неверно.", en: "Compare the account with the bank's letter; at least one character is mistyped."}

@@ -5,11 +5,11 @@ no-table:
   title: {kk: "Файл XLSX кітабы да, CSV кестесі де емес", ru: "Файл не является ни книгой XLSX, ни таблицей CSV", en: "The file is neither an XLSX workbook nor a CSV table"}
   fix: {kk: "Кестені құпиясөзсіз XLSX немесе CSV түрінде сақтаңыз.", ru: "Сохраните таблицу как XLSX без пароля или как CSV.", en: "Save the table as XLSX without a password, or as CSV."}
 unsafe-workbook:
-  title: {kk: "Кітап ашылғанда тым үлкен немесе ішінде кітапқа тән емес нәрсе бар", ru: "Книга при распаковке слишком велика или содержит то, чего в книгах не бывает", en: "The workbook unpacks to too much, or holds what no workbook holds"}
+  title: {kk: "Кітап ашылғанда тым үлкен немесе ішінде кітапқа тән емес нәрсе бар", ru: "Книга при распаковке слишком велика или содержит то, чего в книгах не бывает", en: "The workbook is too large when unpacked, or contains unexpected content"}
   fix: {kk: "Мәліметтерді бос үлгіге көшіріңіз; ашылған кітап {megabytes} МБ-тан аспасын.", ru: "Перенесите данные в пустой шаблон; распакованная книга не должна превышать {megabytes} МБ.", en: "Copy the data into an empty template; unpacked, a workbook may have {megabytes} MB at most."}
 broken-table:
   title: {kk: "Файл бүлінген", ru: "Файл повреждён", en: "The file is damaged"}
-  fix: {kk: "Оны кесте бағдарламасында ашып, қайта сақтаңыз.", ru: "Откройте его в табличной программе и сохраните заново.", en: "Open it in a spreadsheet program and save it anew."}
+  fix: {kk: "Оны кесте бағдарламасында ашып, қайта сақтаңыз.", ru: "Откройте его в табличной программе и сохраните заново.", en: "Open it in a spreadsheet program and save it again."}
 unknown-encoding:
   title: {kk: "Мәтіннің кодтауы танылмады", ru: "Кодировка текста не распознана", en: "The encoding of the text isn't known"}
   fix: {kk: "Кестені UTF-8 кодтауындағы CSV немесе XLSX түрінде сақтаңыз.", ru: "Сохраните таблицу как CSV в кодировке UTF-8 или как XLSX.", en: "Save the table as CSV in UTF-8, or as XLSX."}
@@ -26,7 +26,7 @@ too-large-to-check:
   title: {kk: "Кестені тексеру тым көп жад не уақыт алады", ru: "Проверка таблицы требует слишком много памяти или времени", en: "Checking the table takes too much memory or time"}
   fix: {kk: "Мәліметтерді бос үлгіге көшіріңіз немесе кестені бірнеше файлға бөліңіз.", ru: "Перенесите данные в пустой шаблон или разделите таблицу на несколько файлов.", en: "Copy the data into an empty template, or divide the table into several files."}
 too-many-problems:
-  title: {kk: "Қателер тым көп ({problems}), қалғаны тексерілмеді", ru: "Слишком много ошибок ({problems}), остальное не проверялось", en: "Too much is wrong ({problems}), the rest wasn't checked"}
+  title: {kk: "Қателер тым көп ({problems}), қалғаны тексерілмеді", ru: "Слишком много ошибок ({problems}), остальное не проверялось", en: "There are too many mistakes ({problems}), so the rest wasn't checked"}
   fix: {kk: "Тізімдегілерді түзетіп, файлды қайта жіберіңіз.", ru: "Исправьте перечисленное и отправьте файл снова.", en: "Correct what is listed and send the file again."}
 unknown-heading:
   title: {kk: "Мұндай тақырып жоқ", ru: "Такого заголовка нет", en: "There is no such heading"}
@@ -35,8 +35,8 @@ repeated-heading:
   title: {kk: "Бұл тақырып {other} ұяшығында да бар", ru: "Этот заголовок есть и в ячейке {other}", en: "Cell {other} has this heading too"}
   fix: {kk: "Бір бағанды ғана қалдырыңыз.", ru: "Оставьте только один столбец.", en: "Keep one of the columns."}
 also-in-parts:
-  title: {kk: "Осы мәлімет бөліктерімен де жазылған: {other}", ru: "То же самое записано и по частям: {other}", en: "The same stands in parts too: {other}"}
-  fix: {kk: "Не осы бағанды, не оның бөліктерін қалдырыңыз.", ru: "Оставьте либо этот столбец, либо его части.", en: "Keep either this column or its parts."}
+  title: {kk: "Осы мәлімет бөліктерімен де жазылған: {other}", ru: "То же самое записано и по частям: {other}", en: "The same data is also given in separate columns: {other}"}
+  fix: {kk: "Не осы бағанды, не оның бөліктерін қалдырыңыз.", ru: "Оставьте либо этот столбец, либо его части.", en: "Keep either this column or the separate columns."}
 missing-columns:
   title: {kk: "Міндетті бағандар жоқ: {columns}", ru: "Нет обязательных столбцов: {columns}", en: "Required columns are missing: {columns}"}
   fix: {kk: "Оларды үлгіден қосыңыз.", ru: "Добавьте их из шаблона.", en: "Add them from the template."}
@@ -54,7 +54,7 @@ cell-too-long:
   fix: {kk: "Мәтінді қысқартыңыз.", ru: "Сократите текст.", en: "Shorten it."}
 control-character:
   title: {kk: "Ұяшықта көрінбейтін басқару таңбасы бар", ru: "В ячейке есть невидимый управляющий знак", en: "The cell has an invisible control character"}
-  fix: {kk: "Ұяшықты тазалап, мәтінді қолмен қайта теріңіз.", ru: "Очистите ячейку и наберите текст заново вручную.", en: "Clear the cell and type its text anew by hand."}
+  fix: {kk: "Ұяшықты тазалап, мәтінді қолмен қайта теріңіз.", ru: "Очистите ячейку и наберите текст заново вручную.", en: "Clear the cell and type its text again by hand."}
 empty-cell:
   title: {kk: "Ұяшық бос", ru: "Ячейка пуста", en: "The cell is empty"}
   fix: {kk: "Оны толтырыңыз.", ru: "Заполните её.", en: "Fill it in."}
@@ -71,11 +71,11 @@ digits-lost:
   title: {kk: "Санның цифрлары жоғалған", ru: "Цифры числа потеряны", en: "Digits of the number are lost"}
   fix: {kk: "Бағанға «мәтін» пішімін беріп, санды қайта енгізіңіз.", ru: "Задайте столбцу формат «текст» и введите число заново.", en: "Format the column as text and enter the number again."}
 no-day:
-  title: {kk: "Ұяшықта күн жоқ", ru: "В ячейке нет даты", en: "The cell holds no date"}
+  title: {kk: "Ұяшықта күн жоқ", ru: "В ячейке нет даты", en: "The cell does not contain a date"}
   fix: {kk: "Мысалы былай жазыңыз: 31.12.2022 немесе 2022-12-31.", ru: "Напишите, например: 31.12.2022 или 2022-12-31.", en: "Write it like 2022-12-31 or 31.12.2022."}
 not-an-amount:
-  title: {kk: "Ұяшықта теңгемен сома жоқ", ru: "В ячейке нет суммы в тенге", en: "The cell holds no amount in tenge"}
+  title: {kk: "Ұяшықта теңгемен сома жоқ", ru: "В ячейке нет суммы в тенге", en: "The cell does not contain an amount in tenge"}
   fix: {kk: "Цифрлармен, үтірден кейін ең көбі екі цифрмен жазыңыз: 1500000,50.", ru: "Напишите цифрами, не более двух после запятой: 1500000,50.", en: "Write it in digits, at most two after the point: 1500000.50."}
 no-count:
-  title: {kk: "Ұяшықта бүтін сан жоқ", ru: "В ячейке нет целого числа", en: "The cell holds no whole number"}
+  title: {kk: "Ұяшықта бүтін сан жоқ", ru: "В ячейке нет целого числа", en: "The cell does not contain a whole number"}
   fix: {kk: "0, 1, 2 деген сияқты санды жазыңыз.", ru: "Напишите число: 0, 1, 2 и так далее.", en: "Write a number such as 0, 1 or 2."}
