@@ -1,6 +1,6 @@
-# Reglament as many processes: `.venv/bin/reglament secrets`, then `docker compose up`, then http://127.0.0.1:8000.
-# `make stack` starts the same services of our image, by the same commands and variables, without Docker.
-# It is a demonstration installation; with DEMO=0 (for `secrets` too) a real one.
+# Runs Reglament as separate processes: `.venv/bin/reglament secrets`, then `docker compose up`, then http://127.0.0.1:8000.
+# `make stack` reads this file and starts the same processes, with the same commands and variables, without Docker.
+# The default is a demonstration. Set DEMO=0 (for `secrets` too) for a real installation.
 name: reglament
 
 x-logging: &logging {driver: json-file, options: {max-size: 20m, max-file: "5"}}
@@ -60,7 +60,7 @@ x-broker: &broker
   KAFKA_TLS: ${KAFKA_TLS:-0}
   KAFKA_CA: ${KAFKA_CA:-}
 
-# Without SMTP_HOST nothing is mailed.
+# No e-mail is sent unless SMTP_HOST is set.
 x-mail: &mail
   SMTP_HOST: ${SMTP_HOST:-}
   SMTP_PORT: ${SMTP_PORT:-25}
@@ -171,7 +171,7 @@ services:
       PORTAL_INTERFACE: ${PORTAL_INTERFACE:-http://front:8000}
       TRACE_VIEWER: ${TRACE_VIEWER:-}
     secrets: [portal-secret]
-    depends_on: {}  # without the front door nobody sees its pages, so it needn't wait for it
+    depends_on: {}  # its pages are reached only through the gateway (`door`), so it need not wait for it
 
   front:
     <<: *ours
@@ -189,7 +189,7 @@ services:
       UPSTREAM_PORTAL: ${PORTAL_API_URLS:-http://portal-api:8000}
     secrets: [postgres-demonstration, demonstration-operator, secret, signing-key.pub]
     ports: ["${HOST:-127.0.0.1}:${PORT:-8000}:8000"]
-    depends_on: *provisioned  # it answers while services start, and tells which aren't ready
+    depends_on: *provisioned  # it answers while the services start, and reports which are not ready
 
   postgres:
     image: postgres:18

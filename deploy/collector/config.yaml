@@ -1,5 +1,5 @@
-# Takes the spans of every process (OTLP over HTTP) and says how many came. To keep them, name a place that takes OTLP as
-# another exporter, and in the pipeline.
+# Receives the spans of every process (OTLP over HTTP) and logs their count. To store them, add an OTLP backend as
+# another exporter and list it in the pipeline.
 receivers:
   otlp:
     protocols:

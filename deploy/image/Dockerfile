@@ -1,4 +1,4 @@
-# The whole of Reglament, as one image; nothing in it runs as root, and nothing is installed when it runs.
+# One image for all Reglament processes. Nothing in it runs as root, and nothing is installed at run time.
 FROM python:3.11-slim
 RUN useradd --create-home --uid 1000 reglament && install --directory --owner=reglament /var/lib/reglament
 WORKDIR /opt/reglament

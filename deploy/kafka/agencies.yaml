@@ -1,2 +1,2 @@
-# Agencies outside the system that read topics straight from Kafka; docs/operations/kafka.md shows an entry.
+# External agencies that read topics directly from Kafka. docs/operations/kafka.md shows an example entry.
 []

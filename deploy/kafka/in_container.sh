@@ -1,5 +1,5 @@
 #!/bin/bash
-# The broker in its container: the settings of the launcher without Docker, but reached by the container's name.
+# Starts the broker in its container. The settings are the same as without Docker, but clients use the container's name.
 set -euo pipefail
 here=/etc/reglament
 password=$(</run/secrets/kafka-admin)

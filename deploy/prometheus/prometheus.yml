@@ -1,11 +1,11 @@
-# Every process answers /metrics at its own address; the names are those of docker-compose.yml.
+# Every process serves /metrics at its own address. The host names are those of docker-compose.yml.
 global:
   scrape_interval: 10s
   evaluation_interval: 10s
 rule_files: [rules.yml]
 scrape_configs:
   - job_name: reglament
-    dns_sd_configs: # one name may stand for several processes
+    dns_sd_configs: # one name may resolve to several processes
       - names:
           - intake-api
           - intake-worker

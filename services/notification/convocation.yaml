@@ -1,4 +1,4 @@
-# No text says that members are reminded of a sitting.
+# No act requires that members are reminded of a sitting.
 assumed: true
-# So many hours before it begins, to whoever was convened earlier than that.
+# Hours before the sitting at which a reminder goes to the members who were invited earlier than that.
 remind_hours_before: 24

@@ -1,5 +1,5 @@
-# No text says when an overdue action is told to the head, nor to whom.
+# No act states when an overdue action is escalated, or to whom.
 assumed: true
-# Time after the due instant in which a timely act may still be on its way, and how far a source may lag.
+# The grace period after a deadline, in which a timely event may still be in transit, and the lag allowed for a source.
 grace_minutes: 5
 to: head

@@ -1,7 +1,7 @@
-# No text says how a notice by e-mail is tried again.
+# No act states how an e-mailed notice is retried.
 assumed: true
-# Minutes from one attempt to the next; after the last one it is given up.
-# The first pause outlasts the longest attempt, so that no other process makes it a second time meanwhile.
+# Minutes between attempts. After the last attempt the e-mail is abandoned.
+# The first pause is longer than the longest attempt, so that no other process sends the same e-mail meanwhile.
 again_after_minutes: [15, 30, 60, 240, 720]
-# Notices older than this aren't mailed (an installation that is given a mail server later begins with what is new).
+# Older notices are not e-mailed, so an installation that gets a mail server later sends only recent ones.
 newest_days: 7

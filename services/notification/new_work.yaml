@@ -1,11 +1,11 @@
-# No text says that officials are written to about what newly waits for them.
+# No act requires that officials are e-mailed about their new tasks.
 assumed: true
-# Each is written to once a day at most: from this hour in Almaty on, for so many hours. What comes at night is told in the morning.
+# At most one e-mail a day, in a window that starts at this hour in Almaty. Tasks that arrive at night wait for the morning.
 day_begins: 8
 day_hours: 14
-# So many things are named; of others only how many there are.
+# The e-mail lists this many tasks and gives only a count of the rest.
 named: 10
-# Work that was here before this isn't new (an installation that is given a mail server later begins with what is new).
+# Older tasks do not count as new, so an installation that gets a mail server later reports only recent ones.
 newest_days: 7
 title:
   kk: "Сізді жаңа жұмыс күтіп тұр: {count}"

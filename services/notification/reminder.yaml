@@ -1,5 +1,5 @@
-# No text says that who acts is reminded before a long term ends.
+# No act requires a reminder before a long time limit ends.
 assumed: true
-# Only terms of at least so many working days; the reminder comes so many calendar days before the due instant.
+# Only time limits of at least this many working days get a reminder, this many calendar days before the deadline.
 from_working_days: 20
 days_before: 7

@@ -1,13 +1,13 @@
-# Calendars of Kazakhstan by name. No act states working hours or rules of counting: what is assumed says so.
-# Raise `revision` whenever something is counted otherwise: each explanation names the version that it was made with, and what
-# operators say of the calendar in a file of their own stands above it.
+# Working calendars of Kazakhstan, by name. No act states working hours or counting rules, so assumptions are marked as such.
+# Raise `revision` whenever the counting changes: every deadline explanation names the calendar version that it used.
+# An operator's own calendar file overrides this one.
 kz-2015:
   revision: 1
   working_time:
     assumed: true
     week: [mon, tue, wed, thu, fri]
-    hours: ["09:00", "18:30"]      # the first instant is inside, the last is outside
-    break: ["13:00", "14:30"]      # the first instant is outside working time, the last is inside
+    hours: ["09:00", "18:30"]      # the start is included, the end is not
+    break: ["13:00", "14:30"]      # working time stops at the first instant and resumes at the second
   rules:
     outside-working-time: {assumed: true, says: a moment outside working time counts as the next instant of working time}
     minutes-and-hours: {assumed: true, says: run in working time only; ending with an interval of it is due at that instant}
@@ -18,8 +18,8 @@ kz-2015:
     pause-in-working-days: {assumed: true, says: a working day is not counted if any of its working time is within a pause}
     pause-in-days: {assumed: true, says: the last day moves on by each calendar day that a pause touches}
     pause-in-months: {assumed: true, says: the last day moves on by each calendar day that a pause touches}
-  # Until which day of each year this was compared, and with what; beyond it a due instant is provisional. A year that is
-  # confirmed later says in which `revision`: what it changes names it.
+  # For each year, the last day that was verified and the source. Later deadlines are provisional. A year that is confirmed
+  # later states its `revision`, which is then named in the explanation of every deadline that it changes.
   confirmed:
     2015: {until: 2015-12-31, source: the official calendar of 2015}
     2016: {until: 2016-12-31, source: the official calendar of 2016}
@@ -32,11 +32,11 @@ kz-2015:
     2023: {until: 2023-12-31, source: the official calendar of 2023}
     2024: {until: 2024-12-31, source: the official calendar of 2024}
     2025: {until: 2025-12-31, source: the official calendar of 2025}
-    # Constitution Day went from 30 August to 15 March with the Constitution of 2026, and is kept on that day since 2027.
+    # The Constitution of 2026 moved Constitution Day from 30 August to 15 March. It is observed on that day from 2027.
     2026: {until: 2026-12-31, source: the official calendar of 2026 and the Constitution of that year}
-  # Where the library is wrong: {day: 2019-01-01, working: true, source: number and date of the act}
+  # Corrections to the `holidays` library: {day: 2019-01-01, working: true, source: number and date of the act}
   corrections: []
-  # The library's names (Kazakh) and our codes; the names shown are in reasons.yaml.
+  # Maps the library's Kazakh holiday names to our codes. The display names are in reasons.yaml.
   holidays:
     Жаңа жыл: new-year
     Православиелік Рождество: christmas

@@ -1,4 +1,4 @@
-# The words of reasons. No case ending is ever joined to a value: values stand apart, in the form that they are told in.
+# Sentences that explain a deadline. Values stand apart in the sentence, so they never need a grammatical case ending.
 sentences:
   counted-from:
     kk: "Есептеу басталатын сәт: {moment:instant}"
@@ -124,7 +124,7 @@ sentences:
     kk: "Мерзім қайта есептелді: бұрын {was:instant} деп есептелген, күнтізбе: {version}"
     ru: "Срок пересчитан: прежде выходило {was:instant}, календарь: {version}"
     en: "Recalculated: the earlier deadline was {was:instant}, by the calendar {version}"
-  # What people read of the above.
+  # Shorter forms of the sentences above, for people.
   days-off:
     kk: "Есептелмейтін демалыс күндері: {count:days-count}"
     ru: "Выходные за это время не считаются: {count:days-count}"

@@ -1,4 +1,4 @@
-# What each paper tells in a sample, by which a template is tried and shown to whoever writes it. Nobody in it lives.
+# Sample data for each document, used to check a template and to show it to its author. All people are invented.
 applicant: &applicant
   name: «Тұмар Қолөнер» жауапкершілігі шектеулі серіктестігі
   number: {kk: БСН 100140000003, ru: БИН 100140000003}

@@ -1,7 +1,7 @@
-# Words for days and numbers, as officials write them in papers.
+# Words for dates and numbers, as officials write them in documents.
 kk:
   months: [қаңтар, ақпан, наурыз, сәуір, мамыр, маусым, шілде, тамыз, қыркүйек, қазан, қараша, желтоқсан]
-  # Before what is of that day; the ending follows the month's vowels and last sound.
+  # The adjective form ("of that date"). The ending depends on the month's vowels and last sound.
   of_months:
     [қаңтардағы, ақпандағы, наурыздағы, сәуірдегі, мамырдағы, маусымдағы,
      шілдедегі, тамыздағы, қыркүйектегі, қазандағы, қарашадағы, желтоқсандағы]
@@ -15,11 +15,11 @@ ru:
      четырнадцать, пятнадцать, шестнадцать, семнадцать, восемнадцать, девятнадцать]
   tens: ["", "", двадцать, тридцать, сорок, пятьдесят, шестьдесят, семьдесят, восемьдесят, девяносто]
   hundreds: ["", сто, двести, триста, четыреста, пятьсот, шестьсот, семьсот, восемьсот, девятьсот]
-  # After one, after two to four, after five and more.
+  # Plural forms: after one, after two to four, and after five or more.
   thousands:
     - ["", "", ""]
     - [тысяча, тысячи, тысяч]
     - [миллион, миллиона, миллионов]
     - [миллиард, миллиарда, миллиардов]
-  # Before thousands.
+  # The forms used before "thousand".
   feminine: {один: одна, два: две}

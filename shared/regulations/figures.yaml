@@ -1,5 +1,5 @@
-# Sums that the state sets anew for a year or from a day on, and by which acts count. An operator's own stand above these: entered
-# on an act's page, or in a file of the same form that REGLAMENT_FIGURES names.
+# Reference amounts, such as the MCI, that the state sets for a year or from a given day. An operator's own figures override
+# these. They are entered on an act's page, or in a file of the same format named by REGLAMENT_FIGURES.
 mci:
   title: {kk: "Айлық есептік көрсеткіш", ru: "Месячный расчётный показатель", en: "Monthly calculation index"}
   yearly: true
@@ -22,7 +22,7 @@ minimum-south-kazakhstan:
   title: {kk: "Оңтүстік Қазақстан облысының ең төмен күнкөріс деңгейі", ru: "Прожиточный минимум Южно-Казахстанской области", en: "Subsistence minimum of South Kazakhstan region"}
   yearly: true
   elsewhere: regional-minimum
-  # The region's own is set quarter by quarter by the statistics bodies, and stands in no text at hand: the country's stands for it.
+  # The statistics bodies set each region's figure quarterly. We have no source for those, so the national figure is the default.
   since:
     2015-01-01: {tenge: "21364", assumed: true, source: *law-2015}
     2016-01-01: {tenge: "22859", assumed: true, source: *law-2016}

@@ -1,7 +1,7 @@
-# What applicants, and members of a body, are told where a procedure has no words of its own. `values`: what may stand in
-# braces, as it is written there; {at:instant}, when it happened, may stand in each. A value never carries a case ending: it
-# stands after a colon or in brackets. A sentence whose value the case doesn't have is left out. What people wrote themselves
-# (reasons) stands last, since it needn't end with a full stop.
+# Default notices for applicants and members of a body, used where a procedure has no text of its own. `values` lists the
+# allowed placeholders; {at:instant}, the time of the event, is always allowed. A placeholder follows a colon or is in brackets,
+# so it needs no grammatical case ending. A sentence is left out if the case has no value for it. Text that people typed
+# (reasons) comes last, because it may not end with a full stop.
 registered:
   values: [number, "receipt:instant", "due:instant"]
   title: {kk: Өтінім тіркелді, ru: Заявка зарегистрирована, en: The application is registered}

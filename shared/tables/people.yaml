@@ -1,8 +1,8 @@
-# The table of people whom an organisation proposes for assistance on a memorial day: a row is a person.
+# The table of people whom an organisation proposes for assistance on a memorial day. Each row is one person.
 #
-# `heading` is matched in any of the three languages, or by code, whatever the case; `also` are the wordings that organisations
-# use. What columns with the same `field` say is put together, in this order. `reads` names a function of people.py. All of it
-# is assumed: the text says who approves such a list, not what it looks like.
+# `heading` is matched in any of the three languages or by code, ignoring case. `also` lists other headings that organisations
+# use. Columns with the same `field` are joined in this order. `reads` names a cell reader function. All of this is assumed:
+# the act says who approves such a list, but not what it looks like.
 
 - {code: iin, reads: iin, required: true, field: number,
    heading: {kk: ЖСН, ru: ИИН, en: IIN},
@@ -59,7 +59,7 @@
           "N п/п", "#"],
    hint: &unread {kk: "Оқылмайды", ru: "Не читается", en: "Isn't read"}}
 
-# What else organisations keep in their lists. The sum is the act's, and the IIN tells the day of birth.
+# Other columns that organisations keep. They are ignored: the act sets the amount, and the IIN contains the date of birth.
 - {code: born, offered: false, hint: *unread,
    heading: {kk: Туған күні, ru: Дата рождения, en: Date of birth},
    also: [Туған жылы, Год рождения]}

@@ -1,4 +1,4 @@
-# What is done in the evaluation of state bodies.
+# Texts of the commands in the evaluation of state bodies.
 commands:
   open-evaluations:
     title: {kk: "Жылды ашу", ru: "Открыть год", en: "Open a year"}

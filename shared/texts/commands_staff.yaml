@@ -1,4 +1,4 @@
-# What the operator does about people and the bodies in which they sit.
+# Texts of the operator's commands for people and for the bodies in which they sit.
 commands:
   take-over-act:
     title: {kk: "Өз өңіріңізге енгізу", ru: "Ввести в своём регионе", en: "Introduce it in your region"}

@@ -1,4 +1,4 @@
-# What is wrong in a regulation's files: by the English sentence of the code the others. Words of the format stay as they are written.
+# Translations of the error messages about a regulation's files, keyed by the English sentence. Format keywords are not translated.
 
 # -- any value
 add it here: {kk: "осы жерге қосыңыз", ru: "добавьте сюда"}
@@ -82,7 +82,7 @@ a notice tells of a check, an approval or a determination; let it follow one: {k
 a contract is signed by the provider, the applicant and others; add who is missing: {kk: "шартқа көрсетуші, өтініш беруші және басқалар қол қояды; жетпейтінін қосыңыз", ru: "договор подписывают услугодатель, заявитель и другие; добавьте, кого не хватает"}
 "unknown party {unknown}; known: {known}": {kk: "{unknown} деген тарап жоқ; барлары: {known}", ru: "стороны {unknown} нет; есть: {known}"}
 
-# -- terms and moments
+# -- time limits and moments
 "a term has exactly one of {units}; given: {given}": {kk: "мерзім мыналардың біреуімен ғана жазылады: {units}; жазылғаны: {given}", ru: "срок пишется ровно в одной из единиц: {units}; написано: {given}"}
 give exactly one of moment, first, latest: {kk: "moment, first, latest дегендердің біреуін ғана жазыңыз", ru: "напишите ровно одно из: moment, first, latest"}
 a term needs the moment that it runs from, and a moment its term: {kk: "мерзімге (term) ол есептелетін сәт (from) керек, сәтке – мерзім", ru: "сроку (term) нужен момент, от которого он идёт (from), а моменту – срок"}
@@ -103,7 +103,7 @@ calls come in the order of time and don't overlap: {kk: "науқандар уа
 "{day}: no call is open; name a working day, in force, in a call if there are any": {kk: "{day}: ашық науқан жоқ; акт қолданылатын, науқан ашық тұрған жұмыс күнін жазыңыз", ru: "{day}: приём заявок закрыт; назовите рабочий день, когда акт действует и приём открыт"}
 "{day}: the calendar doesn't know this year; name a working day, in force": {kk: "{day}: күнтізбеде бұл жыл жоқ; акт қолданылатын жұмыс күнін жазыңыз", ru: "{day}: этого года нет в календаре; назовите рабочий день, когда акт действует"}
 
-# -- what is asked and given
+# -- forms and benefits
 "this isn't JSON Schema: {problem}": {kk: "бұл JSON Schema емес: {problem}", ru: "это не JSON Schema: {problem}"}
 "every application has its {name}; name it among what is required": {kk: "әр өтінімде {name} болады; оны required тізіміне қосыңыз", ru: "у каждой заявки есть {name}; назовите его среди required"}
 "{name} comes as text, as all that people fill in; write type: string, and a pattern for digits": {kk: "{name} мәтін болып келеді, адамдар толтыратынның бәрі сондай; type: string деп, цифрлар үшін pattern жазыңыз", ru: "{name} приходит текстом, как всё, что заполняют люди; напишите type: string, а для цифр pattern"}
@@ -131,7 +131,7 @@ nothing says what is given; add gives: {kk: "не берілетіні айты�
 what a list is for is given on a day; say which of each: {kk: "тізімдегілерге белгілі бір күнге беріледі; әрқайсысының күнін айтыңыз", ru: "по списку дают ко дню; скажите, к какому, о каждой выплате"}
 "a list is paid in a step of kind pay, and nothing else is: add it, or leave it out": {kk: "pay қадамында тізім ғана төленеді: қадамды қосыңыз не алып тастаңыз", ru: "шагом вида pay платят по списку и только по нему: добавьте шаг или уберите"}
 
-# -- messages and papers
+# -- messages and documents
 "there is no message {code}; those there are: {known}": {kk: "{code} деген хабарлама жоқ; барлары: {known}", ru: "сообщения {code} нет; есть: {known}"}
 "{value} isn't told here; write one of {known}": {kk: "мұнда {value} айтылмайды; мыналардың бірін жазыңыз: {known}", ru: "{value} здесь не сообщается; напишите одно из {known}"}
 a value stands between two braces; write a brace itself as {{{{ or }}}}: {kk: "мән екі жақшаның арасында тұрады; жақшаның өзін {{{{ не }}}} деп жазыңыз", ru: "значение стоит между двумя скобками; саму скобку пишите как {{{{ или }}}}"}

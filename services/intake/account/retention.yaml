@@ -1,3 +1,3 @@
-# How long the cases of a person are kept after the last of them ended, before the person can be erased. No text says.
+# How long after a person's last case has ended their data must be kept before it can be erased. No act states this.
 after_last_case: {years: 5}
 assumed: true

@@ -1,4 +1,4 @@
-# What the pages say to those who evaluate state bodies, are evaluated, or report.
+# Texts of the evaluation pages, for evaluators, evaluated bodies and reporters.
 evaluations: {kk: "Бағалау", ru: "Оценка", en: "Evaluation"}
 years: {kk: "Жылдар", ru: "Годы", en: "Years"}
 points-of: {kk: "{0} / {1}", ru: "{0} / {1}", en: "{0} / {1}"}

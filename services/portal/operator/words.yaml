@@ -1,4 +1,4 @@
-# What the pages of those say who run an installation, or watch over it.
+# Texts of the pages for operators and auditors.
 staff: {kk: "Адамдар", ru: "Люди", en: "People"}
 bodies: {kk: "Комиссиялар", ru: "Комиссии", en: "Commissions"}
 name-or-number: {kk: "Аты-жөні немесе ЖСН", ru: "Имя или ИИН", en: "Name or IIN"}

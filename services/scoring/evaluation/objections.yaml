@@ -1,4 +1,4 @@
-# Order 47 has no procedure: who objects, on which grounds and for how long no text says.
+# Order 47 defines no procedure for objections: no act states who may object, on which grounds or for how long.
 assumed: true
 working_days: 10
 grounds:

@@ -1,4 +1,4 @@
-// The evaluation sheet: the order's form, then why each row came out so, part by part. `sys.inputs.sheet` is JSON; see pdf.py.
+// The evaluation sheet: the official form, then the reasons for each row's points, part by part. `sys.inputs.sheet` is JSON.
 #let sheet = json(bytes(sys.inputs.sheet))
 #let said = sheet.words
 

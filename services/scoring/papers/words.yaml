@@ -1,4 +1,4 @@
-# What stands on the papers beside the data. The first six are the form's own (annex 2); the rest is ours.
+# Captions of the evaluation documents. The first six come from the official form (annex 2), and the rest are ours.
 form: {kk: "Нысан", ru: "Форма", en: "Form"}
 sheet: {kk: "Бағалау парағы", ru: "Оценочный лист", en: "Evaluation sheet"}
 body:

@@ -1,11 +1,11 @@
-# The table that facts are imported from: a row is what one reporter says of one organisation on one day.
+# The table from which facts are imported. A row holds one reporter's facts about one organisation on one date.
 #
-# `heading` is matched in any of the three languages, or by code, whatever the case. A column may be left out or its cell
-# left empty: then nothing is reported there. A group of columns makes facts: each `fact` of it is made when one of its
-# cells is filled, with the group's own source, or else the row's. `reads` names a function of cells.py. All of it is assumed:
-# no text says how facts are collected.
+# `heading` is matched in any of the three languages or by code, ignoring case. A missing column or an empty cell reports
+# nothing. A group of columns produces facts: a `fact` is created when one of its cells is filled, with the group's own source
+# or else the row's. `reads` names a function in cells.py. All of this is assumed, because
+# no act states how facts are collected.
 
-words:  # what may stand in a cell for a value, in any language; the first of each is what the template shows
+words:  # accepted spellings of each value, in any language; the template shows the first
   state-institution: {kk: [мемлекеттік мекеме], ru: [государственное учреждение, гу], en: [state institution]}
   state-enterprise: {kk: [мемлекеттік кәсіпорын], ru: [государственное предприятие, гп], en: [state enterprise]}
   joint-stock-company: {kk: [акционерлік қоғам, ақ], ru: [акционерное общество, ао], en: [joint-stock company, jsc]}

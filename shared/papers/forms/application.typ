@@ -1,4 +1,4 @@
-// assumed: the Standard's annex has a form of its own, which isn't at hand. This one tells what was filled in and attached.
+// assumed: we do not have the official form in the Standard's annex. This one lists what was filled in and attached.
 #import "house.typ": *
 #show: paper.with("Мемлекеттік қызметке өтінім · Заявка на государственную услугу", size: 10pt)
 

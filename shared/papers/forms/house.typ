@@ -1,17 +1,17 @@
-// The house's look. Every paper is made of these words; a region changes a paper's text, not this file.
+// The built-in layout functions that every document uses. A region overrides a document's text, not this file.
 #let said = json(bytes(sys.inputs.said))
 #let faint = luma(85)
 #let ru(body) = text(lang: "ru", body)
 #let small(body) = text(size: 7.5pt, fill: faint, body)
 
-// Something in both languages, the Russian small below the Kazakh.
+// Text in both languages: Kazakh, with smaller Russian below it.
 #let both(kk, russian) = [#kk #linebreak() #text(size: 0.8em, weight: "regular", fill: faint, lang: "ru", russian)]
 #let pair(value) = both(value.kk, value.ru)
 
-// A name between quotation marks; those within it give way.
+// A name in quotation marks. Quotation marks inside the name are replaced.
 #let named(name) = [«#name.replace("«", "„").replace("»", "“")»]
 
-// What an official wrote stands as written, once.
+// Text that an official typed is printed once, untranslated.
 #let quoted(words) = block(inset: (left: 4mm, y: 1pt), stroke: (left: 1.5pt + luma(170)), above: 0.6em, below: 0.9em, par(justify: false, words))
 
 // Seats in a body.
@@ -22,7 +22,7 @@
   secretary: (kk: "хатшы", ru: "секретарь"),
 )
 
-// Who signed in the system, when, and how; the last thing on each paper that is signed.
+// The signatures made in the system: who, when and how. This block ends every signed document.
 #let ways = (
   account: (kk: "жүйеде, өз есептік жазбасымен, ЭЦҚ-сыз", ru: "в системе, под своей учётной записью, без ЭЦП"),
   eds: (kk: "ЭЦҚ-мен", ru: "ЭЦП"),
@@ -47,7 +47,7 @@
     }).flatten())
 }
 
-// A page with its foot: which paper it is, and which page of how many, unless each page is for somebody else.
+// The page layout. The footer names the document and numbers the pages, unless each page goes to a different person.
 #let paper(title, size: 11pt, counted: true, body) = {
   set document(title: title, date: datetime(..said.drawn), author: said.provider.kk)
   set text(font: ("PT Serif", "Noto Sans"), size: size, lang: "kk", hyphenate: false)
@@ -77,11 +77,11 @@
   if said.signed.len() > 0 { signatures() }
 }
 
-// The paper's name, in Kazakh and below it in Russian.
+// The document's title, in Kazakh with Russian below it.
 #let titled(kk, russian) = heading(level: 1)[#kk #linebreak() #text(size: 10pt, weight: "regular", ru(russian))]
 #let part(kk, russian) = heading(level: 2)[#kk · #ru(russian)]
 
-// Kazakh left, Russian right: letterheads.
+// Two columns for letterheads: Kazakh on the left, Russian on the right.
 #let sides(kk, russian) = grid(columns: (1fr, 1fr), column-gutter: 8mm, align: center, par(justify: false, kk), ru(par(justify: false, russian)))
 #let letterhead() = block(below: 1em, {
   text(size: 10.5pt, weight: "bold", sides(upper(said.provider.kk), upper(said.provider.ru)))
@@ -96,7 +96,7 @@
 #let values(..rows, width: 52mm) = table(columns: (width, 1fr), align: left, ..rows.pos().map(r => (r.at(0), strong(r.at(1)))).flatten())
 #let numbered(rows) = rows.enumerate(start: 1).map(((n, row)) => (str(n), ..row)).flatten()
 
-// Who signs by hand: in which capacity, a line, the name.
+// A block for a handwritten signature: the signer's capacity, a line and the name.
 #let signers(rows) = {
   v(0.8em)
   set par(justify: false)
@@ -106,7 +106,7 @@
   }
 }
 
-// What codes are called on paper.
+// The printed names of codes.
 #let decisions = (
   granted: (kk: "Берілсін", ru: "Предоставить"),
   refused: (kk: "Бас тартылсын", ru: "Отказать"),

@@ -1,4 +1,4 @@
-// assumed: acts ask for the reckoning; none prints its form.
+// assumed: the acts require this calculation, but none prints its form.
 #import "house.typ": *
 #show: paper.with("Табыс есебі · Расчёт дохода № " + said.application)
 

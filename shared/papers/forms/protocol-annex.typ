@@ -1,4 +1,4 @@
-// assumed: what concerns one applicant stands apart, so that each may be shown their own.
+// assumed: each applicant's details are in a separate annex, so that each can be shown only their own.
 #import "house.typ": *
 #show: paper.with("№ " + said.number + " хаттамаға " + said.place_in_agenda + "-қосымша · Приложение к протоколу")
 

@@ -1,4 +1,4 @@
-// assumed: no act prints a form for it. It is drawn each time that a signed paper is read, and nobody signs it.
+// assumed: no act prints a form for it. It is rendered each time a signed document is read, and is not signed itself.
 #import "house.typ": *
 #let number = if said.number != none { " № " + said.number }
 #show: paper.with("Қолтаңбалар парағы · Лист подписей" + number, size: 10pt)

@@ -1,4 +1,4 @@
-# What an evaluation waits for, in the order of its way.
+# What an evaluation is waiting for, in the order of its stages.
 facts: {kk: "Мәлімет жоқ", ru: "Сведений нет", en: "Nothing reported"}
 missing-facts: {kk: "Мәлімет толық емес", ru: "Не хватает сведений", en: "Facts are missing"}
 closing: {kk: "Жинауды жабуға болады", ru: "Можно закрыть сбор", en: "Ready to be closed"}

@@ -1,4 +1,4 @@
-# What is under way at each stage of an evaluation.
+# The activity at each stage of an evaluation.
 open: {kk: Мәліметтерді жинау, ru: Сбор сведений, en: Collecting the facts}
 closed: {kk: Балдарды есептеу, ru: Расчёт баллов, en: Computing the points}
 computed: {kk: Парақты органға жіберу, ru: Направление листа органу, en: Sending the sheet to the body}

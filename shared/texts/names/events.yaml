@@ -1,4 +1,4 @@
-# What happened, for people who look into a case; each public fact by its name.
+# Display names of the integration events, shown in a case's history.
 EditionPublished: {kk: Регламент жарияланды, ru: Опубликован регламент, en: The regulation was published}
 CalendarPublished: {kk: Күнтізбе жарияланды, ru: Опубликован календарь, en: The calendar was published}
 ApplicationRegistered: {kk: Өтінім тіркелді, ru: Заявка зарегистрирована, en: The application was registered}

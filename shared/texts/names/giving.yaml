@@ -1,4 +1,4 @@
-# What a decision gives, and how it was worked out.
+# Phrases that describe a granted benefit and its calculation.
 counted: {kk: "{count} АЕК × {figure} теңге (АЕК – айлық есептік көрсеткіш)", ru: "{count} МРП × {figure} тенге (МРП – месячный расчётный показатель)", en: "{count} MCI × {figure} tenge (MCI: the monthly calculation index)"}
 mci: {kk: "{what}: {count} АЕК", ru: "{what}: {count} МРП", en: "{what}: {count} MCI"}
 tenge: {kk: "{what}: {count} теңге", ru: "{what}: {count} тенге", en: "{what}: {count} tenge"}

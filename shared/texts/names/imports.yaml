@@ -1,4 +1,4 @@
-# What a sent table has come to.
+# The states of a table import.
 checking: {kk: Тексерілуде, ru: Проверяется, en: Being checked}
 taking: {kk: Мәліметтер алынуда, ru: Сведения загружаются, en: Being imported}
 done: {kk: Түгел алынды, ru: Загружена полностью, en: Imported completely}

@@ -1,4 +1,4 @@
-# What of a person's data an official opened, by the last word of the address that stands here.
+# Names for the access log: which personal data an official opened, by the last segment of the URL that is listed here.
 accounts: {kk: есептік жазба, ru: учётная запись, en: the account}
 searches: {kk: іздеу нәтижесіндегі аты-жөні, ru: имя в результатах поиска, en: the name in search results}
 applications: {kk: өтінім, ru: заявка, en: the application}

@@ -1,4 +1,4 @@
-# The table of who is to be paid: its name and its columns.
+# The title and column headings of the pay list.
 title: {kk: Төлем тізімі, ru: Платёжный список, en: Pay list}
 position: {kk: "№", ru: "№", en: No.}
 number: {kk: ЖСН, ru: ИИН, en: IIN}

@@ -1,4 +1,4 @@
-# What is told of an organisation in an evaluation: what happened, and what its facts say.
+# Phrases for an organisation's history and reported facts in an evaluation.
 organisation.enrolled: {kk: Ұйым енгізілді, ru: Организация внесена, en: The organisation was entered}
 organisation.described: {kk: Атауы не өңірі өзгерді, ru: Изменены название или регион, en: Its name or region was changed}
 organisation.facts-reported: {kk: Мәлімет берілді, ru: Представлены сведения, en: Facts were reported}

@@ -1,4 +1,4 @@
-# What people call the parts of an evaluation sheet, and the criteria of an act's scale. What isn't here goes by its official title.
+# Short names for the parts of an evaluation sheet and for the criteria. Anything not listed here uses its official title.
 state-institutions: {kk: "Мекемелер", ru: "Учреждения", en: "Institutions"}
 state-enterprises: {kk: "Кәсіпорындар", ru: "Предприятия", en: "Enterprises"}
 joint-stock-companies: {kk: "АҚ акциялары", ru: "Акции АО", en: "Shareholdings"}
