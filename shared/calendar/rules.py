@@ -69,9 +69,9 @@ class WorkingTime(Data):
     @model_validator(mode="after")
     def break_is_within_the_hours(self) -> Self:
         if self.pause is None and self.hours[1] <= self.hours[0]:
-            raise ValueError(say("the hours begin before they end"))
+            raise ValueError(say("the hours must begin before they end"))
         if self.pause and not self.hours[0] < self.pause[0] < self.pause[1] < self.hours[1]:
-            raise ValueError(say("the break begins and ends within the hours, each with its beginning first"))
+            raise ValueError(say("the break must be within the working hours, and each must begin before it ends"))
         return self
 
     def is_weekend(self, day: date) -> bool:

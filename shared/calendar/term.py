@@ -25,7 +25,7 @@ class Term(BaseModel):
     def exactly_one_unit(self) -> Self:
         given = [unit for unit in UNITS if getattr(self, unit) is not None]
         if len(given) != 1:
-            raise ValueError(say("a term has exactly one of {units}; given: {given}", units=UNITS, given=given))
+            raise ValueError(say("a time limit has exactly one of {units}; given: {given}", units=UNITS, given=given))
         return self
 
     @model_serializer

@@ -56,7 +56,7 @@ def draw(paper: Paper, template: Template | None = None) -> bytes:
     the template can't be set. `template`: the one that holds on that day, where none is given."""
     path, text = template or template_of(paper.edition, paper.kind, paper.drawn, paper.templates)
     if PACKAGE.search(text):
-        what = say("a paper imports house.typ alone: take the package out")
+        what = say("a template may import only house.typ: remove the package")
         raise InvalidRegulation([FileFault(path, None, "", what)])
     try:
         made = _compiler(text, _given(paper)).compile(

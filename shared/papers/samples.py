@@ -100,7 +100,7 @@ def faults_in(act: Path, editions: Iterable[Edition]) -> Iterator[FileFault]:
     for edition in known:
         for kind, template in own_templates(act, edition.procedure.code):
             if kind not in KINDS:
-                what = "there is no paper {kind}; those there are: {known}"
+                what = "there is no document {kind}; available: {known}"
                 yield FileFault(template.path, None, "", say(what, kind=kind, known=KINDS))
                 continue
             try:

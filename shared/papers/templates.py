@@ -50,7 +50,9 @@ def _own(path: Path) -> Template:
     try:
         return Template(path, path.read_text(encoding="utf-8"))
     except UnicodeDecodeError:
-        raise InvalidRegulation([FileFault(path, None, "", say("the text isn't in UTF-8; save it anew so"))]) from None
+        raise InvalidRegulation(
+            [FileFault(path, None, "", say("the text isn't in UTF-8; save it again as UTF-8"))]
+        ) from None
 
 
 def folder_of(act: str) -> Path | None:

@@ -30,7 +30,9 @@ class InForce(Data):
     @model_validator(mode="after")
     def ends_after_it_begins(self) -> Self:
         if self.until is not None and self.until <= self.since:
-            raise ValueError(say("until is the first day on which it isn't in force; it comes after since"))
+            raise ValueError(
+                say("until is the first day on which the act is no longer in force; it must be after since")
+            )
         return self
 
     def on(self, day: date) -> bool:

@@ -25,7 +25,7 @@ def of_providers(act: Act, procedures: Sequence[Procedure]) -> Iterator[Fault]:
         what = "no procedure of the act has this provider; there are: {known}"
         yield Fault(("working_time", code), say(what, known=providers))
     for code in act.offices.keys() & set(providers):
-        yield Fault(("offices", code), say("this is a provider already; give the office a code of its own"))
+        yield Fault(("offices", code), say("this code belongs to a provider; give the office a code of its own"))
 
 
 def of_actors(act: Act, procedure: Procedure) -> Iterator[Fault]:
@@ -52,13 +52,13 @@ def of_offices(act: Act, procedure: Procedure) -> Iterator[Fault]:
         named = step.office if isinstance(step.office, tuple) else filter(None, [step.office])
         there = {*act.offices, PROVIDER if counters else RECEIVER if several else ""}
         if step.office and (step.automatic or step.kind not in OF_AN_OFFICE):
-            what = "{kind} is the provider's own; leave the office out"
+            what = "{kind} is always done by the provider; leave the office out"
             yield Fault((*loc, "office"), say(what, kind=step.kind))
         elif step.kind == "register" and step.office and not counters:
             what = "name the counters that take applications as a list: [{office}]"
             yield Fault((*loc, "office"), say(what, office=step.office))
         elif counters and step.kind != "register":
-            what = "several offices can register an application, and do nothing else: list them there"
+            what = "only the register step can have several offices: list them there"
             yield Fault((*loc, "office"), say(what))
         elif unknown := [code for code in named if code not in there]:
             what = "the act has no office {office}; there are: {known}"
@@ -70,7 +70,7 @@ def of_offices(act: Act, procedure: Procedure) -> Iterator[Fault]:
 def of_units(act: Act) -> Iterator[Fault]:
     """Offices in each unit need units, and the other way round."""
     if act.units and not any(office.per_unit for office in act.offices.values()):
-        yield Fault(("units",), say("no office is there per unit; mark one, or leave the units out"))
+        yield Fault(("units",), say("no office is marked as one per unit; mark one, or leave the units out"))
     for code, office in act.offices.items():
         if office.per_unit and not act.units:
             yield Fault(("offices", code, "per_unit"), say("the act has no units; list them"))
@@ -87,7 +87,7 @@ def of_brought(procedure: Procedure) -> Iterator[Fault]:
             what = "the applicant brings documents by a step of kind bring, which names them"
             yield Fault((*loc, "documents"), say(what))
         elif step.kind == "bring" and action.term is None:
-            yield Fault(loc[:2], say("without a term nothing is ever missed; say until when it is to be brought"))
+            yield Fault(loc[:2], say("without a time limit nothing can be missed; state by when it must be brought"))
 
 
 def of_sections(act: Act, procedures: Sequence[Procedure]) -> Iterator[Fault]:

@@ -27,7 +27,7 @@ class Call(Data):
     @model_validator(mode="after")
     def closes_after_it_opens(self) -> Self:
         if self.closes <= self.opens:
-            raise ValueError(say("a call closes after it opens"))
+            raise ValueError(say("a call must close after it opens"))
         return self
 
 
@@ -41,7 +41,7 @@ class Calls(Sourced):
         if any(
             later.opens < earlier.closes for earlier, later in zip(self.announced, self.announced[1:], strict=False)
         ):
-            raise ValueError(say("calls come in the order of time and don't overlap"))
+            raise ValueError(say("calls must be in chronological order and must not overlap"))
         return self
 
     def at(self, moment: datetime, zone: str) -> Call | None:

@@ -65,7 +65,7 @@ def doubled(codes: Sequence[str], *loc: str) -> Iterator[Fault]:
     """Each that a list at this place has more than once, at the last of them."""
     for code in (c for c, times in Counter(codes).items() if times > 1):
         last = len(codes) - 1 - codes[::-1].index(code)
-        yield Fault((*loc, last, "code"), say("{code} is there twice; give each its own code", code=code))
+        yield Fault((*loc, last, "code"), say("{code} is used twice; give each its own code", code=code))
 
 
 def _unreachable(procedure: Procedure) -> Iterator[Fault]:
@@ -112,7 +112,9 @@ def _moments(procedure: Procedure) -> Iterator[Fault]:
     if procedure.calls is None:
         for loc, moment in told_moments(procedure):
             if moment and moment.moment == "call-close":
-                yield Fault(loc, say("there is no call whose close could come; add calls, or name another moment"))
+                yield Fault(
+                    loc, say("the procedure has no calls, so none can close; add calls, or name another moment")
+                )
     for i, action in enumerate(procedure.actions):
         moment, loc = action.runs_from, ("actions", i, "from")
         code = (moment.first or moment.latest) if moment else None
@@ -120,7 +122,7 @@ def _moments(procedure: Procedure) -> Iterator[Fault]:
         if code and procedure.steps[code][1].only:
             yield Fault(loc, say("some cases go without {step}; name another moment, such as ready", step=code))
         if moment and moment.moment == "ready" and all(a.step in within for s in action.steps for a in s.after):
-            yield Fault(loc, say("this action waits for nothing that could be ready; name another moment"))
+            yield Fault(loc, say("this action waits for no step, so it cannot run from ready; name another moment"))
         if code and not any(code in {c, *_before(procedure, c)} for c in within):
             what = "{step} never comes before this action; name a step that its steps wait for"
             yield Fault(loc, say(what, step=code))
@@ -152,17 +154,19 @@ def _parties(procedure: Procedure) -> Iterator[Fault]:
     for loc, _, step in procedure.placed:
         if step.kind == "sign-contract":
             if {"provider", APPLICANT} - set(step.parts):
-                what = "a contract is signed by the provider, the applicant and others; add who is missing"
+                what = "a contract is signed by the provider, the applicant and others; add the missing party"
                 yield Fault((*loc, "parts"), say(what))
             if unknown := sorted(set(step.parts) - PARTY_ROLES.keys()):
                 what = "unknown party {unknown}; known: {known}"
                 yield Fault((*loc, "parts"), say(what, unknown=unknown, known=PARTY_ROLES))
         before = _before(procedure, step.code) if step.parts_from or step.only else ()
         if step.parts_from and step.parts_from not in before:
-            yield Fault((*loc, "parts_from"), say("{step} comes no earlier; name one that does", step=step.parts_from))
+            yield Fault(
+                (*loc, "parts_from"), say("{step} does not come earlier; name a step that does", step=step.parts_from)
+            )
         for after in step.only:
             if after.step not in before or after.outcome is None:
-                what = "{step}: name an earlier step with how it has to have ended"
+                what = "{step}: name an earlier step and its required outcome"
                 yield Fault((*loc, "only"), say(what, step=str(after)))
 
 
@@ -171,7 +175,7 @@ def _notices(procedure: Procedure) -> Iterator[Fault]:
     for loc, _, step in procedure.placed:
         after = {procedure.steps[a.step][1].kind for a in step.after}
         if step.kind == "notify" and not after & set(told):
-            what = "a notice tells of a check, an approval or a determination; let it follow one"
+            what = "a notice reports a check, an approval or a determination; let it follow one"
             yield Fault((*loc, "after"), say(what))
 
 
@@ -191,7 +195,7 @@ def _registered_once(procedure: Procedure) -> Iterator[Fault]:
     if not places:
         yield Fault(("actions",), say("no step registers the application; let the first be of kind register"))
     for loc, step in places[1:]:
-        what = "{step} registers once more; a procedure has one step of kind register, which begins it"
+        what = "{step} is a second register step; a procedure has exactly one, and begins with it"
         yield Fault(loc, say(what, step=step.code))
 
 
@@ -203,7 +207,7 @@ def _papers(procedure: Procedure) -> Iterator[Fault]:
             what = "nothing is prepared before {step}; let a step of kind prepare-result come before it"
             yield Fault((*loc, "after"), say(what, step=step.code))
         if step.kind == "prepare-result" and "decide" not in before:
-            what = "no body decides before {step}; add a decide, or have a notify tell what an official determined"
+            what = "no body decides before {step}; add a decide step, or a notify step for an official's decision"
             yield Fault((*loc, "after"), say(what, step=step.code))
 
 
@@ -213,7 +217,7 @@ def _custody(procedure: Procedure) -> Iterator[Fault]:
         for outcome in sorted(outcomes(procedure, step)):
             opened = [s for _, s in procedure.steps.values() for a in s.after if _is(a, step.code, outcome)]
             if len({custodian_of(s.kind) for s in opened} - {None}) > 1:
-                what = "{steps} open side by side, but different services carry them; let one follow the other"
+                what = "{steps} are open at the same time but belong to different services; let one follow the other"
                 yield Fault(loc, say(what, steps=[s.code for s in opened]))
                 break
 
@@ -237,7 +241,7 @@ def _results(procedure: Procedure) -> Iterator[Fault]:
             what = "a case ends refused or with {result}, not {outcome}"
             yield Fault(("ends", i, "outcome"), say(what, result=procedure.result, outcome=end.outcome))
         if not all(_comes(procedure, a, reached) for a in end.after):
-            yield Fault(("ends", i), say("this end never comes; name completions that can"))
+            yield Fault(("ends", i), say("this end can never be reached; name step outcomes that can occur"))
     deciding = [s for _, s in procedure.steps.values() if s.kind in DECIDING]  # others repeat a decision
     if set(DECISIONS) - {o for s in deciding for o in outcomes(procedure, s)}:
         yield Fault(("actions",), say("no step decides; one of them must grant or refuse"))
@@ -280,13 +284,13 @@ def _changed_terms(procedure: Procedure) -> Iterator[Fault]:
     if asked := procedure.corrections:
         step = procedure.steps.get(asked.during)
         if step is None or step[1].kind != "check":
-            what = "{step} is no step of kind check; name the one that is"
+            what = "{step} is not a step of kind check; name the step that is"
             yield Fault(("corrections", "during"), say(what, step=asked.during))
     actions = {a.code: a for a in procedure.actions}
     for code, most in (procedure.extension.actions if procedure.extension else {}).items():
         term = actions[code].term if code in actions else None
         if term is None or term.unit != most.unit or most.count <= term.count:
-            what = "there is no timed action {action}; name one that has a term"
-            what = "{action} has {count} {unit}; name a longer term in the same unit" if term else what
+            what = "there is no timed action {action}; name one that has a time limit"
+            what = "{action} has {count} {unit}; name a longer time limit in the same unit" if term else what
             known = {"count": term.count, "unit": term.unit} if term else {}
             yield Fault(("extension", "actions", code), say(what, action=code, **known))

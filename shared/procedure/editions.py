@@ -90,7 +90,7 @@ def acts_in(root: Path) -> list[Path]:
     but no act.yaml."""
     found = sorted(path.parent for path in [*root.glob("act.yaml"), *root.glob("*/act.yaml")])
     if not found:
-        raise InvalidRegulation([FileFault(root, None, "", say("there is no act.yaml here nor in a folder below"))])
+        raise InvalidRegulation([FileFault(root, None, "", say("there is no act.yaml in this folder or below it"))])
     if root not in found:
         what = say("there are YAML files here but no act.yaml: add it, or correct its name")
         if nameless := [FileFault(below, None, "", what) for below in sorted(root.iterdir()) if _without_act(below)]:
@@ -110,7 +110,9 @@ def code_of(folder: Path) -> str:
 def load_act(folder: Path) -> list[Published]:
     """Every procedure of the act in this folder. Raises InvalidRegulation."""
     if unread := sorted(folder.glob("*.yml")):
-        raise InvalidRegulation([FileFault(path, None, "", say("files end in .yaml; rename it")) for path in unread])
+        raise InvalidRegulation(
+            [FileFault(path, None, "", say("the file name must end in .yaml; rename it")) for path in unread]
+        )
     if astray := list(_astray(folder)):
         raise InvalidRegulation(astray)
     paths = procedure_files(folder)
@@ -124,7 +126,7 @@ def load_act(folder: Path) -> list[Published]:
     first: dict[str, Path] = {}
     for path, procedure in zip(paths, procedures, strict=True):
         if (other := first.setdefault(procedure.code, path)) != path:
-            what = "{file} has the procedure {code} too; take one of the two files out, or give it another code"
+            what = "{file} also defines the procedure {code}; remove one of the two files, or give it another code"
             wrong.append(wrong_in(path, checks.Fault(("code",), say(what, file=other.name, code=procedure.code))))
         who = (*act_checks.of_actors(act, procedure), *act_checks.of_offices(act, procedure))
         found_in = (*who, *act_checks.of_brought(procedure), *of_gives(procedure))
@@ -140,7 +142,7 @@ def _astray(folder: Path) -> Iterator[FileFault]:
     for name, place in ELSEWHERE.items():
         path = folder / name
         if path.is_file() and b"actions:" not in path.read_bytes():
-            yield FileFault(path, None, "", say("this is no procedure; move it to {place}", place=place))
+            yield FileFault(path, None, "", say("this file is not a procedure; move it to {place}", place=place))
 
 
 def wording_in(folder: Path) -> wording.Wording:
@@ -189,10 +191,10 @@ def must_be_distinct(editions: Iterable[tuple[Path, Edition]]) -> None:
     for folder, edition in editions:
         provider = edition.procedure.provider
         if edition.code in codes:
-            what = "{code} is there already; give the act or the procedure another code"
+            what = "{code} already exists; give the act or the procedure another code"
             wrong.append(FileFault(folder, None, "code", say(what, code=edition.code)))
         elif homes.setdefault(edition.act.code, folder) != folder:
-            what = "the act {act} is there already, in {folder}; give this one another code"
+            what = "the act {act} already exists in {folder}; give this one another code"
             said = say(what, act=edition.act.code, folder=str(homes[edition.act.code]))
             wrong.append(FileFault(folder, None, "code", said))
         if prefixes.setdefault(provider.number_prefix, provider.code) != provider.code:
@@ -205,7 +207,7 @@ def must_be_distinct(editions: Iterable[tuple[Path, Edition]]) -> None:
 
 def taken(prefix: str, provider: str) -> Sentence:
     """That another provider's numbers begin so."""
-    return say("{prefix} begins the numbers of {provider} already; choose another", prefix=prefix, provider=provider)
+    return say("the prefix {prefix} is already used by {provider}; choose another", prefix=prefix, provider=provider)
 
 
 def read_file(path: Path, model: type[M]) -> M:
@@ -213,7 +215,9 @@ def read_file(path: Path, model: type[M]) -> M:
     try:
         text = path.read_text(encoding="utf-8-sig")  # Notepad begins with a mark
     except UnicodeDecodeError:
-        raise InvalidRegulation([FileFault(path, None, "", say("the text isn't in UTF-8; save it anew so"))]) from None
+        raise InvalidRegulation(
+            [FileFault(path, None, "", say("the text isn't in UTF-8; save it again as UTF-8"))]
+        ) from None
     except OSError as error:
         raise InvalidRegulation([FileFault(path, None, "", str(error))]) from None
     found = _said(path, text, model)
@@ -226,7 +230,7 @@ def _said(path: Path, text: str, model: type[Data]) -> Data:
     """What this text in this file says; reading it takes longer than all else that is done with it."""
     try:
         doubled = [
-            FileFault(path, line, key, say("this key is there twice; keep one"))
+            FileFault(path, line, key, say("this key appears twice; keep one"))
             for line, key in yaml_places.doubled(text)
         ]
         if doubled:
@@ -240,7 +244,7 @@ def _said(path: Path, text: str, model: type[Data]) -> Data:
         raise InvalidRegulation([FileFault(path, line, "", say(what, problem=error.problem))]) from None
     except yaml.reader.ReaderError as error:
         line = text.partition(chr(error.character))[0].count("\n") + 1
-        what = say("there is a character here that no text has; write this line anew")
+        what = say("this line contains a control character; type the line again")
         raise InvalidRegulation([FileFault(path, line, "", what)]) from None
     if isinstance(found, Procedure) and (unsound := [*checks.faults(found), *of_form(found)]):
         raise InvalidRegulation([wrong_at(path, text, f.loc, f.what) for f in unsound])

@@ -15,31 +15,31 @@ from shared.texts.texts import problem_text
 from shared.texts.yaml_places import Loc
 
 HINTS = {
-    "extra_forbidden": "the format doesn't know this word; correct its spelling or take it out",
+    "extra_forbidden": "unknown key; correct its spelling or remove it",
     "missing": "add it here",
 }
 """What to do about an error of pydantic's, in place of which other languages are told this alone."""
-SHORTEST_AND_LONGEST = "the value is too short or too long, or beyond what can be"
+SHORTEST_AND_LONGEST = "the value is too short, too long or out of range"
 IN_GENERAL = {
     "literal_error": "write one of: {expected}",
     "enum": "write one of: {expected}",
-    "string_type": "write a text here, in quotes where it begins with a digit",
-    **dict.fromkeys(("date_type", "date_parsing", "date_from_datetime_parsing"), "write a day as 2031-02-01"),
-    **dict.fromkeys(("datetime_type", "datetime_parsing"), "write a day with its hour as 2031-02-01 09:00:00"),
-    **dict.fromkeys(("model_type", "dict_type"), "write something with fields of its own here"),
+    "string_type": "write a text here, in quotes if it begins with a digit",
+    **dict.fromkeys(("date_type", "date_parsing", "date_from_datetime_parsing"), "write a date, such as 2031-02-01"),
+    **dict.fromkeys(("datetime_type", "datetime_parsing"), "write a date and time, such as 2031-02-01 09:00:00"),
+    **dict.fromkeys(("model_type", "dict_type"), "write a mapping with its own fields here"),
     **dict.fromkeys(("tuple_type", "list_type"), "write a list here"),
     **dict.fromkeys(("int_type", "int_parsing", "int_from_float"), "write a whole number here"),
     **dict.fromkeys(("decimal_type", "decimal_parsing"), "write a number here, a fraction with a point: 21.5"),
-    "date_from_datetime_inexact": "write a day as 2031-02-01",
+    "date_from_datetime_inexact": "write a date, such as 2031-02-01",
     **dict.fromkeys(("too_short", "too_long", "string_too_short", "string_too_long"), SHORTEST_AND_LONGEST),
     **dict.fromkeys(("greater_than", "greater_than_equal", "less_than", "less_than_equal"), SHORTEST_AND_LONGEST),
 }
 """By pydantic's types, what those are told who don't read its English."""
 PATTERNS = {
-    CODE: "'{written}' isn't written so: a code is small Latin letters, digits and hyphens, such as new-business-ideas",
-    PARAGRAPH: "'{written}' isn't written so: write a paragraph as §5.3, or as annex 2 §8.2 where it stands in another part",
-    DAY_OF_A_YEAR: "'{written}' isn't written so: write the month, then the day, such as 02-15",
-    r"^[A-Z]{2,6}$": "'{written}' isn't written so: write two to six capital Latin letters, such as KRG",
+    CODE: "'{written}' has the wrong format: a code is small Latin letters, digits and hyphens, such as new-business-ideas",
+    PARAGRAPH: "'{written}' has the wrong format: write a paragraph as §5.3, or as annex 2 §8.2 if it is in another part",
+    DAY_OF_A_YEAR: "'{written}' has the wrong format: write the month, then the day, such as 02-15",
+    r"^[A-Z]{2,6}$": "'{written}' has the wrong format: write two to six capital Latin letters, such as KRG",
 }
 
 
@@ -54,7 +54,7 @@ def told(error: ValidationError) -> Iterator[tuple[Loc, Sentence]]:
 
 def nobody(name: object, beside: Iterable[str] = ()) -> Sentence:
     """`beside`: who may be named there too, though they are no role."""
-    return say("nobody here is called {name}; those there are: {known}", name=name, known=(*PARTICIPANTS, *beside))
+    return say("unknown party {name}; available: {known}", name=name, known=(*PARTICIPANTS, *beside))
 
 
 def _what(e: ErrorDetails) -> Sentence:
@@ -70,7 +70,7 @@ def _what(e: ErrorDetails) -> Sentence:
     if isinstance(own, Sentence):
         return own
     hint = HINTS.get(e["type"])
-    others = say(hint or IN_GENERAL.get(e["type"], "this isn't what the format has here"), **_expected(context))
+    others = say(hint or IN_GENERAL.get(e["type"], "this value has the wrong format"), **_expected(context))
     return Sentence(e["msg"].removeprefix("Value error, ") + (f": {hint}" if hint else ""), others.kk, others.ru)
 
 

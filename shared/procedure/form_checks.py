@@ -22,7 +22,7 @@ def of_form(procedure: Procedure) -> Iterator[Fault]:
         return
     money = procedure.body and not procedure.gives
     for name in {"title", *(["amount"] if money else [])} - set(asked.get("required", ())):
-        what = "every application has its {name}; name it among what is required"
+        what = "every application has its {name}; list it under required"
         yield Fault((*PROJECT, "required"), say(what, name=name))
     for name in asked.get("required", ()) if asked.get("additionalProperties") is False else ():
         if name not in asked.get("properties", {}):
@@ -30,5 +30,5 @@ def of_form(procedure: Procedure) -> Iterator[Fault]:
             yield Fault((*PROJECT, "required"), say(what, name=name))
     for name, field in asked.get("properties", {}).items():
         if "string" not in field.get("type", "string"):
-            what = "{name} comes as text, as all that people fill in; write type: string, and a pattern for digits"
+            what = "{name} arrives as text, like all form input; write type: string, and a pattern for digits"
             yield Fault((*PROJECT, "properties", name, "type"), say(what, name=name))

@@ -69,17 +69,17 @@ class What(Sourced):
     @model_validator(mode="after")
     def is_counted_one_way(self) -> Self:
         if [self.mci, self.tenge, self.valid].count(None) != 2:
-            raise ValueError(say("say how much, in mci or in tenge; or how long it is valid, where it is a right"))
+            raise ValueError(say("state the amount, in mci or in tenge; or, for a right, how long it is valid"))
         if self.valid and (self.up_to or self.every or self.day):
-            raise ValueError(say("a right is no money: leave out up_to, every and day"))
+            raise ValueError(say("a right has no amount: leave out up_to, every and day"))
         if self.valid and not (self.valid.months or self.valid.days):
-            raise ValueError(say("say in months or days how long it is valid"))
+            raise ValueError(say("state in months or days how long it is valid"))
         if self.renew and not (self.valid and self.renew.days):
             raise ValueError(say("renew is for a right that is valid for a time, and counts in days"))
         if self.day and int(self.day[3:]) > monthrange(COMMON_YEAR, int(self.day[:2]))[1]:
-            raise ValueError(say("{day} is no day of every year; write month and day, as 05-09", day=self.day))
+            raise ValueError(say("{day} does not occur in every year; write month and day, as 05-09", day=self.day))
         if self.times and not self.every:
-            raise ValueError(say("say how often too: every month, quarter or half-year"))
+            raise ValueError(say("also state how often: every month, quarter or half-year"))
         return self
 
     @property

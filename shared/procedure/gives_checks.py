@@ -26,15 +26,17 @@ def of_gives(procedure: Procedure) -> Iterator[Fault]:
     yield from _days(procedure)
     if procedure.gives is None:
         if procedure.result == "assistance" or procedure.people:
-            yield Fault(("result",), say("nothing says what is given; add gives"))
+            yield Fault(("result",), say("the procedure names no benefit; add gives"))
         return
     yield from of_ways(procedure)  # what is given is at stake, so these don't wait for lint
     if "determine" not in kinds:
-        yield Fault(("gives",), say("nobody decides on it: an official does, in a step of kind determine"))
+        yield Fault(("gives",), say("nobody decides on the benefit: add a step of kind determine"))
     if procedure.people and any(what.day is None for what in procedure.gives.what):
-        yield Fault(("gives", "what"), say("what a list is for is given on a day; say which of each"))
+        yield Fault(("gives", "what"), say("a benefit for a list is given on a fixed day; state the day of each"))
     if procedure.people and any(what.every or what.up_to for what in procedure.gives.what):
-        yield Fault(("gives", "what"), say("everybody on a list gets one printed sum, once: leave out every and up_to"))
+        yield Fault(
+            ("gives", "what"), say("everybody on a list gets one fixed amount, once: leave out every and up_to")
+        )
     yield from doubled([what.code for what in procedure.gives.what], "gives", "what")
     yield from doubled([stop.code for stop in procedure.gives.stops], "gives", "stops")
 
@@ -43,7 +45,7 @@ def _days(procedure: Procedure) -> Iterator[Fault]:
     """Every day that something is counted by is one that the application has."""
     for loc, moment in told_moments(procedure):
         if moment and moment.moment == "day" and not procedure.people:
-            yield Fault(loc, say("only a list of people is for a day; name a term and its moment"))
+            yield Fault(loc, say("only a list of people is for a fixed day; name a time limit and its moment"))
     for i, given in enumerate(procedure.gives.what if procedure.gives else ()):
         if given.within and HAPPENED_ON not in procedure.form.project.get("properties", {}):
             what = "within counts from the day of the event: let the form ask for {field}"

@@ -44,7 +44,7 @@ def house() -> dict[str, HouseText]:
 def misspoken(code: str, said: MessageText) -> Iterator[tuple[tuple[str, ...], str]]:
     """What is wrong with a procedure's words for a message: where in them, and how to mend it."""
     if code not in house():
-        yield (), say("there is no message {code}; those there are: {known}", code=code, known=house())
+        yield (), say("there is no message {code}; available: {known}", code=code, known=house())
         return
     known = [*house()[code].values, ANYWHERE]
     for part, names in (("title", said.title), ("text", said.text)):
@@ -63,10 +63,10 @@ def _wrong(sentence: str, known: list[str]) -> str | None:
     try:
         unknown = [value for value in values_in(sentence) if value not in known]
     except ValueError:
-        return say("a value stands between two braces; write a brace itself as {{{{ or }}}}")
+        return say("a placeholder is written between two braces; write a literal brace as {{{{ or }}}}")
     written = [f"{{{value}}}" for value in known]
     return (
-        say("{value} isn't told here; write one of {known}", value=f"{{{unknown[0]}}}", known=written)
+        say("{value} is not available in this message; write one of {known}", value=f"{{{unknown[0]}}}", known=written)
         if unknown
         else None
     )
@@ -80,7 +80,7 @@ def _unlike(names: Names, language: str) -> str | None:
         return None
     told = [f"{{{value}}}" for value in sorted(official ^ here)]
     return (
-        say("{values} stands here or in kk, but not in both; tell the same in each language", values=told)
+        say("{values} appears here or in kk, but not in both; use the same placeholders in each language", values=told)
         if told
         else None
     )

@@ -50,5 +50,5 @@ class PortalStep(Data):
     @model_validator(mode="after")
     def a_condition_does_not_end(self) -> Self:
         if self.kind == "condition" and self.ends:
-            raise ValueError(say("a condition has answers, it doesn't end the way"))
+            raise ValueError(say("a condition needs answers and cannot end the path"))
         return self

@@ -20,10 +20,10 @@ def astray(said: BaseModel, steps: Mapping[str, tuple[str, ...]]) -> Iterator[tu
                 what = "{written}: a step of this kind never ends {outcome}; write one of: {known}"
                 yield loc, say(what, written=str(value), outcome=value.outcome, known=outcomes)
         elif isinstance(value, After):
-            what = "{written}: there is no step {step}; those there are: {known}"
+            what = "{written}: there is no step {step}; available: {known}"
             yield loc, say(what, written=str(value), step=value.step, known=steps)
         elif value and loc[-1:] in (("first",), ("latest",), ("parts_from",)) and value not in steps:
-            yield loc, say("there is no step {step}; those there are: {known}", step=value, known=steps)
+            yield loc, say("there is no step {step}; available: {known}", step=value, known=steps)
 
 
 def _places(value: Any, loc: tuple[str | int, ...]) -> Iterator[tuple[tuple[str | int, ...], Any]]:

@@ -32,14 +32,14 @@ def _determined(procedure: Procedure) -> Iterator[Fault]:
     if not any(step.kind == "determine" for _, _, step in procedure.placed):
         return
     for loc in [loc for loc, _, step in procedure.placed if step.kind == "determine"][1:]:
-        yield Fault(loc, say("an application is determined once; whoever has a say before that files a report"))
+        yield Fault(loc, say("an application is determined only once; anybody consulted before that files a report"))
     if not procedure.refusal_grounds:
-        yield Fault(("refusal_grounds",), say("nobody could be refused: name a ground, if only an assumed one"))
+        yield Fault(("refusal_grounds",), say("nobody could be refused: name a ground, even an assumed one"))
     if procedure.body is None and procedure.result not in ("decision", "assistance"):
         yield Fault(("result",), say("write one of: {expected}", expected="decision, assistance"))
     for loc, _, step in procedure.placed:
         if step.kind != "register" and not step.after:
-            yield Fault(loc, say("{step} waits for nothing; say after which step it comes", step=step.code))
+            yield Fault(loc, say("{step} waits for nothing; state after which step it comes", step=step.code))
 
 
 def _brought(procedure: Procedure) -> Iterator[Fault]:
@@ -83,7 +83,7 @@ def _ended(procedure: Procedure, way: Way, *kinds: str) -> list[str]:
 def _wrong(procedure: Procedure, way: Way, end: End | None) -> Iterator[Fault]:
     forks = [f"{code}.{outcome}" for code, outcome in way.items() if outcome not in (None, "done")] or list(way)
     if end is None:
-        yield Fault(("ends",), say("after {way} the case stands still: let a step or an end follow that", way=forks))
+        yield Fault(("ends",), say("after {way} the case cannot continue: let a step or an end follow that", way=forks))
     elif any(step.kind == "determine" for _, _, step in procedure.placed):
         yield from _as_determined(procedure, way, end, forks)
 
@@ -104,5 +104,5 @@ def _as_determined(procedure: Procedure, way: Way, end: End, forks: list[str]) -
     kinds = [procedure.steps[code][1].kind for code in done]
     until_then = dict(islice(done.items(), kinds.index("determine") + 1))
     if not any(_came(until_then, [shuts]) for shuts in procedure.withdrawal.until):
-        what = "what was determined could still be withdrawn: name the step of kind determine here"
+        what = "the application could be withdrawn after the decision: name the step of kind determine here"
         yield Fault(("withdrawal", "until"), say(what))

@@ -49,7 +49,7 @@ def faults(wording: Wording, procedures: Sequence[Procedure]) -> Iterator[Fault]
     for part, codes in _known(procedures).items():
         for code in getattr(wording, part):
             if code not in codes:
-                what = "the act has no {code} here; those there are: {known}"
+                what = "the act has no {code} here; available: {known}"
                 yield Fault((part, code), say(what, code=code, known=sorted(codes)))
 
 

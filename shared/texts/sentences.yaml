@@ -2,102 +2,102 @@
 
 # -- any value
 add it here: {kk: "осы жерге қосыңыз", ru: "добавьте сюда"}
-the format doesn't know this word; correct its spelling or take it out: {kk: "пішімде мұндай сөз жоқ; жазылуын түзетіңіз не алып тастаңыз", ru: "такого слова в формате нет; исправьте написание или уберите его"}
+"unknown key; correct its spelling or remove it": {kk: "пішімде мұндай сөз жоқ; жазылуын түзетіңіз не алып тастаңыз", ru: "такого слова в формате нет; исправьте написание или уберите его"}
 "write one of: {expected}": {kk: "мыналардың бірін жазыңыз: {expected}", ru: "напишите одно из: {expected}"}
-write a text here, in quotes where it begins with a digit: {kk: "мұнда мәтін жазыңыз, цифрдан басталса – тырнақшада", ru: "напишите здесь текст, в кавычках, если он начинается с цифры"}
-write a day as 2031-02-01: {kk: "күнді былай жазыңыз: 2031-02-01", ru: "напишите день так: 2031-02-01"}
-write a day with its hour as 2031-02-01 09:00:00: {kk: "күн мен сағатты былай жазыңыз: 2031-02-01 09:00:00", ru: "напишите день и час так: 2031-02-01 09:00:00"}
-write something with fields of its own here: {kk: "мұнда өз өрістері бар жазба керек", ru: "здесь нужна запись со своими полями"}
+"write a text here, in quotes if it begins with a digit": {kk: "мұнда мәтін жазыңыз, цифрдан басталса – тырнақшада", ru: "напишите здесь текст, в кавычках, если он начинается с цифры"}
+"write a date, such as 2031-02-01": {kk: "күнді былай жазыңыз: 2031-02-01", ru: "напишите день так: 2031-02-01"}
+"write a date and time, such as 2031-02-01 09:00:00": {kk: "күн мен сағатты былай жазыңыз: 2031-02-01 09:00:00", ru: "напишите день и час так: 2031-02-01 09:00:00"}
+"write a mapping with its own fields here": {kk: "мұнда өз өрістері бар жазба керек", ru: "здесь нужна запись со своими полями"}
 write a list here: {kk: "мұнда тізім керек", ru: "здесь нужен список"}
 write a whole number here: {kk: "мұнда бүтін сан керек", ru: "здесь нужно целое число"}
 "write a number here, a fraction with a point: 21.5": {kk: "мұнда сан керек, бөлшегі нүктемен жазылады: 21.5", ru: "здесь нужно число, дробь пишут через точку: 21.5"}
-"'{written}' isn't written so: write the month, then the day, such as 02-15": {kk: "«{written}» былай жазылмайды: алдымен айды, сосын күнді жазыңыз, мысалы 02-15", ru: "«{written}» так не пишется: сначала месяц, затем день, например 02-15"}
+"'{written}' has the wrong format: write the month, then the day, such as 02-15": {kk: "«{written}» былай жазылмайды: алдымен айды, сосын күнді жазыңыз, мысалы 02-15", ru: "«{written}» так не пишется: сначала месяц, затем день, например 02-15"}
 "{name} is required and isn't among the properties, so no application could be filed; correct its spelling": {kk: "{name} міндетті, бірақ properties ішінде жоқ, сондықтан өтінім беру мүмкін емес; жазылуын түзетіңіз", ru: "{name} обязательно, но его нет среди properties, так что подать заявку было бы нельзя; исправьте написание"}
-"{file} has the procedure {code} too; take one of the two files out, or give it another code": {kk: "{code} рәсімі {file} файлында да бар; екі файлдың бірін алып тастаңыз не басқа код беріңіз", ru: "процедура {code} есть и в файле {file}; уберите один из двух файлов или дайте другой код"}
-the value is too short or too long, or beyond what can be: {kk: "мән тым қысқа не ұзын, немесе мүмкін шектен тыс", ru: "значение слишком короткое или длинное либо выходит за пределы возможного"}
-this isn't what the format has here: {kk: "пішімде мұнда басқа нәрсе тұрады", ru: "в формате здесь стоит другое"}
-"'{written}' isn't written so: a code is small Latin letters, digits and hyphens, such as new-business-ideas": {kk: "«{written}» былай жазылмайды: код – кіші латын әріптері, цифрлар мен дефис, мысалы new-business-ideas", ru: "«{written}» так не пишется: код состоит из строчных латинских букв, цифр и дефисов, например new-business-ideas"}
-"'{written}' isn't written so: write a paragraph as §5.3, or as annex 2 §8.2 where it stands in another part": {kk: "«{written}» былай жазылмайды: тармақты §5.3 деп, басқа бөлікте тұрса annex 2 §8.2 деп жазыңыз", ru: "«{written}» так не пишется: пишите пункт как §5.3, а в другой части – как annex 2 §8.2"}
-"'{written}' isn't written so: write two to six capital Latin letters, such as KRG": {kk: "«{written}» былай жазылмайды: екіден алтыға дейін бас латын әрпін жазыңыз, мысалы KRG", ru: "«{written}» так не пишется: напишите от двух до шести заглавных латинских букв, например KRG"}
-"nobody here is called {name}; those there are: {known}": {kk: "мұнда {name} деген ешкім жоқ; барлары: {known}", ru: "здесь никто не называется {name}; есть: {known}"}
+"{file} also defines the procedure {code}; remove one of the two files, or give it another code": {kk: "{code} рәсімі {file} файлында да бар; екі файлдың бірін алып тастаңыз не басқа код беріңіз", ru: "процедура {code} есть и в файле {file}; уберите один из двух файлов или дайте другой код"}
+"the value is too short, too long or out of range": {kk: "мән тым қысқа не ұзын, немесе мүмкін шектен тыс", ru: "значение слишком короткое или длинное либо выходит за пределы возможного"}
+"this value has the wrong format": {kk: "пішімде мұнда басқа нәрсе тұрады", ru: "в формате здесь стоит другое"}
+"'{written}' has the wrong format: a code is small Latin letters, digits and hyphens, such as new-business-ideas": {kk: "«{written}» былай жазылмайды: код – кіші латын әріптері, цифрлар мен дефис, мысалы new-business-ideas", ru: "«{written}» так не пишется: код состоит из строчных латинских букв, цифр и дефисов, например new-business-ideas"}
+"'{written}' has the wrong format: write a paragraph as §5.3, or as annex 2 §8.2 if it is in another part": {kk: "«{written}» былай жазылмайды: тармақты §5.3 деп, басқа бөлікте тұрса annex 2 §8.2 деп жазыңыз", ru: "«{written}» так не пишется: пишите пункт как §5.3, а в другой части – как annex 2 §8.2"}
+"'{written}' has the wrong format: write two to six capital Latin letters, such as KRG": {kk: "«{written}» былай жазылмайды: екіден алтыға дейін бас латын әрпін жазыңыз, мысалы KRG", ru: "«{written}» так не пишется: напишите от двух до шести заглавных латинских букв, например KRG"}
+"unknown party {name}; available: {known}": {kk: "мұнда {name} деген ешкім жоқ; барлары: {known}", ru: "здесь никто не называется {name}; есть: {known}"}
 "name the paragraph, or mark it assumed: true": {kk: "тармағын (paragraph) көрсетіңіз не assumed: true деп белгілеңіз", ru: "назовите пункт (paragraph) или отметьте assumed: true"}
-"{code} is there twice; give each its own code": {kk: "{code} екі рет бар; әрқайсысына өз кодын беріңіз", ru: "{code} встречается дважды; дайте каждому свой код"}
+"{code} is used twice; give each its own code": {kk: "{code} екі рет бар; әрқайсысына өз кодын беріңіз", ru: "{code} встречается дважды; дайте каждому свой код"}
 
 # -- files
-there is no act.yaml here nor in a folder below: {kk: "мұнда да, ішкі қалталарда да act.yaml жоқ", ru: "ни здесь, ни в папках ниже нет act.yaml"}
+"there is no act.yaml in this folder or below it": {kk: "мұнда да, ішкі қалталарда да act.yaml жоқ", ru: "ни здесь, ни в папках ниже нет act.yaml"}
 "there are YAML files here but no act.yaml: add it, or correct its name": {kk: "мұнда YAML файлдары бар, бірақ act.yaml жоқ: оны қосыңыз не атауын түзетіңіз", ru: "здесь есть файлы YAML, но нет act.yaml: добавьте его или исправьте его имя"}
-"the procedure {code} isn't in this archive, and goes on as it was published before": {kk: "{code} рәсімі бұл мұрағатта жоқ, бұрын жарияланған күйінде қолданыла береді", ru: "процедуры {code} в этом архиве нет, она продолжает действовать в прежнем виде"}
-files end in .yaml; rename it: {kk: "файлдар .yaml деп аяқталады; атауын өзгертіңіз", ru: "имена файлов кончаются на .yaml; переименуйте его"}
-"this is no procedure; move it to {place}": {kk: "бұл рәсім емес; {place} деген орынға көшіріңіз", ru: "это не процедура; перенесите в {place}"}
+"the procedure {code} isn't in this archive, so its published edition stays in use": {kk: "{code} рәсімі бұл мұрағатта жоқ, бұрын жарияланған күйінде қолданыла береді", ru: "процедуры {code} в этом архиве нет, она продолжает действовать в прежнем виде"}
+"the file name must end in .yaml; rename it": {kk: "файлдар .yaml деп аяқталады; атауын өзгертіңіз", ru: "имена файлов кончаются на .yaml; переименуйте его"}
+"this file is not a procedure; move it to {place}": {kk: "бұл рәсім емес; {place} деген орынға көшіріңіз", ru: "это не процедура; перенесите в {place}"}
 there is no procedure beside act.yaml; add its file: {kk: "act.yaml қасында рәсім жоқ; оның файлын қосыңыз", ru: "рядом с act.yaml нет процедуры; добавьте её файл"}
-"nobody looks for a file here; words lie in {words}, requisites in {requisites}, templates in papers/": {kk: "мұндағы файлды ешкім оқымайды; сөздер {words}, деректемелер {requisites} файлында, үлгілер papers/ қалтасында тұрады", ru: "здесь файл никто не ищет; слова лежат в {words}, реквизиты в {requisites}, шаблоны в papers/"}
-the text isn't in UTF-8; save it anew so: {kk: "мәтін UTF-8 кодтауында емес; солай қайта сақтаңыз", ru: "текст не в кодировке UTF-8; сохраните его заново в ней"}
-this key is there twice; keep one: {kk: "бұл кілт екі рет бар; біреуін қалдырыңыз", ru: "этот ключ встречается дважды; оставьте один"}
-there is a character here that no text has; write this line anew: {kk: "мұнда мәтінде болмайтын таңба тұр; жолды қайта жазыңыз", ru: "здесь стоит знак, которого в тексте не бывает; напишите строку заново"}
+"files here are not read; wording belongs in {words}, requisites in {requisites}, templates in papers/": {kk: "мұндағы файлды ешкім оқымайды; сөздер {words}, деректемелер {requisites} файлында, үлгілер papers/ қалтасында тұрады", ru: "здесь файл никто не ищет; слова лежат в {words}, реквизиты в {requisites}, шаблоны в papers/"}
+"the text isn't in UTF-8; save it again as UTF-8": {kk: "мәтін UTF-8 кодтауында емес; солай қайта сақтаңыз", ru: "текст не в кодировке UTF-8; сохраните его заново в ней"}
+"this key appears twice; keep one": {kk: "бұл кілт екі рет бар; біреуін қалдырыңыз", ru: "этот ключ встречается дважды; оставьте один"}
+"this line contains a control character; type the line again": {kk: "мұнда мәтінде болмайтын таңба тұр; жолды қайта жазыңыз", ru: "здесь стоит знак, которого в тексте не бывает; напишите строку заново"}
 "this isn't YAML: {problem}": {kk: "бұл YAML емес: {problem}", ru: "это не YAML: {problem}"}
-"{code} is there already; give the act or the procedure another code": {kk: "{code} бұрыннан бар; актіге не рәсімге басқа код беріңіз", ru: "{code} уже есть; дайте акту или процедуре другой код"}
-"the act {act} is there already, in {folder}; give this one another code": {kk: "{act} актісі бұрыннан бар: {folder}; мұнысына басқа код беріңіз", ru: "акт {act} уже есть: {folder}; дайте этому другой код"}
-"{prefix} begins the numbers of {provider} already; choose another": {kk: "{prefix} қазірдің өзінде {provider} нөмірлерінің басында тұр; басқасын таңдаңыз", ru: "с {prefix} уже начинаются номера {provider}; выберите другое начало"}
+"{code} already exists; give the act or the procedure another code": {kk: "{code} бұрыннан бар; актіге не рәсімге басқа код беріңіз", ru: "{code} уже есть; дайте акту или процедуре другой код"}
+"the act {act} already exists in {folder}; give this one another code": {kk: "{act} актісі бұрыннан бар: {folder}; мұнысына басқа код беріңіз", ru: "акт {act} уже есть: {folder}; дайте этому другой код"}
+"the prefix {prefix} is already used by {provider}; choose another": {kk: "{prefix} қазірдің өзінде {provider} нөмірлерінің басында тұр; басқасын таңдаңыз", ru: "с {prefix} уже начинаются номера {provider}; выберите другое начало"}
 
 
 # -- the act
 "Act no. {number}, {day}": {kk: "№ {number} акт, {day}", ru: "Акт № {number}, {day}"}
 "unknown time zone '{name}'; use a name of the tz database such as Asia/Almaty": {kk: "«{name}» деген уақыт белдеуі жоқ; tz базасындағы атауды жазыңыз, мысалы Asia/Almaty", ru: "часового пояса «{name}» нет; возьмите имя из базы tz, например Asia/Almaty"}
 "unknown calendar '{name}'; known: {known}": {kk: "«{name}» деген күнтізбе жоқ; барлары: {known}", ru: "календаря «{name}» нет; есть: {known}"}
-until is the first day on which it isn't in force; it comes after since: {kk: "until – акт қолданылмайтын алғашқы күн; ол since күнінен кейін келеді", ru: "until – первый день, когда акт уже не действует; он позже, чем since"}
+"until is the first day on which the act is no longer in force; it must be after since": {kk: "until – акт қолданылмайтын алғашқы күн; ол since күнінен кейін келеді", ru: "until – первый день, когда акт уже не действует; он позже, чем since"}
 write the hour in quotes, such as "09:00": {kk: "сағатты тырнақшада жазыңыз, мысалы \"09:00\"", ru: "пишите час в кавычках, например \"09:00\""}
 write the local time of the calendar's zone, without an offset: {kk: "күнтізбе белдеуінің жергілікті уақытын ығысусыз жазыңыз", ru: "пишите местное время пояса календаря, без смещения"}
-the break begins and ends within the hours, each with its beginning first: {kk: "үзіліс жұмыс сағаттарының ішінде басталып, аяқталады; алдымен басы жазылады", ru: "перерыв начинается и кончается внутри рабочих часов; сначала пишется начало"}
+"the break must be within the working hours, and each must begin before it ends": {kk: "үзіліс жұмыс сағаттарының ішінде басталып, аяқталады; алдымен басы жазылады", ru: "перерыв начинается и кончается внутри рабочих часов; сначала пишется начало"}
 "no procedure of the act has this provider; there are: {known}": {kk: "актінің ешбір рәсімінде мұндай көрсетуші жоқ; барлары: {known}", ru: "ни у одной процедуры акта нет такого услугодателя; есть: {known}"}
-this is a provider already; give the office a code of its own: {kk: "бұл – көрсетушінің коды; мекемеге өз кодын беріңіз", ru: "это код услугодателя; дайте учреждению свой"}
+"this code belongs to a provider; give the office a code of its own": {kk: "бұл – көрсетушінің коды; мекемеге өз кодын беріңіз", ru: "это код услугодателя; дайте учреждению свой"}
 "the act has no office {office}; there are: {known}": {kk: "актіде {office} мекемесі жоқ; барлары: {known}", ru: "в акте нет учреждения {office}; есть: {known}"}
-no office is there per unit; mark one, or leave the units out: {kk: "ешбір мекеме әр елді мекенде болмайды; біреуін per_unit деп белгілеңіз не units тізімін алып тастаңыз", ru: "ни одно учреждение не есть в каждом населённом пункте; отметьте одно как per_unit или уберите units"}
+"no office is marked as one per unit; mark one, or leave the units out": {kk: "ешбір мекеме әр елді мекенде болмайды; біреуін per_unit деп белгілеңіз не units тізімін алып тастаңыз", ru: "ни одно учреждение не есть в каждом населённом пункте; отметьте одно как per_unit или уберите units"}
 the act has no units; list them: {kk: "актіде елді мекендер (units) жоқ; тізімін жазыңыз", ru: "в акте нет населённых пунктов (units); перечислите их"}
 "the act has no procedure {procedure}; there are: {known}": {kk: "актіде {procedure} рәсімі жоқ; барлары: {known}", ru: "в акте нет процедуры {procedure}; есть: {known}"}
-"the act has no {code} here; those there are: {known}": {kk: "актіде мұнда {code} жоқ; барлары: {known}", ru: "в акте здесь нет {code}; есть: {known}"}
+"the act has no {code} here; available: {known}": {kk: "актіде мұнда {code} жоқ; барлары: {known}", ru: "в акте здесь нет {code}; есть: {known}"}
 
 # -- steps
 "unknown kind {kind}; known: {known}": {kk: "{kind} деген қадам түрі жоқ; барлары: {known}", ru: "вида шагов {kind} нет; есть: {known}"}
 "{role} can't do {kind}; name one of: {able}": {kk: "{role} {kind} қадамын жасай алмайды; мыналардың бірін жазыңыз: {able}", ru: "{role} не может выполнить {kind}; назовите одно из: {able}"}
 "{kind} is never automatic; leave that out": {kk: "{kind} ешқашан өздігінен болмайды; automatic дегенді алып тастаңыз", ru: "{kind} никогда не делается само; уберите automatic"}
-"{kind} is the provider's own; leave the office out": {kk: "{kind} – көрсетушінің өз ісі; office дегенді алып тастаңыз", ru: "{kind} делает сам услугодатель; уберите office"}
-"several offices can register an application, and do nothing else: list them there": {kk: "бірнеше мекеме тек өтінімді тіркей алады: оларды сол қадамда тізіңіз", ru: "несколько учреждений могут только зарегистрировать заявку: перечислите их там"}
+"{kind} is always done by the provider; leave the office out": {kk: "{kind} – көрсетушінің өз ісі; office дегенді алып тастаңыз", ru: "{kind} делает сам услугодатель; уберите office"}
+"only the register step can have several offices: list them there": {kk: "бірнеше мекеме тек өтінімді тіркей алады: оларды сол қадамда тізіңіз", ru: "несколько учреждений могут только зарегистрировать заявку: перечислите их там"}
 "two steps have the same code, {code}; give one of them a code of its own": {kk: "екі қадамның коды бірдей: {code}; біреуіне өз кодын беріңіз", ru: "у двух шагов один код, {code}; дайте одному из них свой"}
-"there is no step {step}; those there are: {known}": {kk: "{step} деген қадам жоқ; барлары: {known}", ru: "шага {step} нет; есть: {known}"}
-"{written}: there is no step {step}; those there are: {known}": {kk: "{written}: {step} деген қадам жоқ; барлары: {known}", ru: "{written}: шага {step} нет; есть: {known}"}
+"there is no step {step}; available: {known}": {kk: "{step} деген қадам жоқ; барлары: {known}", ru: "шага {step} нет; есть: {known}"}
+"{written}: there is no step {step}; available: {known}": {kk: "{written}: {step} деген қадам жоқ; барлары: {known}", ru: "{written}: шага {step} нет; есть: {known}"}
 "{written}: a step of this kind never ends {outcome}; write one of: {known}": {kk: "{written}: мұндай қадам {outcome} деп аяқталмайды; мыналардың бірін жазыңыз: {known}", ru: "{written}: такой шаг никогда не кончается {outcome}; напишите одно из: {known}"}
 "{step} can never begin: it waits for {awaited}; name what really comes before": {kk: "{step} ешқашан басталмайды: ол мынаны күтеді: {awaited}; бұрын шынымен болатынды жазыңыз", ru: "{step} никогда не начнётся: он ждёт {awaited}; назовите то, что действительно бывает раньше"}
 "nothing follows {step}: let a step or an end come after it": {kk: "{step} болғаннан кейін ештеңе жоқ: одан кейін қадам не аяқталу (ends) келсін", ru: "после {step} ничего нет: пусть за ним идёт шаг или окончание (ends)"}
-"{step} comes no earlier; name one that does": {kk: "{step} бұрын болмайды; бұрын болатынын жазыңыз", ru: "{step} не бывает раньше; назовите тот, что бывает"}
-"{step}: name an earlier step with how it has to have ended": {kk: "{step}: бұрынғы қадамды қалай аяқталуы керегімен бірге жазыңыз", ru: "{step}: назовите более ранний шаг и то, как он должен был кончиться"}
-"{steps} open side by side, but different services carry them; let one follow the other": {kk: "{steps} қатар ашылады, бірақ оларды әртүрлі қызметтер атқарады; бірі екіншісінен кейін келсін", ru: "{steps} открываются рядом, но их ведут разные службы; пусть один идёт за другим"}
+"{step} does not come earlier; name a step that does": {kk: "{step} бұрын болмайды; бұрын болатынын жазыңыз", ru: "{step} не бывает раньше; назовите тот, что бывает"}
+"{step}: name an earlier step and its required outcome": {kk: "{step}: бұрынғы қадамды қалай аяқталуы керегімен бірге жазыңыз", ru: "{step}: назовите более ранний шаг и то, как он должен был кончиться"}
+"{steps} are open at the same time but belong to different services; let one follow the other": {kk: "{steps} қатар ашылады, бірақ оларды әртүрлі қызметтер атқарады; бірі екіншісінен кейін келсін", ru: "{steps} открываются рядом, но их ведут разные службы; пусть один идёт за другим"}
 no step registers the application; let the first be of kind register: {kk: "ешбір қадам өтінімді тіркемейді; алғашқысы register түрінде болсын", ru: "ни один шаг не регистрирует заявку; пусть первый будет вида register"}
-"{step} registers once more; a procedure has one step of kind register, which begins it": {kk: "{step} тағы бір рет тіркейді; рәсімде оны бастайтын бір ғана register қадамы болады", ru: "{step} регистрирует ещё раз; в процедуре один шаг вида register, с него она начинается"}
+"{step} is a second register step; a procedure has exactly one, and begins with it": {kk: "{step} тағы бір рет тіркейді; рәсімде оны бастайтын бір ғана register қадамы болады", ru: "{step} регистрирует ещё раз; в процедуре один шаг вида register, с него она начинается"}
 "nothing is prepared before {step}; let a step of kind prepare-result come before it": {kk: "{step} алдында ештеңе дайындалмайды; оның алдында prepare-result қадамы келсін", ru: "до {step} ничего не подготовлено; пусть перед ним будет шаг вида prepare-result"}
-"no body decides before {step}; add a decide, or have a notify tell what an official determined": {kk: "{step} алдында ешкім шешпейді; decide қосыңыз не лауазымды тұлға шешкенін notify хабарласын", ru: "до {step} никто не решает; добавьте decide или пусть notify сообщает решение должностного лица"}
+"no body decides before {step}; add a decide step, or a notify step for an official's decision": {kk: "{step} алдында ешкім шешпейді; decide қосыңыз не лауазымды тұлға шешкенін notify хабарласын", ru: "до {step} никто не решает; добавьте decide или пусть notify сообщает решение должностного лица"}
 no step decides; one of them must grant or refuse: {kk: "ешбір қадам шешім қабылдамайды; біреуі беруі не бас тартуы керек", ru: "ни один шаг не решает; один из них должен дать или отказать"}
 "nobody can do {step}: the procedure has no body; add it, or let an official determine": {kk: "{step} қадамын жасайтын ешкім жоқ: рәсімде алқалы орган (body) жоқ; оны қосыңыз не шешімді лауазымды тұлғаға беріңіз (determine)", ru: "{step} выполнить некому: у процедуры нет органа (body); добавьте его или пусть решает должностное лицо (determine)"}
 "a body decides here: let an official decide on its protocol, or leave the body out": {kk: "мұнда алқалы орган шешеді: лауазымды тұлға оның хаттамасы бойынша шешсін не body дегенді алып тастаңыз", ru: "здесь решает орган: пусть должностное лицо решает по его протоколу, или уберите body"}
-a notice tells of a check, an approval or a determination; let it follow one: {kk: "хабарлама тексеру, бекіту не шешім туралы айтады; солардың бірінен кейін келсін", ru: "уведомление говорит о проверке, утверждении или решении; пусть оно идёт за одним из них"}
-a contract is signed by the provider, the applicant and others; add who is missing: {kk: "шартқа көрсетуші, өтініш беруші және басқалар қол қояды; жетпейтінін қосыңыз", ru: "договор подписывают услугодатель, заявитель и другие; добавьте, кого не хватает"}
+"a notice reports a check, an approval or a determination; let it follow one": {kk: "хабарлама тексеру, бекіту не шешім туралы айтады; солардың бірінен кейін келсін", ru: "уведомление говорит о проверке, утверждении или решении; пусть оно идёт за одним из них"}
+"a contract is signed by the provider, the applicant and others; add the missing party": {kk: "шартқа көрсетуші, өтініш беруші және басқалар қол қояды; жетпейтінін қосыңыз", ru: "договор подписывают услугодатель, заявитель и другие; добавьте, кого не хватает"}
 "unknown party {unknown}; known: {known}": {kk: "{unknown} деген тарап жоқ; барлары: {known}", ru: "стороны {unknown} нет; есть: {known}"}
 
 # -- time limits and moments
-"a term has exactly one of {units}; given: {given}": {kk: "мерзім мыналардың біреуімен ғана жазылады: {units}; жазылғаны: {given}", ru: "срок пишется ровно в одной из единиц: {units}; написано: {given}"}
+"a time limit has exactly one of {units}; given: {given}": {kk: "мерзім мыналардың біреуімен ғана жазылады: {units}; жазылғаны: {given}", ru: "срок пишется ровно в одной из единиц: {units}; написано: {given}"}
 give exactly one of moment, first, latest: {kk: "moment, first, latest дегендердің біреуін ғана жазыңыз", ru: "напишите ровно одно из: moment, first, latest"}
-a term needs the moment that it runs from, and a moment its term: {kk: "мерзімге (term) ол есептелетін сәт (from) керек, сәтке – мерзім", ru: "сроку (term) нужен момент, от которого он идёт (from), а моменту – срок"}
-until names the day of a list, in the place of a term; write {example}: {kk: "until мерзімнің орнына тізімнің күнін атайды; {example} деп жазыңыз", ru: "until называет день списка вместо срока; напишите {example}"}
-a total waits for nothing; name receipt, call-close or a step: {kk: "жалпы мерзім ештеңе күтпейді; receipt, call-close не қадамды жазыңыз", ru: "общий срок ничего не ждёт; назовите receipt, call-close или шаг"}
-there is no call whose close could come; add calls, or name another moment: {kk: "жабылатын науқан жоқ; calls қосыңыз не басқа сәтті жазыңыз", ru: "нет приёма заявок, который мог бы закрыться; добавьте calls или назовите другой момент"}
+"a time limit and the moment that it runs from must be given together": {kk: "мерзімге (term) ол есептелетін сәт (from) керек, сәтке – мерзім", ru: "сроку (term) нужен момент, от которого он идёт (from), а моменту – срок"}
+"until names the day of a list instead of a time limit; write {example}": {kk: "until мерзімнің орнына тізімнің күнін атайды; {example} деп жазыңыз", ru: "until называет день списка вместо срока; напишите {example}"}
+"a total time limit cannot run from ready; name receipt, call-close or a step": {kk: "жалпы мерзім ештеңе күтпейді; receipt, call-close не қадамды жазыңыз", ru: "общий срок ничего не ждёт; назовите receipt, call-close или шаг"}
+"the procedure has no calls, so none can close; add calls, or name another moment": {kk: "жабылатын науқан жоқ; calls қосыңыз не басқа сәтті жазыңыз", ru: "нет приёма заявок, который мог бы закрыться; добавьте calls или назовите другой момент"}
 "some cases go without {step}; name another moment, such as ready": {kk: "кейбір істерде {step} болмайды; басқа сәтті жазыңыз, мысалы ready", ru: "в некоторых делах {step} не бывает; назовите другой момент, например ready"}
-this action waits for nothing that could be ready; name another moment: {kk: "бұл іс-қимыл дайын болатын ештеңе күтпейді; басқа сәтті жазыңыз", ru: "это действие не ждёт ничего, что могло бы быть готово; назовите другой момент"}
+"this action waits for no step, so it cannot run from ready; name another moment": {kk: "бұл іс-қимыл дайын болатын ештеңе күтпейді; басқа сәтті жазыңыз", ru: "это действие не ждёт ничего, что могло бы быть готово; назовите другой момент"}
 "{step} never comes before this action; name a step that its steps wait for": {kk: "{step} бұл іс-қимылдан бұрын болмайды; оның қадамдары күтетін қадамды жазыңыз", ru: "{step} никогда не бывает раньше этого действия; назовите шаг, которого ждут его шаги"}
-"{step} is no step of kind check; name the one that is": {kk: "{step} – check түріндегі қадам емес; сондай қадамды жазыңыз", ru: "{step} – не шаг вида check; назовите такой"}
-"there is no timed action {action}; name one that has a term": {kk: "мерзімі бар {action} іс-қимылы жоқ; мерзімі барын жазыңыз", ru: "действия {action} со сроком нет; назовите то, у которого есть срок"}
-"{action} has {count} {unit}; name a longer term in the same unit": {kk: "{action} мерзімі: {count} {unit}; сол өлшеммен ұзағырақ мерзім жазыңыз", ru: "срок {action}: {count} {unit}; назовите более долгий в той же единице"}
+"{step} is not a step of kind check; name the step that is": {kk: "{step} – check түріндегі қадам емес; сондай қадамды жазыңыз", ru: "{step} – не шаг вида check; назовите такой"}
+"there is no timed action {action}; name one that has a time limit": {kk: "мерзімі бар {action} іс-қимылы жоқ; мерзімі барын жазыңыз", ru: "действия {action} со сроком нет; назовите то, у которого есть срок"}
+"{action} has {count} {unit}; name a longer time limit in the same unit": {kk: "{action} мерзімі: {count} {unit}; сол өлшеммен ұзағырақ мерзім жазыңыз", ru: "срок {action}: {count} {unit}; назовите более долгий в той же единице"}
 write the local time of the act's zone, without an offset: {kk: "акт белдеуінің жергілікті уақытын ығысусыз жазыңыз", ru: "пишите местное время пояса акта, без смещения"}
-a call closes after it opens: {kk: "науқан ашылғаннан кейін жабылады", ru: "приём заявок закрывается позже, чем открывается"}
-calls come in the order of time and don't overlap: {kk: "науқандар уақыт ретімен жазылады және қабаттаспайды", ru: "приёмы заявок идут по порядку времени и не пересекаются"}
+"a call must close after it opens": {kk: "науқан ашылғаннан кейін жабылады", ru: "приём заявок закрывается позже, чем открывается"}
+"calls must be in chronological order and must not overlap": {kk: "науқандар уақыт ретімен жазылады және қабаттаспайды", ru: "приёмы заявок идут по порядку времени и не пересекаются"}
 "{day}: the act isn't in force; name a working day, in force, in a call if there are any": {kk: "{day}: акт қолданылмайды; акт қолданылатын, науқан болса – ол ашық тұрған жұмыс күнін жазыңыз", ru: "{day}: акт не действует; назовите рабочий день, когда он действует и, если заявки берут лишь в срок, приём открыт"}
 "{day} is no working day; name a working day, in force, in a call if there are any": {kk: "{day} – жұмыс күні емес; акт қолданылатын, науқан болса – ол ашық тұрған жұмыс күнін жазыңыз", ru: "{day} – нерабочий день; назовите рабочий день, когда акт действует и, если заявки берут лишь в срок, приём открыт"}
 "{day}: no call is open; name a working day, in force, in a call if there are any": {kk: "{day}: ашық науқан жоқ; акт қолданылатын, науқан ашық тұрған жұмыс күнін жазыңыз", ru: "{day}: приём заявок закрыт; назовите рабочий день, когда акт действует и приём открыт"}
@@ -105,39 +105,39 @@ calls come in the order of time and don't overlap: {kk: "науқандар уа
 
 # -- forms and benefits
 "this isn't JSON Schema: {problem}": {kk: "бұл JSON Schema емес: {problem}", ru: "это не JSON Schema: {problem}"}
-"every application has its {name}; name it among what is required": {kk: "әр өтінімде {name} болады; оны required тізіміне қосыңыз", ru: "у каждой заявки есть {name}; назовите его среди required"}
-"{name} comes as text, as all that people fill in; write type: string, and a pattern for digits": {kk: "{name} мәтін болып келеді, адамдар толтыратынның бәрі сондай; type: string деп, цифрлар үшін pattern жазыңыз", ru: "{name} приходит текстом, как всё, что заполняют люди; напишите type: string, а для цифр pattern"}
+"every application has its {name}; list it under required": {kk: "әр өтінімде {name} болады; оны required тізіміне қосыңыз", ru: "у каждой заявки есть {name}; назовите его среди required"}
+"{name} arrives as text, like all form input; write type: string, and a pattern for digits": {kk: "{name} мәтін болып келеді, адамдар толтыратынның бәрі сондай; type: string деп, цифрлар үшін pattern жазыңыз", ru: "{name} приходит текстом, как всё, что заполняют люди; напишите type: string, а для цифр pattern"}
 "there is no document {document}; name those of the package: {known}": {kk: "{document} деген құжат жоқ; топтамадағыларды жазыңыз: {known}", ru: "документа {document} нет; назовите те, что в пакете: {known}"}
 the applicant brings documents by a step of kind bring, which names them: {kk: "өтініш беруші құжаттарды bring қадамымен әкеледі, сол қадам оларды атайды", ru: "заявитель приносит документы шагом вида bring, который их называет"}
-without a term nothing is ever missed; say until when it is to be brought: {kk: "мерзімсіз ештеңе кешікпейді; қашанға дейін әкелу керегін жазыңыз", ru: "без срока ничего не пропустить; напишите, до какого времени принести"}
+"without a time limit nothing can be missed; state by when it must be brought": {kk: "мерзімсіз ештеңе кешікпейді; қашанға дейін әкелу керегін жазыңыз", ru: "без срока ничего не пропустить; напишите, до какого времени принести"}
 there is no action {action}; name one by its code: {kk: "{action} деген іс-қимыл жоқ; кодымен атаңыз", ru: "действия {action} нет; назовите его по коду"}
 "no end gives {result}; add an end with this outcome": {kk: "ешбір аяқталу {result} бермейді; осындай нәтижелі ends қосыңыз", ru: "ни одно окончание не даёт {result}; добавьте в ends такое"}
 "a case ends refused or with {result}, not {outcome}": {kk: "іс refused не {result} деп аяқталады, {outcome} деп емес", ru: "дело кончается refused или {result}, а не {outcome}"}
-this end never comes; name completions that can: {kk: "бұл аяқталу ешқашан болмайды; мүмкін болатынын жазыңыз", ru: "такого окончания не бывает; назовите возможные завершения"}
+"this end can never be reached; name step outcomes that can occur": {kk: "бұл аяқталу ешқашан болмайды; мүмкін болатынын жазыңыз", ru: "такого окончания не бывает; назовите возможные завершения"}
 "there is no portal step {step}; name one by its code": {kk: "порталда {step} қадамы жоқ; кодымен атаңыз", ru: "шага портала {step} нет; назовите его по коду"}
 "{way}: a condition is followed by .yes or .no, a process by neither": {kk: "{way}: шарттан кейін .yes не .no жазылады, процестен кейін ешқайсысы жазылмайды", ru: "{way}: после условия пишется .yes или .no, после процесса – ничего"}
-a condition has answers, it doesn't end the way: {kk: "шарттың жауаптары болады, ол жолды аяқтамайды", ru: "у условия есть ответы, оно не кончает путь"}
+"a condition needs answers and cannot end the path": {kk: "шарттың жауаптары болады, ол жолды аяқтамайды", ru: "у условия есть ответы, оно не кончает путь"}
 "{in_use} is none of the readings; name one of: {known}": {kk: "{in_use} – оқылымдардың ешқайсысы емес; мыналардың бірін жазыңыз: {known}", ru: "{in_use} – ни одно из прочтений; назовите одно из: {known}"}
-"say how much, in mci or in tenge; or how long it is valid, where it is a right": {kk: "қанша екенін mci не tenge арқылы жазыңыз; құқық болса, қанша уақыт жарамды екенін (valid)", ru: "напишите, сколько: в mci или в tenge; а если это право – сколько оно действует (valid)"}
-"a right is no money: leave out up_to, every and day": {kk: "құқық – ақша емес: up_to, every, day дегендерді алып тастаңыз", ru: "право – не деньги: уберите up_to, every и day"}
-say in months or days how long it is valid: {kk: "қанша уақыт жарамды екенін ай не күн арқылы жазыңыз", ru: "напишите в месяцах или днях, сколько оно действует"}
+"state the amount, in mci or in tenge; or, for a right, how long it is valid": {kk: "қанша екенін mci не tenge арқылы жазыңыз; құқық болса, қанша уақыт жарамды екенін (valid)", ru: "напишите, сколько: в mci или в tenge; а если это право – сколько оно действует (valid)"}
+"a right has no amount: leave out up_to, every and day": {kk: "құқық – ақша емес: up_to, every, day дегендерді алып тастаңыз", ru: "право – не деньги: уберите up_to, every и day"}
+"state in months or days how long it is valid": {kk: "қанша уақыт жарамды екенін ай не күн арқылы жазыңыз", ru: "напишите в месяцах или днях, сколько оно действует"}
 "renew is for a right that is valid for a time, and counts in days": {kk: "renew мерзімді құқыққа ғана арналған және күнмен есептеледі", ru: "renew бывает только у права, которое действует определённый срок, и считается в днях"}
-"say how often too: every month, quarter or half-year": {kk: "қаншалықты жиі екенін де жазыңыз: every month, quarter не half-year", ru: "напишите и как часто: every month, quarter или half-year"}
+"also state how often: every month, quarter or half-year": {kk: "қаншалықты жиі екенін де жазыңыз: every month, quarter не half-year", ru: "напишите и как часто: every month, quarter или half-year"}
 an income is computed, but nothing says how it is judged; add means: {kk: "табыс есептеледі, бірақ немен салыстырылатыны айтылмаған; means қосыңыз", ru: "доход считается, но не сказано, с чем его сравнивать; добавьте means"}
 nobody computes the income; add a step of kind compute-income: {kk: "табысты ешкім есептемейді; compute-income қадамын қосыңыз", ru: "доход никто не считает; добавьте шаг вида compute-income"}
 "there is no figure {figure}; known: {known}; REGLAMENT_FIGURES names a file of your own": {kk: "{figure} деген көрсеткіш жоқ; барлары: {known}; өз файлыңызды REGLAMENT_FIGURES атайды", ru: "показателя {figure} нет; есть: {known}; свой файл называет REGLAMENT_FIGURES"}
-nothing says what is given; add gives: {kk: "не берілетіні айтылмаған; gives қосыңыз", ru: "не сказано, что дают; добавьте gives"}
-"nobody decides on it: an official does, in a step of kind determine": {kk: "бұл туралы ешкім шешпейді: оны лауазымды тұлға determine қадамында шешеді", ru: "этого никто не решает: решает должностное лицо шагом вида determine"}
-what a list is for is given on a day; say which of each: {kk: "тізімдегілерге белгілі бір күнге беріледі; әрқайсысының күнін айтыңыз", ru: "по списку дают ко дню; скажите, к какому, о каждой выплате"}
+"the procedure names no benefit; add gives": {kk: "не берілетіні айтылмаған; gives қосыңыз", ru: "не сказано, что дают; добавьте gives"}
+"nobody decides on the benefit: add a step of kind determine": {kk: "бұл туралы ешкім шешпейді: оны лауазымды тұлға determine қадамында шешеді", ru: "этого никто не решает: решает должностное лицо шагом вида determine"}
+"a benefit for a list is given on a fixed day; state the day of each": {kk: "тізімдегілерге белгілі бір күнге беріледі; әрқайсысының күнін айтыңыз", ru: "по списку дают ко дню; скажите, к какому, о каждой выплате"}
 "a list is paid in a step of kind pay, and nothing else is: add it, or leave it out": {kk: "pay қадамында тізім ғана төленеді: қадамды қосыңыз не алып тастаңыз", ru: "шагом вида pay платят по списку и только по нему: добавьте шаг или уберите"}
 
 # -- messages and documents
-"there is no message {code}; those there are: {known}": {kk: "{code} деген хабарлама жоқ; барлары: {known}", ru: "сообщения {code} нет; есть: {known}"}
-"{value} isn't told here; write one of {known}": {kk: "мұнда {value} айтылмайды; мыналардың бірін жазыңыз: {known}", ru: "{value} здесь не сообщается; напишите одно из {known}"}
-a value stands between two braces; write a brace itself as {{{{ or }}}}: {kk: "мән екі жақшаның арасында тұрады; жақшаның өзін {{{{ не }}}} деп жазыңыз", ru: "значение стоит между двумя скобками; саму скобку пишите как {{{{ или }}}}"}
-"{values} stands here or in kk, but not in both; tell the same in each language": {kk: "{values} не осында, не kk-да ғана тұр; әр тілде бірдей айтыңыз", ru: "{values} стоит только здесь или только в kk; говорите на каждом языке одно и то же"}
-"there is no paper {kind}; those there are: {known}": {kk: "{kind} деген құжат үлгісі жоқ; барлары: {known}", ru: "бумаги {kind} нет; есть: {known}"}
-"a paper imports house.typ alone: take the package out": {kk: "үлгі тек house.typ файлын қосады: пакетті алып тастаңыз", ru: "шаблон подключает только house.typ: уберите пакет"}
+"there is no message {code}; available: {known}": {kk: "{code} деген хабарлама жоқ; барлары: {known}", ru: "сообщения {code} нет; есть: {known}"}
+"{value} is not available in this message; write one of {known}": {kk: "мұнда {value} айтылмайды; мыналардың бірін жазыңыз: {known}", ru: "{value} здесь не сообщается; напишите одно из {known}"}
+"a placeholder is written between two braces; write a literal brace as {{{{ or }}}}": {kk: "мән екі жақшаның арасында тұрады; жақшаның өзін {{{{ не }}}} деп жазыңыз", ru: "значение стоит между двумя скобками; саму скобку пишите как {{{{ или }}}}"}
+"{values} appears here or in kk, but not in both; use the same placeholders in each language": {kk: "{values} не осында, не kk-да ғана тұр; әр тілде бірдей айтыңыз", ru: "{values} стоит только здесь или только в kk; говорите на каждом языке одно и то же"}
+"there is no document {kind}; available: {known}": {kk: "{kind} деген құжат үлгісі жоқ; барлары: {known}", ru: "бумаги {kind} нет; есть: {known}"}
+"a template may import only house.typ: remove the package": {kk: "үлгі тек house.typ файлын қосады: пакетті алып тастаңыз", ru: "шаблон подключает только house.typ: уберите пакет"}
 
 # -- where a text contradicts itself
 "the result of {action} is said to start {action} itself": {kk: "{action} нәтижесі {action} дегеннің өзін бастайды деп жазылған", ru: "сказано, что результат {action} начинает само {action}"}
@@ -175,19 +175,19 @@ the last that it waits for: {kk: "күткенінің соңғысынан", ru
 # -- what is still to be decided
 "{paragraph} isn't in the act; correct it, or how many paragraphs act.yaml counts": {kk: "актіде {paragraph} жоқ; оны не act.yaml-дағы тармақ санын түзетіңіз", ru: "в акте нет {paragraph}; исправьте его или число пунктов в act.yaml"}
 "the call {call} closes when work has ended, so terms count from the next working day; close it earlier": {kk: "{call} науқаны жұмыс аяқталғанда жабылады, сондықтан мерзімдер келесі жұмыс күнінен есептеледі; ертерек жабыңыз", ru: "приём {call} закрывается, когда рабочий день кончился, и сроки идут со следующего; закройте его раньше"}
-"taken over from another act: compare it, then delete the note": {kk: "басқа актіден алынған: салыстырып, белгіні өшіріңіз", ru: "взято из другого акта: сверьте и уберите пометку"}
-"after {way} the case stands still: let a step or an end follow that": {kk: "мынадан кейін іс тоқтап қалады: {way}; одан кейін қадам не аяқталу қосыңыз", ru: "после {way} дело останавливается: добавьте за этим шаг или завершение"}
+"copied from another act: compare it, then delete the note": {kk: "басқа актіден алынған: салыстырып, белгіні өшіріңіз", ru: "взято из другого акта: сверьте и уберите пометку"}
+"after {way} the case cannot continue: let a step or an end follow that": {kk: "мынадан кейін іс тоқтап қалады: {way}; одан кейін қадам не аяқталу қосыңыз", ru: "после {way} дело останавливается: добавьте за этим шаг или завершение"}
 "after {way} the case ends as {outcome}, which isn't what a check or a determination decided": {kk: "мынадан кейін: {way} іс {outcome} болып аяқталады, ал тексеруде не шешімде олай шешілмеген", ru: "после {way} дело завершается как {outcome}, хотя при проверке или в решении решено не так"}
 "after {way} the case ends and the applicant isn't told: let the end follow a step of kind notify": {kk: "мынадан кейін: {way} іс аяқталады, ал өтініш берушіге хабарланбайды; аяқталуды notify қадамынан кейін қойыңыз", ru: "после {way} дело завершается, а заявителю не сообщают: поставьте завершение после шага notify"}
-"what was determined could still be withdrawn: name the step of kind determine here": {kk: "шешім қабылданған өтінішті әлі кері қайтарып алуға болар еді: мұнда determine қадамын атаңыз", ru: "заявление можно было бы отозвать и после решения: назовите здесь шаг determine"}
+"the application could be withdrawn after the decision: name the step of kind determine here": {kk: "шешім қабылданған өтінішті әлі кері қайтарып алуға болар еді: мұнда determine қадамын атаңыз", ru: "заявление можно было бы отозвать и после решения: назовите здесь шаг determine"}
 "name the counters that take applications as a list: [{office}]": {kk: "өтініш қабылдайтын орындарды тізіммен жазыңыз: [{office}]", ru: "места приёма заявлений пишутся списком: [{office}]"}
 "what is filed from home is registered at the provider; list it too": {kk: "үйден берілген өтініш көрсетушіде тіркеледі; тізімге provider қосыңыз", ru: "поданное из дома регистрируется у услугодателя; добавьте в список provider"}
 "{document} is brought later, yet no application is taken without it; mark it required: false": {kk: "{document} кейін әкелінеді, бірақ онсыз өтініш қабылданбайды; required: false деп белгілеңіз", ru: "{document} приносят позже, но без него заявление не примут; отметьте required: false"}
-"{day} is no day of every year; write month and day, as 05-09": {kk: "{day} күні әр жылда бола бермейді; айы мен күнін 05-09 түрінде жазыңыз", ru: "день {day} есть не в каждом году; напишите месяц и день, как 05-09"}
-"an application is determined once; whoever has a say before that files a report": {kk: "өтініш бойынша шешім бір рет қабылданады; оған дейін пікір білдіретін адам қорытынды (report) береді", ru: "решение по заявлению принимают один раз; кто высказывается до него, даёт заключение (report)"}
-"nobody could be refused: name a ground, if only an assumed one": {kk: "ешкімге бас тарту мүмкін болмас еді: болжамды болса да, бір негіз атаңыз", ru: "никому нельзя было бы отказать: назовите основание, хотя бы предполагаемое"}
-"{step} waits for nothing; say after which step it comes": {kk: "{step} ештеңені күтпейді; қай қадамнан кейін келетінін (after) жазыңыз", ru: "{step} ничего не ждёт; укажите, после какого шага он идёт (after)"}
-"only a list of people is for a day; name a term and its moment": {kk: "белгілі күнге тек адамдар тізімі арналады; мерзімді және оның басталу сәтін атаңыз", ru: "ко дню приурочен только список людей; назовите срок и момент его начала"}
+"{day} does not occur in every year; write month and day, as 05-09": {kk: "{day} күні әр жылда бола бермейді; айы мен күнін 05-09 түрінде жазыңыз", ru: "день {day} есть не в каждом году; напишите месяц и день, как 05-09"}
+"an application is determined only once; anybody consulted before that files a report": {kk: "өтініш бойынша шешім бір рет қабылданады; оған дейін пікір білдіретін адам қорытынды (report) береді", ru: "решение по заявлению принимают один раз; кто высказывается до него, даёт заключение (report)"}
+"nobody could be refused: name a ground, even an assumed one": {kk: "ешкімге бас тарту мүмкін болмас еді: болжамды болса да, бір негіз атаңыз", ru: "никому нельзя было бы отказать: назовите основание, хотя бы предполагаемое"}
+"{step} waits for nothing; state after which step it comes": {kk: "{step} ештеңені күтпейді; қай қадамнан кейін келетінін (after) жазыңыз", ru: "{step} ничего не ждёт; укажите, после какого шага он идёт (after)"}
+"only a list of people is for a fixed day; name a time limit and its moment": {kk: "белгілі күнге тек адамдар тізімі арналады; мерзімді және оның басталу сәтін атаңыз", ru: "ко дню приурочен только список людей; назовите срок и момент его начала"}
 "within counts from the day of the event: let the form ask for {field}": {kk: "within оқиға күнінен есептеледі: нысанға {field} өрісін қосыңыз", ru: "within считается со дня события: добавьте в форму поле {field}"}
-"the hours begin before they end": {kk: "жұмыс уақытының басы соңынан бұрын тұрады", ru: "начало рабочего времени стоит раньше его конца"}
-"everybody on a list gets one printed sum, once: leave out every and up_to": {kk: "тізімдегі әркім жазылған бір соманы бір рет алады: every мен up_to сөздерін алып тастаңыз", ru: "каждый в списке получает одну названную сумму один раз: уберите every и up_to"}
+"the hours must begin before they end": {kk: "жұмыс уақытының басы соңынан бұрын тұрады", ru: "начало рабочего времени стоит раньше его конца"}
+"everybody on a list gets one fixed amount, once: leave out every and up_to": {kk: "тізімдегі әркім жазылған бір соманы бір рет алады: every мен up_to сөздерін алып тастаңыз", ru: "каждый в списке получает одну названную сумму один раз: уберите every и up_to"}

@@ -193,9 +193,9 @@ class TestARightForATime:
     @pytest.mark.parametrize(
         ("said", "why"),
         [
-            ({"valid": {"months": 1}, "mci": "1"}, "say how much"),
+            ({"valid": {"months": 1}, "mci": "1"}, "state the amount"),
             ({"valid": {"hours": 5}}, "in months or days"),
-            ({"valid": {"months": 1}, "every": "month"}, "a right is no money"),
+            ({"valid": {"months": 1}, "every": "month"}, "a right has no amount"),
             ({"mci": "1", "renew": {"days": 5}}, "renew is for a right"),
         ],
     )

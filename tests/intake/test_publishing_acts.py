@@ -200,7 +200,7 @@ class TestAnActWith:
         path = act / "startups.yaml"
         path.write_bytes(path.read_text().replace("ә", "а").encode("cp1251", "replace"))
         [error] = (await send(counter, packed(act))).json()["errors"]
-        assert error["what"] == "File startups.yaml: the text isn't in UTF-8; save it anew so"
+        assert error["what"] == "File startups.yaml: the text isn't in UTF-8; save it again as UTF-8"
 
     @pytest.mark.parametrize(
         ("file", "content", "place"),

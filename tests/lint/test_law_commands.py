@@ -156,7 +156,7 @@ class TestLintOfAFolder:
             (
                 "{kind: check,",
                 "{kind: check, office: fire,",
-                "check is the provider's own",
+                "check is always done by the provider",
             ),
         ],
     )
@@ -214,7 +214,8 @@ class TestLintOfAFolder:
         told = run("lint", copy)
         assert told.exit_code == 2
         assert (
-            f"infrastructure.yaml:{before + 4}: messages.registered.text.ru: {{nummer}} isn't told here" in told.stderr
+            f"infrastructure.yaml:{before + 4}: messages.registered.text.ru: {{nummer}} is not available in this message"
+            in told.stderr
         )
 
     def test_without_an_act_ends_with_2(self, tmp_path: Path) -> None:
@@ -241,7 +242,7 @@ class TestLintOfWorkedCases:
             'acts.1.at: write day and hour as "2019-11-25 10:00"',
         ),
         ('at: "2019-11-27 17:00"', 'at: "2019-11-27T17:00Z"', "acts.1.at: write the local time"),
-        ("acts:", "deeds:", "deeds: Extra inputs are not permitted: the format doesn't know this word"),
+        ("acts:", "deeds:", "deeds: Extra inputs are not permitted: unknown key"),
         ("{code: check,", "{code: checking,", "expect.actions.1.code: there is no action checking"),
     )
 
@@ -294,13 +295,13 @@ class TestLintOfAFolderOfActs:
         (copy / "infrastructure.yaml").rename(copy / "infrastructure.yml")
         told = run("lint", copy)
         assert told.exit_code == 2
-        assert "infrastructure.yml: files end in .yaml; rename it" in told.stderr
+        assert "infrastructure.yml: the file name must end in .yaml; rename it" in told.stderr
 
     def test_where_one_act_is_there_twice_is_refused(self, acts: Path, copy: Path) -> None:
         shutil.copytree(copy, acts / "again")
         told = run("lint", acts)
         assert told.exit_code == 2
-        assert "karaganda-2019/infrastructure is there already" in told.stderr
+        assert "karaganda-2019/infrastructure already exists" in told.stderr
 
     def test_where_two_hold_an_act_of_one_code_is_refused(self, acts: Path, copy: Path) -> None:
         other = Path(shutil.copytree(copy, acts / "more"))
@@ -313,14 +314,14 @@ class TestLintOfAFolderOfActs:
         shutil.rmtree(other / "words")
         told = run("lint", acts)
         assert told.exit_code == 2
-        assert f"the act karaganda-2019 is there already, in {copy}; give this one another code" in told.stderr
+        assert f"the act karaganda-2019 already exists in {copy}; give this one another code" in told.stderr
 
     def test_that_the_product_has_already_is_read_alone_and_says_so(self, acts: Path) -> None:
         told = run("lint", acts, "--json")
         assert told.exit_code == 0
         beside = json.loads(told.stdout)["beside"]
         assert len(beside) == 3
-        assert all("is there already" in what for what in beside)
+        assert all("already exists" in what for what in beside)
 
     def test_where_the_numbers_of_two_providers_begin_alike_is_refused(self, acts: Path) -> None:
         other = Path(shutil.copytree(ACTS / "atyrau-2019", acts / "atyrau-2019"))
@@ -328,7 +329,7 @@ class TestLintOfAFolderOfActs:
             path.write_text(re.sub("number_prefix: [A-Z]+", "number_prefix: KRG", path.read_text()))
         told = run("lint", acts)
         assert told.exit_code == 2
-        assert re.search("KRG begins the numbers of (atyrau|karaganda)[a-z-]+ already; choose another", told.stderr)
+        assert re.search("the prefix KRG is already used by (atyrau|karaganda)[a-z-]+; choose another", told.stderr)
 
     def test_beside_files_that_are_no_yaml_is_read(self, acts: Path) -> None:
         (acts / "notes").mkdir()

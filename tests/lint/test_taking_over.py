@@ -44,7 +44,7 @@ def test_any_procedure_can_be_taken_over_and_then_is_to_be_compared_and_nothing_
     folder = tmp_path / "abai-2027"
     assert new(folder, source) == (0, "")
     told = run("lint", folder)
-    assert (told.exit_code, "taken over from another act" in told.stdout, told.stderr) == (1, True, "")
+    assert (told.exit_code, "copied from another act" in told.stdout, told.stderr) == (1, True, "")
     for file in folder.rglob("*.yaml"):
         file.write_text(file.read_text().replace(f" {TAKEN_OVER}", ""))
     assert run("lint", folder).exit_code == 0
@@ -111,8 +111,8 @@ def test_calls_are_left_to_be_announced(tmp_path: Path) -> None:
         ("abai-2027", {"prefix": "aba"}, "write two to six capital Latin letters"),
         ("abai-2027", {"registered": "2027-01-09"}, "An act cannot be registered before it is adopted"),
         ("abai-2027", {"since": "2017-02-06"}, "An act cannot be in force before it is adopted"),
-        ("abai-2027", {"unit": "Ақсуат\nақсуат"}, "Line 2. Each settlement stands once"),
-        ("abai-2027", {"unit": "Ақсуат, Қарауыл"}, "Line 1. Each settlement stands once"),
+        ("abai-2027", {"unit": "Ақсуат\nақсуат"}, "Line 2. List each settlement once"),
+        ("abai-2027", {"unit": "Ақсуат, Қарауыл"}, "Line 1. List each settlement once"),
         ("abai-2027", {"also": "none"}, "no procedure karaganda-2019/none"),
         ("abai-2027", {"unit": "Ақсуат"}, "knows no settlements; leave --unit out"),
         ("Абай 2027", {}, "the folder's name, which is the act's code"),

@@ -57,7 +57,7 @@ class TestAnOwnTemplate:
         [
             (OWN.replace("said.number", "said.total"), r'contract\.typ:3: column 23: .* key "total"'),
             (OWN + "#strong[", r"contract\.typ:4: column 8: unclosed delimiter"),
-            (OWN + '#import "@preview/cetz:0.3.2"', r"contract\.typ: a paper imports house.typ alone"),
+            (OWN + '#import "@preview/cetz:0.3.2"', r"contract\.typ: a template may import only house.typ"),
             (OWN + '#read("/etc/hostname")', r"contract\.typ:4: column 7: "),
         ],
     )
@@ -71,7 +71,7 @@ class TestAnOwnTemplate:
     def test_of_no_known_paper_is_told_too(self, act: Path) -> None:
         (act / "papers" / "contrakt.typ").write_text(OWN)
         with pytest.raises(
-            InvalidRegulation, match="there is no paper contrakt; those there are: application, contract, "
+            InvalidRegulation, match="there is no document contrakt; available: application, contract, "
         ):
             must_be_drawable([contract(act).edition])
 

@@ -12,7 +12,7 @@ INVENTED = Path(__file__).parents[1] / "reglament"
 WELL, CARER, HOUSE = "ertis-2025/well.yaml", "ertis-2025/carer.yaml", "mysal-2023/guest-house.yaml"
 DECIDES = "{kind: determine, role: head, after: [inspection]}"
 MISTAKES = [
-    (HOUSE, "[notify.refused]", "[notify.refused, fee.done]", "fee.missed, .* the case stands still"),
+    (HOUSE, "[notify.refused]", "[notify.refused, fee.done]", "fee.missed, .* the case cannot continue"),
     (
         WELL,
         "[notify.refused], outcome: refused",
@@ -21,15 +21,15 @@ MISTAKES = [
     ),
     (WELL, "ends:", "ends:\n  - {after: [inspection.negative], outcome: refused, assumed: true}", "ends as refused"),
     (WELL, "after: [notify.granted]", "after: [determine.granted]", "the applicant isn't told"),
-    (WELL, "until: [check.refused, determine]", "until: [notify]", "could still be withdrawn"),
+    (WELL, "until: [check.refused, determine]", "until: [notify]", "could be withdrawn after the decision"),
     (WELL, "kind: check, role: executor, after: [register]", "kind: check, role: executor", "never comes before"),
-    (WELL, "actor: ertis-basin", "actor: basin", "nobody here is called basin; .* ertis-basin"),
-    (WELL, "listed: [ertis-centre", "listed: [centre", "participants.listed.0: nobody here is called centre"),
+    (WELL, "actor: ertis-basin", "actor: basin", "unknown party basin; .* ertis-basin"),
+    (WELL, "listed: [ertis-centre", "listed: [centre", "participants.listed.0: unknown party centre"),
     (WELL, "office: [ertis-centre, provider]", "office: ertis-centre", r"as a list: \[ertis-centre\]"),
     (WELL, "office: [ertis-centre, provider]", "office: [ertis-centre]", "from home is registered at the provider"),
     (WELL, "term: {working_days: 2}, from: {first: inspection}", "until: {moment: day}", "only a list of people"),
     (CARER, "times: 12", "times: 12, within: {months: 1}", "let the form ask for happened_on"),
-    (CARER, "times: 12", 'times: 12, day: "02-30"', "02-30 is no day of every year"),
+    (CARER, "times: 12", 'times: 12, day: "02-30"', "02-30 does not occur in every year"),
     (CARER, "refusal_grounds:\n", "refusal_grounds: []\n#", "nobody could be refused"),
     (CARER, "assistance", "extract", "result: write one of: decision, assistance"),
     (HOUSE, "required: false", "required: true", "fee-receipt is brought later"),
@@ -37,9 +37,9 @@ MISTAKES = [
         WELL,
         DECIDES,
         "{code: visa, kind: determine, role: executor, after: [inspection]}, {kind: determine, role: head, after: [visa]}",
-        "determined once",
+        "determined only once",
     ),
-    ("ertis-2025/act.yaml", '["09:00", "20:00"]', '["20:00", "09:00"]', "the hours begin before they end"),
+    ("ertis-2025/act.yaml", '["09:00", "20:00"]', '["20:00", "09:00"]', "the hours must begin before they end"),
 ]
 
 

@@ -49,9 +49,9 @@ class TestACall:
 
 
 WRONG: list[tuple[str, list[dict[str, Any]]]] = [
-    ("closes after it opens", [{"code": "a", "opens": "2019-11-04 09:00:00", "closes": "2019-11-04 09:00:00"}]),
+    ("must close after it opens", [{"code": "a", "opens": "2019-11-04 09:00:00", "closes": "2019-11-04 09:00:00"}]),
     ("without an offset", [{"code": "a", "opens": "2019-11-04T09:00:00+06:00", "closes": "2019-11-15 18:00:00"}]),
-    ("don't overlap", [
+    ("must not overlap", [
         {"code": "a", "opens": "2019-11-04 09:00:00", "closes": "2019-11-15 18:00:00"},
         {"code": "b", "opens": "2019-11-15 09:00:00", "closes": "2019-11-20 18:00:00"}]),
 ]  # fmt: skip

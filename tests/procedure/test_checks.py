@@ -32,17 +32,17 @@ UNSOUND: list[tuple[str, Change, str]] = [
     (
         "a term from the close of no call",
         lambda p: p["actions"][2].update({"from": {"moment": "call-close"}}),
-        "there is no call whose close could come",
+        "the procedure has no calls, so none can close",
     ),
     (
         "another place that counts from the close of no call",
         lambda p: p["actions"][2]["also"][0].update({"from": {"moment": "call-close"}}),
-        "actions.2.also.0.from: there is no call whose close could come",
+        "actions.2.also.0.from: the procedure has no calls, so none can close",
     ),
     (
         "a total from the close of no call",
         lambda p: p["total"].update({"from": {"moment": "call-close"}}),
-        "total.from: there is no call whose close could come",
+        "total.from: the procedure has no calls, so none can close",
     ),
     (
         "a body of a kind that there isn't",
@@ -54,7 +54,7 @@ UNSOUND: list[tuple[str, Change, str]] = [
         lambda p: p["actions"][0]["steps"].insert(
             1, {"code": "again", "kind": "register", "role": "chancellery", "after": ["register"]}
         ),
-        "again registers once more; a procedure has one step of kind register",
+        "again is a second register step; a procedure has exactly one",
     ),
     (
         "no registration",
@@ -69,7 +69,7 @@ UNSOUND: list[tuple[str, Change, str]] = [
     (
         "a contract without the applicant",
         lambda p: p["actions"][7]["steps"][0].update(parts=["provider", "financial-agency"]),
-        "add who is missing",
+        "add the missing party",
     ),
     (
         "a party that nobody is",
@@ -85,14 +85,14 @@ UNSOUND: list[tuple[str, Change, str]] = [
     (
         "two documents of one code",
         lambda p: p["documents"].append(p["documents"][0]),
-        "application-form is there twice",
+        "application-form is used twice",
     ),
     (
         "corrections asked while nobody checks",
         lambda p: p.update(
             corrections={"during": "sit", "role": "executor", "term": {"working_days": 3}, "assumed": True}
         ),
-        "sit is no step of kind check",
+        "sit is not a step of kind check",
     ),
     (
         "more time for no action",
@@ -102,12 +102,12 @@ UNSOUND: list[tuple[str, Change, str]] = [
     (
         "more time that is no more",
         lambda p: p.update(extension={"role": "head", "actions": {"check": {"working_days": 2}}, "assumed": True}),
-        "check has 2 working_days; name a longer term",
+        "check has 2 working_days; name a longer time limit",
     ),
     (
         "more time in another unit",
         lambda p: p.update(extension={"role": "head", "actions": {"check": {"months": 1}}, "assumed": True}),
-        "check has 2 working_days; name a longer term in the same unit",
+        "check has 2 working_days; name a longer time limit in the same unit",
     ),
     (
         "a head who approves the protocol",
@@ -128,22 +128,22 @@ UNSOUND: list[tuple[str, Change, str]] = [
     (
         "a value that the message doesn't have",
         lambda p: p.update(messages={"registered": {**SAID, "text": {**WORDS, "ru": "Заявка {nummer}"}}}),
-        r"\{nummer\} isn't told here; write one of \{number\}, \{receipt:instant\}",
+        r"\{nummer\} is not available in this message; write one of \{number\}, \{receipt:instant\}",
     ),
     (
         "an instant that isn't told as one",
         lambda p: p.update(messages={"registered": {**SAID, "title": dict.fromkeys(WORDS, "{due}")}}),
-        r"\{due\} isn't told here",
+        r"\{due\} is not available in this message",
     ),
     (
         "a brace that doesn't close",
         lambda p: p.update(messages={"registered": {**SAID, "title": {**WORDS, "en": "{number"}}}),
-        "a value stands between two braces",
+        "a placeholder is written between two braces",
     ),
     (
         "a value that one language alone tells",
         lambda p: p.update(messages={"registered": {**SAID, "title": {**WORDS, "kk": "Өтініш {number}"}}}),
-        r"\{number\} stands here or in kk, but not in both",
+        r"\{number\} appears here or in kk, but not in both",
     ),
     (
         "a message without Russian",
@@ -153,7 +153,7 @@ UNSOUND: list[tuple[str, Change, str]] = [
     (
         "an actor that there isn't",
         lambda p: p["actions"][5].update(actor="akim"),
-        r"actions\.5\.actor: nobody here is called akim; .*, national-institute$",
+        r"actions\.5\.actor: unknown party akim; .*, national-institute$",
     ),
     ("a condition without its answer", lambda p: p["portal"][4].update(after=["c1"]), "followed by .yes or .no"),
 ]
@@ -178,9 +178,9 @@ class TestStepsSideBySide:
     def test_of_two_services_are_refused(self) -> None:
         said = written("shymkent-2019/innovation-projects")
         said["actions"][5]["steps"][0].update(after=["check.admitted"])  # convene, beside the sending to the institute
-        (fault,) = [f for f in faults(Procedure.model_validate(said)) if "side by side" in f.what]
+        (fault,) = [f for f in faults(Procedure.model_validate(said)) if "at the same time" in f.what]
         assert fault.loc == ("actions", 2, "steps", 0)
-        assert fault.what.startswith("send, convene open side by side")
+        assert fault.what.startswith("send, convene are open at the same time")
 
     def test_of_one_service_are_taken(self) -> None:
         said = written("atyrau-2019/grants")
@@ -214,7 +214,7 @@ class TestAProcedureInWhichNobodyDecides:
         found = [f.what for f in faults(said)]
         assert "no step decides; one of them must grant or refuse" in found
         assert (
-            "no body decides before prepare-result; add a decide, or have a notify tell what an official determined"
+            "no body decides before prepare-result; add a decide step, or a notify step for an official's decision"
             in found
         )
 
@@ -261,7 +261,7 @@ class TestAResultOfAGrantAlone:
     def test_has_no_end_by_a_refusal(self, said: dict[str, Any]) -> None:
         said["ends"].append({"after": ["issue.refused"], "outcome": "refused", "assumed": True})
         assert [f.what for f in faults(Procedure.model_validate(said))] == [
-            "this end never comes; name completions that can"
+            "this end can never be reached; name step outcomes that can occur"
         ]
 
 

@@ -28,11 +28,11 @@ class TestAFault:
         ("old", "new", "place", "says"),
         [
             ("executor, after: [check.admitted]", "executor, after: [chek.admitted]", "actions.2.steps.0.after.0",
-             "chek.admitted: there is no step chek; those there are: register, check, "),
+             "chek.admitted: there is no step chek; available: register, check, "),
             ("executor, after: [check.admitted]", "executor, after: [check.accepted]", "actions.2.steps.0.after.0",
              "check.accepted: a step of this kind never ends accepted; write one of: admitted, refused"),
             ("from: {first: register}", "from: {first: registered}", "actions.1.from.first",
-             "there is no step registered; those there are: register,"),
+             "there is no step registered; available: register,"),
             ("parts_from: draw-protocol", "parts_from: drawn", "actions.5.steps.0.parts_from", "there is no step drawn;"),
             ("{kind: sit, role: secretary, after: [convene]}", "{kind: convene, role: secretary, after: [convene]}",
              "actions.3.steps.0", "two steps have the same code, convene; give one of them a code of its own"),
@@ -56,8 +56,8 @@ class TestAFault:
             ("new-business-ideas.yaml", "kind: convene,", "kind: resolve,",
              f"actions.2.steps.0.kind: unknown kind resolve; known: {', '.join(KINDS)}"),
             ("new-business-ideas.yaml", 'paragraph: "§5.3"', 'paragraph: "paragraph 5"',
-             "actions.2.paragraph: 'paragraph 5' isn't written so: write a paragraph as §5.3, or as annex 2 §8.2 where it "
-             "stands in another part"),
+             "actions.2.paragraph: 'paragraph 5' has the wrong format: write a paragraph as §5.3, or as annex 2 §8.2 if it "
+             "is in another part"),
         ],
     )  # fmt: skip
     def test_of_a_word_is_told_once_in_its_line(self, tmp_path: Path, name: str, old: str, new: str, says: str) -> None:
@@ -68,7 +68,7 @@ class TestAFault:
         new = "extension: {role: deputy-head, actions: {check: {working_days: 9}}, assumed: true}\nresult: contract"
         told, line = refused(tmp_path, "new-business-ideas.yaml", "result: contract", new)
         assert told == [
-            f"{line}: extension.role: nobody here is called deputy-head; those there are: chancellery, executor, head, "
+            f"{line}: extension.role: unknown party deputy-head; available: chancellery, executor, head, "
             "secretary, applicant, institute-expert, member, chair, system, financial-agency, institute-head"
         ]
 

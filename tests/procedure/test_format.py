@@ -244,8 +244,8 @@ Change = Callable[[dict[str, Any]], object]
 REFUSED: list[tuple[str, Change, str]] = [
     ("a word that the format doesn't know", lambda p: p.update(deadline=3), "Extra inputs are not permitted"),
     ("an action without paragraph", lambda p: p["actions"][1].pop("paragraph"), "name the paragraph"),
-    ("a term without its moment", lambda p: p["actions"][1].pop("from"), "a term needs the moment"),
-    ("a moment without a term", lambda p: p["actions"][1].pop("term"), "a term needs the moment"),
+    ("a term without its moment", lambda p: p["actions"][1].pop("from"), "a time limit and the moment"),
+    ("a moment without a term", lambda p: p["actions"][1].pop("term"), "a time limit and the moment"),
     ("two units in a term", lambda p: p["actions"][1]["term"].update(hours=1), "exactly one of"),
     ("two moments", lambda p: p["actions"][1]["from"].update(latest="check"), "exactly one of moment, first, latest"),
     ("a kind that no service carries", lambda p: p["actions"][1]["steps"][0].update(kind="bless"), "unknown kind"),
@@ -290,7 +290,7 @@ class TestAnActWith:
         [
             ("zone: Asia/Almaty", "zone: Asia/Nowhere", "unknown time zone"),
             ("calendar: kz-2015", "calendar: kz-1999", "kz-1999"),
-            ("until: 2020-08-08", "until: 2019-08-10", "comes after since"),
+            ("until: 2020-08-08", "until: 2019-08-10", "must be after since"),
             ("zone:", f"{HOURS}\nzone:", "name the paragraph, or mark it assumed"),
             ("zone:", HOURS.replace('"', "") + "\nzone:", "write the hour in quotes"),
         ],
@@ -352,14 +352,14 @@ class TestTheActOfKaraganda:
 class TestANamedFolderOfRegulations:
     def test_without_an_act_is_said(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setenv("REGLAMENT_REGULATIONS", str(tmp_path))
-        with pytest.raises(InvalidRegulation, match=r"there is no act\.yaml here"):
+        with pytest.raises(InvalidRegulation, match=r"there is no act\.yaml in this folder"):
             load_all()
 
     def test_with_a_code_of_the_product_is_refused(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         (tmp_path / "act.yaml").write_text((ACTS / "atyrau-2019/act.yaml").read_text())
         (tmp_path / "grants.yaml").write_text((ACTS / "atyrau-2019/grants.yaml").read_text())
         monkeypatch.setenv("REGLAMENT_REGULATIONS", str(tmp_path))
-        with pytest.raises(InvalidRegulation, match="atyrau-2019/grants is there already"):
+        with pytest.raises(InvalidRegulation, match="atyrau-2019/grants already exists"):
             load_all()
 
     def test_joins_those_of_the_product(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

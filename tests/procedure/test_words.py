@@ -97,7 +97,7 @@ class TestAnOperatorsAct:
     def test_is_told_of_words_for_what_it_has_not(self, own: Path) -> None:
         (own / "words").mkdir()
         (own / "words" / "words.yaml").write_text("\nprocedures:\n  start-ups: {kk: Қолдау, ru: Старт, en: Start}\n")
-        with pytest.raises(InvalidRegulation, match=r"words\.yaml:3: .* those there are: startups"):
+        with pytest.raises(InvalidRegulation, match=r"words\.yaml:3: .* available: startups"):
             load_act(own)
 
     def test_may_have_a_procedure_called_words(self, own: Path) -> None:

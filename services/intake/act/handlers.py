@@ -108,7 +108,7 @@ async def _left_out(work: UnitOfWork, act: ReadAct) -> list[Remark]:
     """Whoever deletes a procedure's file would take it for ended."""
     before = {e.procedure.code for e in await every_edition(work.log) if e.act.code == act.code}
     lacking = sorted(before - {placed.published.edition.procedure.code for placed in act.editions})
-    what = "the procedure {code} isn't in this archive, and goes on as it was published before"
+    what = "the procedure {code} isn't in this archive, so its published edition stays in use"
     return [
         Remark(file=ACT, line=None, says={language: told_in(language, say(what, code=code)) for language in LANGUAGES})
         for code in lacking

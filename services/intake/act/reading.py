@@ -144,9 +144,9 @@ def _unread(act: Path, procedures: set[str]) -> Iterator[FileFault]:
             OWN,
         )
         if place.parent == Path() and path.suffix not in (".yaml", ".typ"):
-            yield FileFault(path, None, "", say("files end in .yaml; rename it"))
+            yield FileFault(path, None, "", say("the file name must end in .yaml; rename it"))
         elif not (is_template or is_read or place.parts[0] == "cases"):
             what = (
-                "nobody looks for a file here; words lie in {words}, requisites in {requisites}, templates in papers/"
+                "files here are not read; wording belongs in {words}, requisites in {requisites}, templates in papers/"
             )
             yield FileFault(path, None, "", say(what, words=wording.FILE, requisites=OWN))

@@ -44,7 +44,7 @@ def taken_over(folder: Path) -> Iterator[FileFault]:
     for path in (folder / "act.yaml", *procedure_files(folder), *folder.glob(FILE)):
         for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
             if found := MARKED.fullmatch(line):
-                what = say("taken over from another act: compare it, then delete the note")
+                what = say("copied from another act: compare it, then delete the note")
                 yield FileFault(path, number, found["what"], what)
 
 
