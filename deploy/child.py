@@ -12,55 +12,59 @@ _PR_SET_PDEATHSIG = 1
 _libc = ctypes.CDLL(None, use_errno=True)
 
 
-def dies_with_parent(death: signal.Signals, become: Callable[[], None] | None = None) -> Callable[[], None]:
+def exit_with_parent(death_signal: signal.Signals, switch_user: Callable[[], None] | None = None) -> Callable[[], None]:
     """A `preexec_fn` after which the kernel sends `death` to the child when this process ends, however it ends.
 
     `become` changes the child's identity first, since such a change clears the death signal.
     The kernel watches the thread that forked, so another one than the main thread is refused with RuntimeError.
     """
-    _from_the_main_thread()
+    _require_main_thread()
     parent = os.getpid()
 
-    def in_child() -> None:
-        if become is not None:
-            become()
-        _libc.prctl(_PR_SET_PDEATHSIG, death)
+    def prepare_child() -> None:
+        if switch_user is not None:
+            switch_user()
+        _libc.prctl(_PR_SET_PDEATHSIG, death_signal)
         if os.getppid() != parent:  # it ended before the signal was armed
             os._exit(1)
 
-    return in_child
+    return prepare_child
 
 
 @contextlib.contextmanager
-def uninterrupted() -> Iterator[None]:
+def defer_signals() -> Iterator[None]:
     """Within, Ctrl-C and SIGTERM wait until it is over; from the main thread, else RuntimeError.
 
     For forks: what a signal's handler raises in the hooks that Python calls around a fork is swallowed, or leaves a lock
     of theirs taken for ever. And for noting down the child, so that it is stopped too.
     """
-    _from_the_main_thread()
-    came: list[int] = []
+    _require_main_thread()
+    received_signals: list[int] = []
     try:
-        with contextlib.ExitStack() as usual:
+        with contextlib.ExitStack() as restore_handlers:
             for number in (signal.SIGINT, signal.SIGTERM):
-                usual.callback(signal.signal, number, signal.signal(number, lambda heard, _: came.append(heard)))
+                restore_handlers.callback(
+                    signal.signal,
+                    number,
+                    signal.signal(number, lambda signal_number, _: received_signals.append(signal_number)),
+                )
             yield
     finally:
-        for told in came:
-            signal.raise_signal(told)
+        for deferred_signal in received_signals:
+            signal.raise_signal(deferred_signal)
 
 
-def _from_the_main_thread() -> None:
+def _require_main_thread() -> None:
     if threading.current_thread() is not threading.main_thread():
         raise RuntimeError("start servers from the main thread: the kernel ends them together with the starting thread")
 
 
-class StartFailed(RuntimeError):
+class ServerStartFailed(RuntimeError):
     """A server didn't come up; the message ends with its log, where it came so far."""
 
-    def __init__(self, what: str, log: Path | None = None) -> None:
-        super().__init__(f"{what}:\n{_tail(log)}" if log else what)
+    def __init__(self, message: str, log: Path | None = None) -> None:
+        super().__init__(f"{message}:\n{_read_log_tail(log)}" if log else message)
 
 
-def _tail(log: Path) -> str:
+def _read_log_tail(log: Path) -> str:
     return log.read_text(errors="replace")[-2000:] if log.exists() else "(no log)"

@@ -4,17 +4,17 @@ import os
 from pathlib import Path
 
 
-def cache() -> Path:
+def get_cache_dir() -> Path:
     """What can be fetched or made again."""
-    return _ours("XDG_CACHE_HOME", "~/.cache")
+    return _resolve_xdg_dir("XDG_CACHE_HOME", "~/.cache")
 
 
-def data() -> Path:
+def get_data_dir() -> Path:
     """What has to stay."""
-    return _ours("XDG_DATA_HOME", "~/.local/share")
+    return _resolve_xdg_dir("XDG_DATA_HOME", "~/.local/share")
 
 
-def _ours(variable: str, usual: str) -> Path:
+def _resolve_xdg_dir(variable: str, default: str) -> Path:
     """The specification wants a relative path ignored. RuntimeError for a user without a home."""
-    given = Path(os.environ.get(variable, ""))
-    return (given if given.is_absolute() else Path(usual).expanduser()) / "reglament"
+    configured = Path(os.environ.get(variable, ""))
+    return (configured if configured.is_absolute() else Path(default).expanduser()) / "reglament"

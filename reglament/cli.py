@@ -14,11 +14,11 @@ from reglament.operate import (
     bodies,
     cases,
     clock,
+    documents,
     eds,
     evaluations,
     health,
     installation,
-    papers,
     parked,
     processes,
 )
@@ -31,23 +31,23 @@ app = typer.Typer(
 )
 
 
-def _add(heading: str, part: typer.Typer | None = None, **groups: typer.Typer) -> None:
+def _add_help_section(heading: str, commands: typer.Typer | None = None, **groups: typer.Typer) -> None:
     """Commands that stand together in the help."""
-    if part:
-        for command in part.registered_commands:
+    if commands:
+        for command in commands.registered_commands:
             command.rich_help_panel = heading
-        app.add_typer(part)
+        app.add_typer(commands)
     for name, group in groups.items():
         app.add_typer(group, name=name, rich_help_panel=heading)
 
 
-_add("A case", cases.app)
-_add("A case", papers.app)
-_add("The regulations", law.app, procedures=law.procedures, act=acts.app)
-_add("Who acts", account=accounts.app, provider=bodies.provider, body=bodies.app)
-_add("An installation", installation.app, clock=clock.app, evaluation=evaluations.app)
-_add("Whether all is well", health.app, parked=parked.app, eds=eds.app)
-_add("Many processes", processes.app, process=distributed.app)
+_add_help_section("A case", cases.app)
+_add_help_section("A case", documents.app)
+_add_help_section("The regulations", law.app, procedures=law.procedures, act=acts.app)
+_add_help_section("Who acts", account=accounts.app, provider=bodies.provider, body=bodies.app)
+_add_help_section("An installation", installation.app, clock=clock.app, evaluation=evaluations.app)
+_add_help_section("Whether all is well", health.app, parked=parked.app, eds=eds.app)
+_add_help_section("Many processes", processes.app, process=distributed.app)
 
 
 def main() -> None:
@@ -57,8 +57,8 @@ def main() -> None:
     app()
 
 
-def _name_version(asked: bool) -> None:
-    if asked:
+def _print_version(requested: bool) -> None:
+    if requested:
         from importlib.metadata import version
 
         typer.echo(f"reglament {version('reglament')}")
@@ -68,7 +68,7 @@ def _name_version(asked: bool) -> None:
 @app.callback()
 def reglament(
     _: Annotated[
-        bool, typer.Option("--version", is_eager=True, callback=_name_version, help="Name the version.")
+        bool, typer.Option("--version", is_eager=True, callback=_print_version, help="Name the version.")
     ] = False,
 ) -> None:
     """Runs Kazakh public-service regulations end to end."""

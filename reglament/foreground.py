@@ -5,33 +5,33 @@ import signal
 import socket
 from errno import EADDRINUSE
 
-from reglament.http_server import listening
+from reglament.http_server import bind_socket
 
-PORT = 8000
+DEFAULT_PORT = 8000
 
 
-class NoPort(Exception):
+class PortUnavailable(Exception):
     """There is no such address, or another program listens there."""
 
 
-def port_to_use(default: int = PORT) -> int:
+def read_port(default: int = DEFAULT_PORT) -> int:
     """PORT, or the default; 0 lets the system choose. Raises NoPort."""
-    given = os.environ.get("PORT") or str(default)
-    if not (given.isascii() and given.isdigit() and int(given) < 2**16):
-        raise NoPort(f"PORT is {given!r}; set it to a number from 0 to 65535")
-    return int(given)
+    value = os.environ.get("PORT") or str(default)
+    if not (value.isascii() and value.isdigit() and int(value) < 2**16):
+        raise PortUnavailable(f"PORT is {value!r}; set it to a number from 0 to 65535")
+    return int(value)
 
 
-def listening_on(port: int) -> socket.socket:
+def bind_port(port: int) -> socket.socket:
     """A socket there, on the loopback or HOST. Raises NoPort."""
     try:
-        return listening(os.environ.get("HOST") or "127.0.0.1", port)
+        return bind_socket(os.environ.get("HOST") or "127.0.0.1", port)
     except OSError as error:
-        why = "is taken by another program" if error.errno == EADDRINUSE else f"can't be used ({error.strerror})"
-        raise NoPort(f"Port {port} {why}; set PORT to another one.") from error
+        reason = "is taken by another program" if error.errno == EADDRINUSE else f"can't be used ({error.strerror})"
+        raise PortUnavailable(f"Port {port} {reason}; set PORT to another one.") from error
 
 
-def hear_no_more() -> None:
+def ignore_stop_signals() -> None:
     """From here on everything is being stopped already; what hurries it would leave something behind."""
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, signal.SIG_IGN)

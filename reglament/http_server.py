@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager
 import uvicorn
 
 
-def listening(host: str, port: int) -> socket.socket:
+def bind_socket(host: str, port: int) -> socket.socket:
     """A socket bound there. Raises OSError where somebody else listens."""
     listener = socket.socket()
     listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
@@ -22,7 +22,7 @@ def listening(host: str, port: int) -> socket.socket:
 
 
 @asynccontextmanager
-async def answering(app: object, listener: socket.socket) -> AsyncIterator["asyncio.Future[None]"]:
+async def serve_app(app: object, listener: socket.socket) -> AsyncIterator["asyncio.Future[None]"]:
     """Answer while within; the future is done when the process was told to stop (Ctrl-C, SIGTERM)."""
     config = uvicorn.Config(
         app,  # type: ignore[arg-type]

@@ -9,16 +9,16 @@ import typer
 AsJson = Annotated[bool, typer.Option("--json", help="Print JSON instead of text.")]
 
 
-def say(told: Any, as_json: bool, text: Callable[[Any], str]) -> None:
+def print_result(result: Any, as_json: bool, format_text: Callable[[Any], str]) -> None:
     """`text` words it for people."""
     if as_json:
-        print_json(told)
+        print_json(result)
     else:
-        typer.echo(text(told))
+        typer.echo(format_text(result))
 
 
-def print_json(told: Any) -> None:
-    typer.echo(json.dumps(told, ensure_ascii=False))
+def print_json(result: Any) -> None:
+    typer.echo(json.dumps(result, ensure_ascii=False))
 
 
 def print_lines(lines: Iterable[str]) -> None:
@@ -26,5 +26,5 @@ def print_lines(lines: Iterable[str]) -> None:
         typer.echo(line)
 
 
-def indented(told: Any) -> str:
-    return json.dumps(told, ensure_ascii=False, indent=2)
+def format_indented_json(result: Any) -> str:
+    return json.dumps(result, ensure_ascii=False, indent=2)

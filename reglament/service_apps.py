@@ -13,14 +13,14 @@ from services.intake import main as intake
 from services.notification import main as notification
 from services.portal import main as portal
 from services.scoring import main as scoring
-from shared.address import address
-from shared.eds.notary import Notary
+from shared.address import get_public_address
+from shared.eds.notary import SignatureVerifier
 from shared.kernel.node import Node
-from shared.telemetry.service import serving
-from shared.telemetry.viewer import trace_viewer
-from shared.web.requests import EachRequest
+from shared.telemetry.service import use_service
+from shared.telemetry.viewer import get_trace_viewer_url
+from shared.web.request_context import RequestContextMiddleware
 
-BUILD = {
+NODE_BUILDERS = {
     "intake": intake.build,
     "expertise": expertise.build,
     "commission": commission.build,
@@ -29,7 +29,7 @@ BUILD = {
 }
 
 
-class InterfaceKeys(Protocol):
+class ApiKeys(Protocol):
     """What interfaces check and make tokens with; only intake asks for the private key."""
 
     @property
@@ -42,15 +42,15 @@ class InterfaceKeys(Protocol):
     def secret(self) -> bytes: ...
 
 
-def apps(node: Node, keys: InterfaceKeys, notary: Notary | None = None) -> dict[str, ASGIApp]:
+def build_service_apps(node: Node, keys: ApiKeys, notary: SignatureVerifier | None = None) -> dict[str, ASGIApp]:
     """The interfaces of a service by the beginning of their paths. `notary`: checks signatures; without one none is taken."""
-    found = _apps(node, keys)
-    for app in found.values() if notary else ():
+    apps_by_prefix = _create_apps(node, keys)
+    for app in apps_by_prefix.values() if notary else ():
         app.state.notary = notary
-    return {**found}
+    return {**apps_by_prefix}
 
 
-def _apps(node: Node, keys: InterfaceKeys) -> dict[str, FastAPI]:
+def _create_apps(node: Node, keys: ApiKeys) -> dict[str, FastAPI]:
     match node.service.name:
         case "intake":
             return {"/api/intake/v1": intake.app(node, keys.private_key, keys.secret)}
@@ -69,13 +69,15 @@ def _apps(node: Node, keys: InterfaceKeys) -> dict[str, FastAPI]:
             raise ValueError(f"nothing answers for {unknown}")
 
 
-def pages(http: httpx.AsyncClient, secret: str) -> ASGIApp:
+def build_portal_app(http: httpx.AsyncClient, secret: str) -> ASGIApp:
     """The portal, each of its requests logged and measured as a service's. `http`: the public interfaces."""
-    encrypted = (address() or "").startswith("https:")
-    made = EachRequest(portal.app(http, secret.encode(), encrypted, trace_viewer()))
+    encrypted = (get_public_address() or "").startswith("https:")
+    instrumented = RequestContextMiddleware(
+        portal.create_portal_app(http, secret.encode(), encrypted, get_trace_viewer_url())
+    )
 
-    async def answer(scope: Scope, receive: Receive, send: Send) -> None:
-        with serving("portal"):
-            await made(scope, receive, send)
+    async def portal_app(scope: Scope, receive: Receive, send: Send) -> None:
+        with use_service("portal"):
+            await instrumented(scope, receive, send)
 
-    return answer
+    return portal_app

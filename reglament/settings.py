@@ -11,11 +11,11 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey,
 from pydantic import BaseModel, ConfigDict, Field, FilePath, field_validator
 from pydantic_core import PydanticCustomError
 
-from shared.environment import Unset, settings
+from shared.environment import ConfigurationError, load_settings
 from shared.identity.tokens import load_private_key, load_public_key
-from shared.transport.cluster import Cluster
+from shared.transport.cluster import KafkaCluster
 
-ADDRESS = re.compile(r"[^,:]*(:[0-9]+)?|\[[^,\]]*\](:[0-9]+)?|[^,:]*:[^,:]*:[^,]*")
+BROKER_ADDRESS_PATTERN = re.compile(r"[^,:]*(:[0-9]+)?|\[[^,\]]*\](:[0-9]+)?|[^,:]*:[^,:]*:[^,]*")
 """A name or number with its port or without, or one of IPv6."""
 
 
@@ -44,15 +44,15 @@ class Settings(BaseModel):
 
     @field_validator("kafka_bootstrap")
     @classmethod
-    def _has_ports(cls, given: str) -> str:
-        if not all(map(ADDRESS.fullmatch, given.split(","))):
+    def _validate_broker_addresses(cls, value: str) -> str:
+        if not all(map(BROKER_ADDRESS_PATTERN.fullmatch, value.split(","))):
             raise PydanticCustomError("address", "write host:port,host:port, each port a number")
-        return given
+        return value
 
     @classmethod
-    def of(cls, environment: Mapping[str, str] = os.environ) -> "Settings":
+    def from_environment(cls, environment: Mapping[str, str] = os.environ) -> "Settings":
         """Raises Unset."""
-        return settings(cls, environment)
+        return load_settings(cls, environment)
 
     @property
     def prefix(self) -> str:
@@ -65,15 +65,15 @@ class Settings(BaseModel):
         host, _, port = self.listen.partition(":")
         return host, int(port)
 
-    def known(self, name: str) -> str | None:
+    def find_secret(self, name: str) -> str | None:
         """A secret, if this process was given it."""
         path = self.secrets / name
         return path.read_text().strip() if path.exists() else None
 
-    def secret_of(self, name: str) -> str:
+    def require_secret(self, name: str) -> str:
         """A secret that this process can't do without. Raises Unset."""
-        if (secret := self.known(name)) is None:
-            raise Unset(f"the secret {name} isn't in {self.secrets} (SECRETS)")
+        if (secret := self.find_secret(name)) is None:
+            raise ConfigurationError(f"the secret {name} isn't in {self.secrets} (SECRETS)")
         return secret
 
     def dsn(self, database: str, user: str = "postgres") -> str:
@@ -82,27 +82,27 @@ class Settings(BaseModel):
         if user.endswith("_owner"):
             query["role"] = self.prefix + user
         if administers := user == "postgres" or "role" in query:
-            login, password = self.postgres_admin, self.known("postgres-admin") or ""
+            login, password = self.postgres_admin, self.find_secret("postgres-admin") or ""
         else:
-            login, password = self.prefix + user, self.secret_of(f"postgres-{user}")
+            login, password = self.prefix + user, self.require_secret(f"postgres-{user}")
         name = database if administers and database == "postgres" else self.prefix + database
         return f"postgresql://{quote(login, safe='')}:{quote(password, safe='')}@/{name}?{urlencode(query)}"
 
-    def cluster(self, user: str) -> Cluster:
+    def kafka_cluster(self, user: str) -> KafkaCluster:
         """Kafka, as this user. Raises Unset."""
         name = self.kafka_admin if user == "admin" else self.kafka_prefix + user
-        password = self.secret_of(f"kafka-{user}")
+        password = self.require_secret(f"kafka-{user}")
         tls = self.kafka_tls or self.kafka_ca is not None
-        return Cluster(self.kafka_bootstrap, name, password, self.kafka_prefix, tls, self.kafka_ca)
+        return KafkaCluster(self.kafka_bootstrap, name, password, self.kafka_prefix, tls, self.kafka_ca)
 
     @cached_property
     def secret(self) -> bytes:
-        return bytes.fromhex(self.secret_of("secret"))
+        return bytes.fromhex(self.require_secret("secret"))
 
     @cached_property
     def private_key(self) -> Ed25519PrivateKey:
-        return load_private_key(self.secret_of("signing-key.pem").encode())
+        return load_private_key(self.require_secret("signing-key.pem").encode())
 
     @cached_property
     def public_key(self) -> Ed25519PublicKey:
-        return load_public_key(self.secret_of("signing-key.pub").encode())
+        return load_public_key(self.require_secret("signing-key.pub").encode())

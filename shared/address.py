@@ -3,14 +3,14 @@
 import os
 import re
 
-from shared.environment import Unset
+from shared.environment import ConfigurationError
 
-FORM = re.compile(r"https?://[^/?#\s]+")
+ADDRESS_PATTERN = re.compile(r"https?://[^/?#\s]+")
 
 
-def address() -> str | None:
+def get_public_address() -> str | None:
     """Without a slash at its end; None where the operator has named none. Raises Unset."""
-    given = os.environ.get("ADDRESS", "").strip().rstrip("/")
-    if given and not FORM.fullmatch(given):
-        raise Unset("ADDRESS: write it as https://grants.example.kz, without anything behind the name")
-    return given or None
+    url = os.environ.get("ADDRESS", "").strip().rstrip("/")
+    if url and not ADDRESS_PATTERN.fullmatch(url):
+        raise ConfigurationError("ADDRESS: write it as https://grants.example.kz, without anything behind the name")
+    return url or None

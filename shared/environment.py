@@ -8,7 +8,7 @@ from pydantic import BaseModel, ValidationError
 Model = TypeVar("Model", bound=BaseModel)
 
 
-FORMS = {
+HINT_BY_ERROR_TYPE = {
     "int_parsing": "write a whole number",
     "float_parsing": "write a number",
     "bool_parsing": "write 1 or 0",
@@ -17,18 +17,20 @@ FORMS = {
 """How a value has to be, for errors whose own words are the library's."""
 
 
-class Unset(Exception):
+class ConfigurationError(Exception):
     """A variable or a secret is missing or isn't what it must be; the message names it."""
 
 
-def settings(model: type[Model], environment: Mapping[str, str], prefix: str = "", **known: str) -> Model:
+def load_settings(model: type[Model], environment: Mapping[str, str], prefix: str = "", **extra_values: str) -> Model:
     """The model from the variables that are called as its fields in capitals, behind the prefix; an empty one counts as
     missing. `known`: fields whose value comes from elsewhere. Raises Unset."""
     names = {name: f"{prefix}{name.upper()}" for name in model.model_fields}
-    given = {name: environment[variable] for name, variable in names.items() if environment.get(variable)}
+    values = {name: environment[variable] for name, variable in names.items() if environment.get(variable)}
     try:
-        return model.model_validate(known | given)
+        return model.model_validate(extra_values | values)
     except ValidationError as error:
-        wrong = error.errors(include_input=False)[0]
-        where = names[str(wrong["loc"][0])] if wrong["loc"] else prefix
-        raise Unset(f"{where}: {FORMS.get(wrong['type'], wrong['msg'])}") from None
+        first_error = error.errors(include_input=False)[0]
+        variable_name = names[str(first_error["loc"][0])] if first_error["loc"] else prefix
+        raise ConfigurationError(
+            f"{variable_name}: {HINT_BY_ERROR_TYPE.get(first_error['type'], first_error['msg'])}"
+        ) from None

@@ -22,14 +22,14 @@ class Page(BaseModel, Generic[T]):
     next: str | None = Field(default=None, description="Cursor of the next page; absent on the last one")
 
 
-def encode_cursor(*place: object) -> str:
+def encode_cursor(*sort_key: object) -> str:
     """The cursor of a place: the sort key of a page's last item."""
-    return urlsafe_b64encode(to_json(place)).decode().rstrip("=")
+    return urlsafe_b64encode(to_json(sort_key)).decode().rstrip("=")
 
 
-def decode_cursor(text: str, place: type[T]) -> T:
+def decode_cursor(text: str, key_type: type[T]) -> T:
     """The place of a cursor, as a tuple type (`tuple[datetime, UUID]`); raises BadCursor for what we didn't give."""
     try:
-        return TypeAdapter(place).validate_json(urlsafe_b64decode(text + "=" * (-len(text) % 4)))
+        return TypeAdapter(key_type).validate_json(urlsafe_b64decode(text + "=" * (-len(text) % 4)))
     except ValueError as error:
         raise BadCursor from error

@@ -15,10 +15,10 @@ class Refused(Exception):
     """
 
     status: ClassVar[int] = 409
-    takes: ClassVar[tuple[str, ...]] = ()
-    wait: ClassVar[int | None] = None
+    param_names: ClassVar[tuple[str, ...]] = ()
+    default_retry_after: ClassVar[int | None] = None
     """Seconds after which a repetition makes sense, when nothing better is known."""
-    waits: ClassVar[bool] = False
+    is_temporary: ClassVar[bool] = False
     """It becomes possible by itself, by time or by what others do: a page says so in the command's place."""
 
     headers: ClassVar[Mapping[str, str]] = {}
@@ -26,29 +26,29 @@ class Refused(Exception):
 
     field: str = ""
     """JSON pointer of the field of the body that it is about; empty where it is about none, or several."""
-    wrong: Collection[tuple[str, str, object]] = ()
+    schema_violations: Collection[tuple[str, str, object]] = ()
     """Fields that don't fit a JSON Schema: pointer, rule, and what that allows."""
-    also: Collection["Refused"] = ()
+    other_refusals: Collection["Refused"] = ()
     """What else is wrong with the same request, told in the same answer."""
-    to_sign: str | None = None
+    text_to_sign: str | None = None
     """The text whose signature is missing."""
-    signs_for: str | None = None
+    signer_bin: str | None = None
     """The BIN of the organisation for which it is to be signed."""
 
     def __init__(self, *, paragraph: str | None = None, retry_after: int | None = None, **params: object) -> None:
-        if set(params) != set(self.takes):
-            raise TypeError(f"{type(self).__name__} takes {sorted(self.takes)}, given {sorted(params)}")
+        if set(params) != set(self.param_names):
+            raise TypeError(f"{type(self).__name__} takes {sorted(self.param_names)}, given {sorted(params)}")
         super().__init__(self.code())
         self.paragraph = paragraph
-        self.retry_after = self.wait if retry_after is None else retry_after
+        self.retry_after = self.default_retry_after if retry_after is None else retry_after
         self.params = params
 
     def __reduce__(self) -> tuple[Any, ...]:
         """It may come from a process that helps this one."""
-        made: Any = type(self)
-        return partial(made, **self.params), (), vars(self)
+        refusal_class: Any = type(self)
+        return partial(refusal_class, **self.params), (), vars(self)
 
-    def about(self, field: str) -> Self:
+    def for_field(self, field: str) -> Self:
         """The same of another field than usual."""
         self.field = field
         return self
@@ -59,11 +59,11 @@ class Refused(Exception):
         return re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "-", cls.__name__).lower()
 
 
-def raise_together(found: Iterable[Refused]) -> None:
+def raise_together(refusals: Iterable[Refused]) -> None:
     """Raises the first of these, if there are any, with the others beside it."""
-    reasons = list(found)
+    reasons = list(refusals)
     if reasons:
-        reasons[0].also = reasons[1:]
+        reasons[0].other_refusals = reasons[1:]
         raise reasons[0]
 
 
@@ -90,7 +90,7 @@ class Stale(Refused):
     """The caller decided on a version (If-Match) that is no longer the current one."""
 
     status = 412
-    takes = ("current",)
+    param_names = ("current",)
 
 
 class BadVersion(Refused):
@@ -115,14 +115,14 @@ class NotOpenYet(Refused):
     """The step isn't open here yet because facts are still on their way."""
 
     status = 409
-    wait = 1
+    default_retry_after = 1
 
 
 class TooLarge(Refused):
     """The body is larger than this address takes; `megabytes` is the limit."""
 
     status = 413
-    takes = ("megabytes",)
+    param_names = ("megabytes",)
 
 
 class InvalidInput(Refused):
@@ -141,7 +141,7 @@ class OtherMediaType(Refused):
     """The body comes as another type than this address takes."""
 
     status = 415
-    takes = ("expected",)
+    param_names = ("expected",)
 
 
 class BadCursor(Refused):
@@ -172,25 +172,25 @@ class TooManyRequests(Refused):
     """The caller has to slow down."""
 
     status = 429
-    wait = 10
+    default_retry_after = 10
 
 
 class Overloaded(Refused):
     """More is asked at once than the system bears; nothing was begun for this request."""
 
     status = 503
-    wait = 1
+    default_retry_after = 1
 
 
 class InternalError(Refused):
     """Our fault: something unforeseen, found in the log by its correlation id."""
 
     status = 500
-    takes = ("correlation",)
+    param_names = ("correlation",)
 
 
 class Unavailable(Refused):
     """The store doesn't answer; whether the command was carried out is unknown until it is repeated with its key."""
 
     status = 503
-    wait = 2
+    default_retry_after = 2

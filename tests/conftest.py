@@ -13,9 +13,9 @@ from hypothesis import settings
 
 from deploy.kafka.broker import Broker
 from deploy.kafka.jars import KafkaUnavailable
-from deploy.postgres.binaries import ENVIRONMENT
+from deploy.postgres.binaries import CLEAN_ENVIRONMENT
 from deploy.postgres.embedded import EmbeddedPostgres
-from reglament.interpreter import everything_is_loaded
+from reglament.interpreter import tune_after_startup
 from shared.identity import passwords
 from tests.support.containers import ContainerPostgres, postgres_container
 
@@ -25,11 +25,11 @@ settings.load_profile("untimed")
 
 def pytest_collection_finish() -> None:
     """As in the product's processes."""
-    everything_is_loaded()
+    tune_after_startup()
 
 
 @pytest.fixture(scope="session", autouse=True)
-def quick_hashes() -> Iterator[None]:
+def fast_password_hashing() -> Iterator[None]:
     """What makes a password's hash slow on purpose is left to the tests of passwords."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(passwords, "_HASHER", PasswordHasher(time_cost=1, memory_cost=8, parallelism=1))
@@ -39,13 +39,13 @@ def quick_hashes() -> Iterator[None]:
 @pytest.fixture(scope="session")
 def closed_port() -> Iterator[int]:
     """A port of the loopback that is ours and on which nobody answers."""
-    with socket.socket() as held:
-        held.bind(("127.0.0.1", 0))
-        yield held.getsockname()[1]
+    with socket.socket() as reserved:
+        reserved.bind(("127.0.0.1", 0))
+        yield reserved.getsockname()[1]
 
 
 @pytest.fixture(scope="session")
-def nowhere(closed_port: int) -> str:
+def unreachable_url(closed_port: int) -> str:
     """A base URL there."""
     return f"http://127.0.0.1:{closed_port}"
 
@@ -60,7 +60,7 @@ def locales(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def embedded_postgres(locales: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmbeddedPostgres]:
     """The run's server; a test provisions databases under names of its own. It knows the locales in `locales`."""
     with pytest.MonkeyPatch.context() as patch:
-        patch.setitem(ENVIRONMENT, "LOCPATH", str(locales))
+        patch.setitem(CLEAN_ENVIRONMENT, "LOCPATH", str(locales))
         server = EmbeddedPostgres(tmp_path_factory.mktemp("postgres"))
         server.start()
     yield server
@@ -73,7 +73,7 @@ def postgres(request: pytest.FixtureRequest) -> Iterator[ContainerPostgres | Emb
 
     Tests that need the server's socket, files or locales use `embedded_postgres` instead.
     """
-    if _docker_answers():
+    if _is_docker_available():
         with postgres_container() as container:
             yield container
     else:
@@ -86,20 +86,20 @@ def kafka(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 
     KAFKA_BOOTSTRAP names one; else a container where a Docker engine answers; else the broker from its Maven jars.
     """
-    if given := os.environ.get("KAFKA_BOOTSTRAP"):
-        yield given
-    elif _docker_answers():
-        yield from _container()
+    if bootstrap := os.environ.get("KAFKA_BOOTSTRAP"):
+        yield bootstrap
+    elif _is_docker_available():
+        yield from _run_kafka_container()
     else:
-        yield from _broker(tmp_path_factory.mktemp("kafka"))
+        yield from _run_local_broker(tmp_path_factory.mktemp("kafka"))
 
 
-def _docker_answers() -> bool:
+def _is_docker_available() -> bool:
     docker = shutil.which("docker")
     return docker is not None and subprocess.run([docker, "info"], capture_output=True).returncode == 0
 
 
-def _container() -> Iterator[str]:
+def _run_kafka_container() -> Iterator[str]:
     from testcontainers.community.kafka import KafkaContainer  # slow to import, and seldom needed
 
     container = KafkaContainer().with_kraft()
@@ -109,7 +109,7 @@ def _container() -> Iterator[str]:
         yield container.get_bootstrap_server()
 
 
-def _broker(root: Path) -> Iterator[str]:
+def _run_local_broker(root: Path) -> Iterator[str]:
     broker = Broker(root, "-Xmx1g")  # it keeps some 20 KB for each of the thousands of partitions that tests make
     try:
         broker.start()

@@ -25,13 +25,13 @@ from confluent_kafka.admin import (
     UserScramCredentialUpsertion,
 )
 
-from deploy.kafka.administering import KNOWN_EVERYWHERE, administrator, done
+from deploy.kafka.admin_client import PROPAGATION_TIMEOUT_SECONDS, create_admin_client, wait_for_results
 from shared.contracts.topics import BY_NAME, SERVICES
 from shared.contracts.watermark import WATERMARKS, read_by, written_by
-from shared.environment import Unset
-from shared.transport.cluster import Cluster, cluster_id
+from shared.environment import ConfigurationError
+from shared.transport.cluster import KafkaCluster, cluster_id
 
-_ANY = AclBindingFilter(
+_ALL_ACLS_FILTER = AclBindingFilter(
     ResourceType.ANY,
     None,  # type: ignore[arg-type]  # None is any, against its own types
     ResourcePatternType.ANY,
@@ -41,15 +41,17 @@ _ANY = AclBindingFilter(
     AclPermissionType.ANY,
 )
 _SCRAM = ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096)
-_MARK = "reglament.users"
+_MARKER_GROUP = "reglament.users"
 """A group in which nobody ever is: whoever may ask about it was made here."""
-_TAKEN = (
+_FOREIGN_USER_MESSAGE = (
     "Kafka has a user {} that isn't Reglament's. Set a prefix for the names of Reglament's own users, topics and groups, or"
     " give that user's password as the secret of this name."
 )
 
 
-async def grant(admin: Cluster, passwords: Mapping[str, str], agencies: Mapping[str, Sequence[str]]) -> None:
+async def sync_users_and_acls(
+    admin: KafkaCluster, passwords: Mapping[str, str], agencies: Mapping[str, Sequence[str]]
+) -> None:
     """Make users and grants what they should be; what is no longer allowed is taken away, a user with his last grant.
 
     A service writes just the topics that it owns, reads just those it subscribes to, in the group of its own name. An
@@ -60,38 +62,38 @@ async def grant(admin: Cluster, passwords: Mapping[str, str], agencies: Mapping[
     ClusterAuthorizationFailedError when this administrator grants nothing, Unset when a user is somebody else's.
     """
     users = {admin.prefix + name: passwords[name] for name in (*SERVICES, *agencies)}
-    client = administrator(admin)
-    for user in await asyncio.to_thread(_not_known, client, admin.prefix, users):
-        if user == admin.user or not await _lets_in(replace(admin, user=user, password=users[user])):
-            raise Unset(f"KAFKA_PREFIX: {_TAKEN.format(user)}")
-    marks = {_marked(admin.prefix, user) for user in users}
-    wanted = {*_of_services(admin.prefix), *_of_agencies(admin.prefix, agencies), *marks}
-    await asyncio.to_thread(_grant, client, admin.prefix, users, wanted)
+    client = create_admin_client(admin)
+    for user in await asyncio.to_thread(_find_unmarked_users, client, admin.prefix, users):
+        if user == admin.user or not await _can_log_in(replace(admin, user=user, password=users[user])):
+            raise ConfigurationError(f"KAFKA_PREFIX: {_FOREIGN_USER_MESSAGE.format(user)}")
+    marker_acls = {_build_marker_acl(admin.prefix, user) for user in users}
+    wanted = {*_build_service_acls(admin.prefix), *_build_agency_acls(admin.prefix, agencies), *marker_acls}
+    await asyncio.to_thread(_apply_users_and_acls, client, admin.prefix, users, wanted)
 
 
-def _of_services(prefix: str) -> Iterator[AclBinding]:
+def _build_service_acls(prefix: str) -> Iterator[AclBinding]:
     for service in SERVICES:
         user = prefix + service
         for topic in written_by(service):
-            yield _allowed(user, AclOperation.WRITE, ResourceType.TOPIC, prefix + topic)
+            yield _build_allow_acl(user, AclOperation.WRITE, ResourceType.TOPIC, prefix + topic)
         for topic in read_by(service):
-            yield _allowed(user, AclOperation.READ, ResourceType.TOPIC, prefix + topic)
-        yield _allowed(user, AclOperation.READ, ResourceType.GROUP, user)
+            yield _build_allow_acl(user, AclOperation.READ, ResourceType.TOPIC, prefix + topic)
+        yield _build_allow_acl(user, AclOperation.READ, ResourceType.GROUP, user)
 
 
-def _of_agencies(prefix: str, agencies: Mapping[str, Sequence[str]]) -> Iterator[AclBinding]:
+def _build_agency_acls(prefix: str, agencies: Mapping[str, Sequence[str]]) -> Iterator[AclBinding]:
     for agency, topics in agencies.items():
         user = prefix + agency
         for topic in topics:
-            yield _allowed(user, AclOperation.READ, ResourceType.TOPIC, prefix + topic)
-        yield _allowed(user, AclOperation.READ, ResourceType.GROUP, f"{user}.", ResourcePatternType.PREFIXED)
+            yield _build_allow_acl(user, AclOperation.READ, ResourceType.TOPIC, prefix + topic)
+        yield _build_allow_acl(user, AclOperation.READ, ResourceType.GROUP, f"{user}.", ResourcePatternType.PREFIXED)
 
 
-def _marked(prefix: str, user: str) -> AclBinding:
-    return _allowed(user, AclOperation.DESCRIBE, ResourceType.GROUP, prefix + _MARK)
+def _build_marker_acl(prefix: str, user: str) -> AclBinding:
+    return _build_allow_acl(user, AclOperation.DESCRIBE, ResourceType.GROUP, prefix + _MARKER_GROUP)
 
 
-def _allowed(
+def _build_allow_acl(
     user: str,
     operation: AclOperation,
     kind: ResourceType,
@@ -102,20 +104,20 @@ def _allowed(
     return AclBinding(kind, name, pattern, f"User:{user}", "*", operation, AclPermissionType.ALLOW)
 
 
-def _not_known(client: AdminClient, prefix: str, users: Iterable[str]) -> list[str]:
+def _find_unmarked_users(client: AdminClient, prefix: str, users: Iterable[str]) -> list[str]:
     """Those of these users that are there and weren't made here, or by a release that didn't mark them.
 
     Whether it may be asked for users comes first: librdkafka 2.16 ends the process when it is refused that.
     """
-    (about,) = done([client.describe_cluster(include_authorized_operations=True)])
-    if not {AclOperation.ALTER, AclOperation.DESCRIBE} <= {*(about.authorized_operations or ())}:
+    (description,) = wait_for_results([client.describe_cluster(include_authorized_operations=True)])
+    if not {AclOperation.ALTER, AclOperation.DESCRIBE} <= {*(description.authorized_operations or ())}:
         raise ClusterAuthorizationFailedError
-    (there,) = done([client.describe_user_scram_credentials()])  # type: ignore[list-item]  # of all users it is one
-    granted = _granted(client)
-    return [user for user in users if user in there and _marked(prefix, user) not in granted]
+    (existing,) = wait_for_results([client.describe_user_scram_credentials()])  # type: ignore[list-item]  # of all users it is one
+    granted = _list_acls(client)
+    return [user for user in users if user in existing and _build_marker_acl(prefix, user) not in granted]
 
 
-async def _lets_in(user: Cluster) -> bool:
+async def _can_log_in(user: KafkaCluster) -> bool:
     """Whether the password is the user's."""
     try:
         return bool(await cluster_id(user))
@@ -123,42 +125,48 @@ async def _lets_in(user: Cluster) -> bool:
         return False
 
 
-def _grant(client: AdminClient, prefix: str, passwords: Mapping[str, str], wanted: set[AclBinding]) -> None:
+def _apply_users_and_acls(
+    client: AdminClient, prefix: str, passwords: Mapping[str, str], wanted: set[AclBinding]
+) -> None:
     users = [UserScramCredentialUpsertion(user, _SCRAM, password.encode()) for user, password in passwords.items()]
-    done(client.alter_user_scram_credentials([*users]).values())
-    there = _granted(client)
-    if missing := wanted - there:
-        done(client.create_acls(list(missing)).values())
-    made = {grant.principal for grant in there | wanted if grant.name == prefix + _MARK}
-    too_many = {grant for grant in there - wanted if grant.principal in made and _is_of(prefix, grant)}
-    if too_many:
-        done(client.delete_acls([_just(grant) for grant in too_many]).values())
-        _forget(client, made - {grant.principal for grant in (there | wanted) - too_many})
-    _until_known(client, wanted, too_many)
+    wait_for_results(client.alter_user_scram_credentials([*users]).values())
+    existing = _list_acls(client)
+    if missing := wanted - existing:
+        wait_for_results(client.create_acls(list(missing)).values())
+    our_principals = {grant.principal for grant in existing | wanted if grant.name == prefix + _MARKER_GROUP}
+    obsolete = {
+        grant for grant in existing - wanted if grant.principal in our_principals and _is_managed_acl(prefix, grant)
+    }
+    if obsolete:
+        wait_for_results(client.delete_acls([_build_exact_filter(grant) for grant in obsolete]).values())
+        _delete_users(client, our_principals - {grant.principal for grant in (existing | wanted) - obsolete})
+    _wait_for_acls(client, wanted, obsolete)
 
 
-def _granted(client: AdminClient) -> set[AclBinding]:
+def _list_acls(client: AdminClient) -> set[AclBinding]:
     """All that anybody may do with topics and groups."""
     return {
-        acl for acl in client.describe_acls(_ANY).result() if acl.restype in (ResourceType.TOPIC, ResourceType.GROUP)
+        acl
+        for acl in client.describe_acls(_ALL_ACLS_FILTER).result()
+        if acl.restype in (ResourceType.TOPIC, ResourceType.GROUP)
     }
 
 
-def _is_of(prefix: str, grant: AclBinding) -> bool:
+def _is_managed_acl(prefix: str, grant: AclBinding) -> bool:
     """Whether it is about a topic of ours, the user's own groups or the mark."""
     user = grant.principal.removeprefix("User:")
-    return grant.name in {prefix + name for name in (*BY_NAME, *WATERMARKS, _MARK)} | {user, f"{user}."}
+    return grant.name in {prefix + name for name in (*BY_NAME, *WATERMARKS, _MARKER_GROUP)} | {user, f"{user}."}
 
 
-def _forget(client: AdminClient, principals: Iterable[str]) -> None:
+def _delete_users(client: AdminClient, principals: Iterable[str]) -> None:
     names = [principal.removeprefix("User:") for principal in principals]
-    gone = [UserScramCredentialDeletion(name, ScramMechanism.SCRAM_SHA_512) for name in names]
-    for deleted in client.alter_user_scram_credentials([*gone]).values() if gone else ():
+    deletions = [UserScramCredentialDeletion(name, ScramMechanism.SCRAM_SHA_512) for name in names]
+    for deleted in client.alter_user_scram_credentials([*deletions]).values() if deletions else ():
         with suppress(KafkaException):  # who has no password any more
             deleted.result()
 
 
-def _just(grant: AclBinding) -> AclBindingFilter:
+def _build_exact_filter(grant: AclBinding) -> AclBindingFilter:
     return AclBindingFilter(
         grant.restype,
         grant.name,
@@ -170,10 +178,10 @@ def _just(grant: AclBinding) -> AclBindingFilter:
     )
 
 
-def _until_known(client: AdminClient, wanted: set[AclBinding], gone: set[AclBinding]) -> None:
+def _wait_for_acls(client: AdminClient, wanted: set[AclBinding], revoked: set[AclBinding]) -> None:
     """A broker learns of new grants a moment after they are kept."""
-    end = time.monotonic() + KNOWN_EVERYWHERE
-    while not wanted <= (there := _granted(client)) or there & gone:
-        if time.monotonic() > end:
+    deadline = time.monotonic() + PROPAGATION_TIMEOUT_SECONDS
+    while not wanted <= (existing := _list_acls(client)) or existing & revoked:
+        if time.monotonic() > deadline:
             raise TimeoutError("the brokers don't know the grants yet")
         time.sleep(0.02)

@@ -7,24 +7,24 @@ from typing import Annotated
 import yaml
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field, TypeAdapter, ValidationError
 
-from deploy.kafka.jars import HERE
+from deploy.kafka.jars import KAFKA_DEPLOY_DIR
 from shared.contracts.topics import BY_NAME, SERVICES
-from shared.texts import yaml_places
+from shared.texts import strict_yaml
 
-_TAKEN = ("admin", *SERVICES)
+_RESERVED_USER_NAMES = ("admin", *SERVICES)
 
 
-class WrongAgencies(ValueError):
+class InvalidAgenciesFile(ValueError):
     """The file doesn't say what an agency may read; the message says where and why."""
 
 
-def _free(name: str) -> str:
-    if name in _TAKEN:
+def _reject_reserved_name(name: str) -> str:
+    if name in _RESERVED_USER_NAMES:
         raise ValueError(f"{name} is a user of the system's own")
     return name
 
 
-def _known(topic: str) -> str:
+def _require_known_topic(topic: str) -> str:
     if topic not in BY_NAME:
         raise ValueError(f"there is no topic {topic}")
     return topic
@@ -33,29 +33,31 @@ def _known(topic: str) -> str:
 class _Agency(BaseModel):
     model_config = ConfigDict(extra="forbid")
 
-    name: Annotated[str, Field(pattern=r"^[a-z][a-z0-9-]{0,62}$"), AfterValidator(_free)]
-    topics: Annotated[tuple[Annotated[str, AfterValidator(_known)], ...], Field(min_length=1)]
+    name: Annotated[str, Field(pattern=r"^[a-z][a-z0-9-]{0,62}$"), AfterValidator(_reject_reserved_name)]
+    topics: Annotated[tuple[Annotated[str, AfterValidator(_require_known_topic)], ...], Field(min_length=1)]
 
 
-_AGENCIES = TypeAdapter(list[_Agency])
+_AGENCIES_ADAPTER = TypeAdapter(list[_Agency])
 
 
-def agencies(path: Path = HERE / "agencies.yaml") -> dict[str, tuple[str, ...]]:
+def load_agencies(path: Path = KAFKA_DEPLOY_DIR / "agencies.yaml") -> dict[str, tuple[str, ...]]:
     """The topics that each agency may read, by its name, which is its user's. Raises WrongAgencies, OSError."""
     try:
-        found = _AGENCIES.validate_python(yaml_places.read(path.read_text()))
+        entries = _AGENCIES_ADAPTER.validate_python(strict_yaml.load_unique(path.read_text()))
     except yaml.YAMLError as error:
-        raise WrongAgencies(f"{path}: {error}") from None
+        raise InvalidAgenciesFile(f"{path}: {error}") from None
     except ValidationError as error:
-        raise WrongAgencies(f"{path}: {'; '.join(_said(e['loc'], e['msg']) for e in error.errors())}") from None
+        raise InvalidAgenciesFile(
+            f"{path}: {'; '.join(_format_error(e['loc'], e['msg']) for e in error.errors())}"
+        ) from None
     except ValueError as error:
-        raise WrongAgencies(f"{path}: {error}") from None
-    if twice := [name for name, times in Counter(a.name for a in found).items() if times > 1]:
-        raise WrongAgencies(f"{path}: named twice: {', '.join(twice)}")
-    return {agency.name: agency.topics for agency in found}
+        raise InvalidAgenciesFile(f"{path}: {error}") from None
+    if duplicates := [name for name, times in Counter(a.name for a in entries).items() if times > 1]:
+        raise InvalidAgenciesFile(f"{path}: named twice: {', '.join(duplicates)}")
+    return {agency.name: agency.topics for agency in entries}
 
 
-def _said(place: tuple[int | str, ...], message: str) -> str:
+def _format_error(location: tuple[int | str, ...], message: str) -> str:
     """Agencies and topics are counted from 1, as a reader does."""
-    where = " ".join(str(part + 1) if isinstance(part, int) else part for part in place)
-    return f"{f'agency {where}: ' if where else ''}{message.removeprefix('Value error, ')}"
+    position = " ".join(str(part + 1) if isinstance(part, int) else part for part in location)
+    return f"{f'agency {position}: ' if position else ''}{message.removeprefix('Value error, ')}"

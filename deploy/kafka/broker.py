@@ -5,12 +5,12 @@ import tempfile
 from pathlib import Path
 from typing import Self
 
-from deploy.kafka.addresses import free_ports, new_cluster_id
-from deploy.kafka.jars import fetch_jars, libs, one_at_a_time
-from deploy.kafka.jvm import archive
-from deploy.kafka.node import BrokerProcess, PortTaken
+from deploy.kafka.addresses import find_free_ports, generate_cluster_id
+from deploy.kafka.broker_process import BrokerProcess, PortTaken
+from deploy.kafka.jars import fetch_jars, get_jars_dir, lock_jar_cache
+from deploy.kafka.jvm import get_class_archive_path
 
-_ATTEMPTS = 5
+_MAX_START_ATTEMPTS = 5
 
 
 class Broker:
@@ -55,62 +55,62 @@ class Broker:
 
         To be called from the main thread. Raises KafkaUnavailable where no broker can be had, StartFailed otherwise.
         """
-        prepare()
-        self._start()
+        prepare_broker_files()
+        self._start_with_retries()
 
     def stop(self, seconds: float = 15) -> None:
         """Stop cleanly, or by force when that takes longer than `seconds`; does nothing when not running."""
-        self._node.end(signal.SIGTERM, seconds)
+        self._node.stop(signal.SIGTERM, seconds)
 
     def kill(self) -> None:
         """Kill as a crash would. The next start takes some two seconds: the old session has to expire."""
-        self._node.end(signal.SIGKILL)
+        self._node.stop(signal.SIGKILL)
 
     def restart(self) -> None:
         self.stop()
         self.start()
 
-    def _start(self) -> None:
+    def _start_with_retries(self) -> None:
         """Ports are free only until somebody takes them, so a start may need another try."""
-        for attempt in range(1, _ATTEMPTS + 1):
-            ports = self._ports or free_ports(2)
+        for attempt in range(1, _MAX_START_ATTEMPTS + 1):
+            ports = self._ports or find_free_ports(2)
             try:
-                self._start_on(*ports)
+                self._start_on_ports(*ports)
             except PortTaken:
-                if attempt == _ATTEMPTS:
+                if attempt == _MAX_START_ATTEMPTS:
                     raise
             else:
                 self._ports = ports
                 return
 
-    def _start_on(self, port: int, controller_port: int) -> None:
+    def _start_on_ports(self, port: int, controller_port: int) -> None:
         voters = f"1@127.0.0.1:{controller_port}"
         self._node.configure(
             "server.properties", NODE=1, PORT=port, CPORT=controller_port, VOTERS=voters, REPLICATION=1, INSYNC=1
         )
-        if self._node.cluster is None:
-            self._node.format(new_cluster_id())
+        if self._node.cluster_id is None:
+            self._node.format_storage(generate_cluster_id())
         self._node.launch(*self._options)
-        self._node.wait()
+        self._node.wait_until_ready()
 
 
-def prepare() -> None:
+def prepare_broker_files() -> None:
     """Have the jars, and an archive of the classes that a broker loads, which halves every start.
 
     Does something only the first time on a machine: some ten seconds. Raises KafkaUnavailable.
     """
     fetch_jars()
-    if archive().exists():
+    if get_class_archive_path().exists():
         return
-    with one_at_a_time():
-        if not archive().exists():
-            _archive()
+    with lock_jar_cache():
+        if not get_class_archive_path().exists():
+            _build_class_archive()
 
 
-def _archive() -> None:
-    with tempfile.TemporaryDirectory(dir=libs()) as folder:
-        fresh = Path(folder) / archive().name
-        broker = Broker(Path(folder) / "broker", f"-XX:ArchiveClassesAtExit={fresh}")
-        broker._start()
+def _build_class_archive() -> None:
+    with tempfile.TemporaryDirectory(dir=get_jars_dir()) as folder:
+        new_archive = Path(folder) / get_class_archive_path().name
+        broker = Broker(Path(folder) / "broker", f"-XX:ArchiveClassesAtExit={new_archive}")
+        broker._start_with_retries()
         broker.stop(seconds=60)
-        fresh.rename(archive())
+        new_archive.rename(get_class_archive_path())

@@ -7,20 +7,20 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Self
 
-from deploy.kafka.addresses import free_ports, new_cluster_id
-from deploy.kafka.broker import prepare
-from deploy.kafka.node import BrokerProcess, PortTaken
+from deploy.kafka.addresses import find_free_ports, generate_cluster_id
+from deploy.kafka.broker import prepare_broker_files
+from deploy.kafka.broker_process import BrokerProcess, PortTaken
 
-ADMIN = "admin"
-_ATTEMPTS = 5
-_SAFE = re.compile(r"[A-Za-z0-9_.~-]+")
+ADMIN_USER = "admin"
+_MAX_START_ATTEMPTS = 5
+_SAFE_PASSWORD_PATTERN = re.compile(r"[A-Za-z0-9_.~-]+")
 
 
 Ports = list[list[int]]
 """Of each broker, its clients' and its controller's."""
 
 
-class Brokers:
+class BrokerCluster:
     """`count` brokers on the loopback with their data in `root`; of three, one may be down and nothing stands still.
 
     Clients log in by SCRAM-SHA-512; at first there is only the user `admin`, who may do everything. Brokers are numbered
@@ -28,7 +28,7 @@ class Brokers:
     """
 
     def __init__(self, root: Path, count: int, admin_password: str) -> None:
-        if not _SAFE.fullmatch(admin_password):
+        if not _SAFE_PASSWORD_PATTERN.fullmatch(admin_password):
             raise ValueError("the administrator's password may hold letters, digits and _.~- only")
         self._root, self._password = root.absolute(), admin_password
         self._nodes = [BrokerProcess(self._root / str(number)) for number in range(1, count + 1)]
@@ -43,7 +43,7 @@ class Brokers:
     @property
     def ports(self) -> tuple[int, ...]:
         """Each broker's for clients; FileNotFoundError before the first start."""
-        return tuple(port for port, _ in self._ports())
+        return tuple(port for port, _ in self._read_ports())
 
     @property
     def bootstrap(self) -> str:
@@ -66,71 +66,71 @@ class Brokers:
         To be called from the main thread. Raises ValueError when the data are of another number of brokers,
         KafkaUnavailable where no broker can be had, StartFailed otherwise.
         """
-        prepare()
-        for attempt in range(1, _ATTEMPTS + 1):
+        prepare_broker_files()
+        for attempt in range(1, _MAX_START_ATTEMPTS + 1):
             try:
-                self._start(self._ports() if self._file.exists() else self._new_ports())
+                self._start(self._read_ports() if self._ports_file.exists() else self._allocate_ports())
             except PortTaken:
-                self._end(signal.SIGKILL)
-                if attempt == _ATTEMPTS:
+                self._stop_all(signal.SIGKILL)
+                if attempt == _MAX_START_ATTEMPTS:
                     raise
-                self._new_ports()
+                self._allocate_ports()
             else:
                 return
 
     def stop(self, seconds: float = 15) -> None:
         """Stop all cleanly, or by force what takes longer than `seconds`."""
-        self._end(signal.SIGTERM, seconds)
+        self._stop_all(signal.SIGTERM, seconds)
 
     def kill(self, broker: int) -> None:
         """Kill one as a crash would."""
-        self._nodes[broker].end(signal.SIGKILL)
+        self._nodes[broker].stop(signal.SIGKILL)
 
     def launch_one(self, broker: int) -> None:
         """Start one that isn't running, without waiting until it serves; from the main thread."""
-        self._nodes[broker].end(signal.SIGKILL)
+        self._nodes[broker].stop(signal.SIGKILL)
         self._nodes[broker].launch()
 
     def restart_one(self, broker: int) -> None:
         """Start one again, whether it runs or not, and return when it serves; from the main thread."""
-        self._nodes[broker].end(signal.SIGTERM)
+        self._nodes[broker].stop(signal.SIGTERM)
         self._nodes[broker].launch()
-        self._nodes[broker].wait()
+        self._nodes[broker].wait_until_ready()
 
     @property
-    def _file(self) -> Path:
+    def _ports_file(self) -> Path:
         return self._root / "ports.json"
 
-    def _ports(self) -> Ports:
-        ports: Ports = json.loads(self._file.read_text())
+    def _read_ports(self) -> Ports:
+        ports: Ports = json.loads(self._ports_file.read_text())
         if len(ports) != len(self._nodes):
             raise ValueError(f"{self._root} holds a cluster of {len(ports)} brokers, not of {len(self._nodes)}")
         return ports
 
-    def _new_ports(self) -> Ports:
-        free = iter(free_ports(2 * len(self._nodes)))
+    def _allocate_ports(self) -> Ports:
+        free = iter(find_free_ports(2 * len(self._nodes)))
         ports = [[next(free), next(free)] for _ in self._nodes]
         self._root.mkdir(parents=True, exist_ok=True, mode=0o700)
-        fresh = self._file.with_suffix(".fresh")
-        fresh.write_text(json.dumps(ports))
-        fresh.rename(self._file)
+        temporary_file = self._ports_file.with_suffix(".fresh")
+        temporary_file.write_text(json.dumps(ports))
+        temporary_file.rename(self._ports_file)
         return ports
 
     def _start(self, ports: Ports) -> None:
         self._configure(ports)
-        self._format()
+        self._format_storage()
         for node in self._nodes:
             node.launch()
         for node in self._nodes:
-            node.wait()
+            node.wait_until_ready()
 
-    def _format(self) -> None:
+    def _format_storage(self) -> None:
         """Without any data it is a new cluster: by its id whoever sends sees that everything is to be sent again."""
-        cluster = next((node.cluster for node in self._nodes if node.cluster), None) or new_cluster_id()
-        admin = f"SCRAM-SHA-512=[name={ADMIN},password={self._password}]"
-        with ThreadPoolExecutor() as at_once:
-            new = [node for node in self._nodes if node.cluster is None]
-            list(at_once.map(lambda node: node.format(cluster, "--add-scram", admin), new))
+        cluster = next((node.cluster_id for node in self._nodes if node.cluster_id), None) or generate_cluster_id()
+        admin = f"SCRAM-SHA-512=[name={ADMIN_USER},password={self._password}]"
+        with ThreadPoolExecutor() as executor:
+            unformatted = [node for node in self._nodes if node.cluster_id is None]
+            list(executor.map(lambda node: node.format(cluster, "--add-scram", admin), unformatted))
 
     def _configure(self, ports: Ports) -> None:
         count = len(self._nodes)
@@ -141,8 +141,8 @@ class Brokers:
                 "server.properties", "secured.properties", NODE=number, PORT=port, CPORT=controller_port, **shared
             )
 
-    def _end(self, how: signal.Signals, seconds: float = 15) -> None:
+    def _stop_all(self, stop_signal: signal.Signals, seconds: float = 15) -> None:
         for node in self._nodes:
-            node.send(how)
+            node.send_signal(stop_signal)
         for node in self._nodes:
-            node.end(how, seconds)
+            node.stop(stop_signal, seconds)

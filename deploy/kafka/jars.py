@@ -12,13 +12,15 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from deploy.xdg import cache
+from deploy.xdg import get_cache_dir
 
-HERE = Path(__file__).resolve().parent
-_LIST = (HERE / "SHA256SUMS").read_text()
-_SUMS = {name: digest for digest, name in map(str.split, _LIST.splitlines())}
-_JAVA = 17
-_NEEDED = f"A Kafka broker without Docker needs Java {_JAVA} and Maven (Debian: openjdk-17-jre-headless, maven)"
+KAFKA_DEPLOY_DIR = Path(__file__).resolve().parent
+_CHECKSUM_FILE_TEXT = (KAFKA_DEPLOY_DIR / "SHA256SUMS").read_text()
+_SHA256_BY_JAR = {name: digest for digest, name in map(str.split, _CHECKSUM_FILE_TEXT.splitlines())}
+_MIN_JAVA_VERSION = 17
+_REQUIREMENTS_MESSAGE = (
+    f"A Kafka broker without Docker needs Java {_MIN_JAVA_VERSION} and Maven (Debian: openjdk-17-jre-headless, maven)"
+)
 
 
 class KafkaUnavailable(RuntimeError):
@@ -26,10 +28,14 @@ class KafkaUnavailable(RuntimeError):
 
 
 @functools.cache
-def libs() -> Path:
+def get_jars_dir() -> Path:
     """The folder of just these jars in the user's cache, or beside this file, where they once were fetched to."""
-    beside = HERE / "libs"
-    return beside if _complete(beside) else cache() / f"kafka-{hashlib.sha256(_LIST.encode()).hexdigest()[:12]}"
+    local_dir = KAFKA_DEPLOY_DIR / "libs"
+    return (
+        local_dir
+        if _has_all_jars(local_dir)
+        else get_cache_dir() / f"kafka-{hashlib.sha256(_CHECKSUM_FILE_TEXT.encode()).hexdigest()[:12]}"
+    )
 
 
 @functools.cache
@@ -38,22 +44,22 @@ def fetch_jars() -> Path:
 
     Raises KafkaUnavailable without Java or Maven, when Maven fails, or when a jar isn't the expected one.
     """
-    java()
-    if not _complete(libs()):
-        with one_at_a_time():
-            if not _complete(libs()):
-                _fetch(libs())
-    return libs()
+    find_java()
+    if not _has_all_jars(get_jars_dir()):
+        with lock_jar_cache():
+            if not _has_all_jars(get_jars_dir()):
+                _download_jars(get_jars_dir())
+    return get_jars_dir()
 
 
 @contextmanager
-def one_at_a_time() -> Iterator[None]:
+def lock_jar_cache() -> Iterator[None]:
     """Parallel first starts wait for one another here."""
     try:
-        libs().parent.mkdir(parents=True, exist_ok=True)
+        get_jars_dir().parent.mkdir(parents=True, exist_ok=True)
     except OSError as error:
         raise KafkaUnavailable(f"The Kafka broker has no place in the user's cache (XDG_CACHE_HOME): {error}") from None
-    folder = os.open(libs().parent, os.O_RDONLY)
+    folder = os.open(get_jars_dir().parent, os.O_RDONLY)
     try:
         fcntl.flock(folder, fcntl.LOCK_EX)
         yield
@@ -62,43 +68,45 @@ def one_at_a_time() -> Iterator[None]:
 
 
 @functools.cache
-def java() -> str:
+def find_java() -> str:
     """The Java to run; KafkaUnavailable when there is none or it is too old."""
     program = shutil.which("java")
     if program is None:
-        raise KafkaUnavailable(f"{_NEEDED}; there is no java on the PATH.")
-    told = subprocess.run([program, "-version"], capture_output=True, text=True).stderr
-    version = re.search(r'version "(\d+)', told)
-    if version is None or int(version[1]) < _JAVA:
-        raise KafkaUnavailable(f"{_NEEDED}; {program} says: {told.strip()}")
+        raise KafkaUnavailable(f"{_REQUIREMENTS_MESSAGE}; there is no java on the PATH.")
+    version_output = subprocess.run([program, "-version"], capture_output=True, text=True).stderr
+    version = re.search(r'version "(\d+)', version_output)
+    if version is None or int(version[1]) < _MIN_JAVA_VERSION:
+        raise KafkaUnavailable(f"{_REQUIREMENTS_MESSAGE}; {program} says: {version_output.strip()}")
     return program
 
 
-def _fetch(into: Path) -> None:
+def _download_jars(destination: Path) -> None:
     maven = shutil.which("mvn")
     if maven is None:
-        raise KafkaUnavailable(f"{_NEEDED}; there is no mvn on the PATH.")
-    print(f"Fetching the Kafka broker ({len(_SUMS)} jars, 30 MB) …", file=sys.stderr, flush=True)  # noqa: T201
-    fresh = into / "fresh"
-    shutil.rmtree(into, ignore_errors=True)
-    goal = ["dependency:copy-dependencies", "-DincludeScope=runtime", f"-DoutputDirectory={fresh}"]
-    run = subprocess.run([maven, "-q", "-B", "-ntp", "-f", HERE / "pom.xml", *goal], capture_output=True, text=True)
+        raise KafkaUnavailable(f"{_REQUIREMENTS_MESSAGE}; there is no mvn on the PATH.")
+    print(f"Fetching the Kafka broker ({len(_SHA256_BY_JAR)} jars, 30 MB) …", file=sys.stderr, flush=True)  # noqa: T201
+    download_dir = destination / "fresh"
+    shutil.rmtree(destination, ignore_errors=True)
+    goal = ["dependency:copy-dependencies", "-DincludeScope=runtime", f"-DoutputDirectory={download_dir}"]
+    run = subprocess.run(
+        [maven, "-q", "-B", "-ntp", "-f", KAFKA_DEPLOY_DIR / "pom.xml", *goal], capture_output=True, text=True
+    )
     if run.returncode != 0:
         raise KafkaUnavailable(f"Maven couldn't fetch the Kafka broker:\n{run.stdout[-2000:]}{run.stderr[-2000:]}")
-    wrong = [name for name in _SUMS if not _is_expected(fresh / name)]
-    if wrong:
-        raise KafkaUnavailable(f"These jars aren't the expected ones: {', '.join(wrong)}")
-    for name in _SUMS:
-        (fresh / name).rename(into / name)
-    fresh.rmdir()
+    mismatched = [name for name in _SHA256_BY_JAR if not _has_expected_checksum(download_dir / name)]
+    if mismatched:
+        raise KafkaUnavailable(f"These jars aren't the expected ones: {', '.join(mismatched)}")
+    for name in _SHA256_BY_JAR:
+        (download_dir / name).rename(destination / name)
+    download_dir.rmdir()
 
 
-def _complete(folder: Path) -> bool:
-    return all(_is_expected(folder / name) for name in _SUMS)
+def _has_all_jars(folder: Path) -> bool:
+    return all(_has_expected_checksum(folder / name) for name in _SHA256_BY_JAR)
 
 
-def _is_expected(jar: Path) -> bool:
+def _has_expected_checksum(jar: Path) -> bool:
     if not jar.exists():
         return False
     with jar.open("rb") as content:
-        return str(hashlib.file_digest(content, "sha256").hexdigest()) == _SUMS[jar.name]
+        return str(hashlib.file_digest(content, "sha256").hexdigest()) == _SHA256_BY_JAR[jar.name]

@@ -2,19 +2,23 @@
 
 from pathlib import Path
 
-from deploy.kafka.jars import HERE, java, libs
+from deploy.kafka.jars import KAFKA_DEPLOY_DIR, find_java, get_jars_dir
 
-_OPTIONS = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"]
-_OPTIONS += ["-Xlog:disable", "-Xlog:all=error:stderr", f"-Dlog4j2.configurationFile={HERE / 'log4j2.properties'}"]
+_JVM_OPTIONS = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"]
+_JVM_OPTIONS += [
+    "-Xlog:disable",
+    "-Xlog:all=error:stderr",
+    f"-Dlog4j2.configurationFile={KAFKA_DEPLOY_DIR / 'log4j2.properties'}",
+]
 
 
-def archive() -> Path:
+def get_class_archive_path() -> Path:
     """Of loaded classes; bound to these very jars and the Java at hand, so made on each machine."""
-    return libs() / "broker.jsa"
+    return get_jars_dir() / "broker.jsa"
 
 
-def command(program: str, *arguments: str, options: tuple[str, ...] = ()) -> list[str]:
+def build_java_command(main_class: str, *arguments: str, options: tuple[str, ...] = ()) -> list[str]:
     """The archive serves one exact class path only, so the jars are listed in order."""
-    jars = ":".join(map(str, sorted(libs().glob("*.jar"))))
-    archived = [f"-XX:SharedArchiveFile={archive()}"] if archive().exists() else []
-    return [java(), *_OPTIONS, *archived, *options, "-cp", jars, program, *arguments]
+    jars = ":".join(map(str, sorted(get_jars_dir().glob("*.jar"))))
+    archived = [f"-XX:SharedArchiveFile={get_class_archive_path()}"] if get_class_archive_path().exists() else []
+    return [find_java(), *_JVM_OPTIONS, *archived, *options, "-cp", jars, main_class, *arguments]

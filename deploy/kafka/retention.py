@@ -5,50 +5,62 @@ import time
 
 from confluent_kafka.admin import AdminClient, AlterConfigOpType, ConfigEntry, ConfigResource
 
-from deploy.kafka.administering import KNOWN_EVERYWHERE, administrator, done
+from deploy.kafka.admin_client import PROPAGATION_TIMEOUT_SECONDS, create_admin_client, wait_for_results
 from shared.contracts.topics import TOPICS
 from shared.telemetry.log import log
-from shared.transport.cluster import FOR_EVER, Cluster
-from shared.transport.relay import BATCH
+from shared.transport.cluster import KEEP_FOREVER_CONFIG, KafkaCluster
+from shared.transport.relay import MAX_BATCH_BYTES
 
-SIZE = "max.message.bytes"
-LARGEST = BATCH + 16 * 1024
+MAX_MESSAGE_BYTES_SETTING = "max.message.bytes"
+REQUIRED_MAX_MESSAGE_BYTES = MAX_BATCH_BYTES + 16 * 1024
 """Bytes that a relay may send at once."""
 
 
-async def keep_for_ever(admin: Cluster) -> None:
+async def enforce_retention(admin: KafkaCluster) -> None:
     """Set what differs, whoever made the topic. Raises KafkaException, TimeoutError."""
-    await asyncio.to_thread(_mend, administrator(admin), admin.prefix)
+    await asyncio.to_thread(_repair_settings, create_admin_client(admin), admin.prefix)
 
 
-def differing(client: AdminClient, prefix: str) -> dict[str, dict[str, str]]:
+def find_wrong_settings(client: AdminClient, prefix: str) -> dict[str, dict[str, str]]:
     """By topic of facts, what isn't set as it must be, with the value it needs. Raises KafkaException."""
-    there = client.list_topics(timeout=30).topics
-    topics = [name for topic in TOPICS if (name := prefix + topic.name) in there]
-    told = (
+    existing_topics = client.list_topics(timeout=30).topics
+    topics = [name for topic in TOPICS if (name := prefix + topic.name) in existing_topics]
+    configs = (
         client.describe_configs([ConfigResource(ConfigResource.Type.TOPIC, name) for name in topics]) if topics else {}
     )
-    settings = zip(topics, done(told.values()), strict=True)
-    return {topic: wrong for topic, entries in settings if (wrong := _wrong({n: e.value for n, e in entries.items()}))}
+    settings = zip(topics, wait_for_results(configs.values()), strict=True)
+    return {
+        topic: corrections
+        for topic, entries in settings
+        if (corrections := _compute_corrections({n: e.value for n, e in entries.items()}))
+    }
 
 
-def _wrong(settings: dict[str, str]) -> dict[str, str]:
-    small = {SIZE: str(LARGEST)} if int(settings[SIZE]) < LARGEST else {}
-    return {name: value for name, value in FOR_EVER.items() if settings[name] != value} | small
+def _compute_corrections(settings: dict[str, str]) -> dict[str, str]:
+    size_correction = (
+        {MAX_MESSAGE_BYTES_SETTING: str(REQUIRED_MAX_MESSAGE_BYTES)}
+        if int(settings[MAX_MESSAGE_BYTES_SETTING]) < REQUIRED_MAX_MESSAGE_BYTES
+        else {}
+    )
+    return {name: value for name, value in KEEP_FOREVER_CONFIG.items() if settings[name] != value} | size_correction
 
 
-def _mend(client: AdminClient, prefix: str) -> None:
-    if not (wrong := differing(client, prefix)):
+def _repair_settings(client: AdminClient, prefix: str) -> None:
+    if not (corrections := find_wrong_settings(client, prefix)):
         return
-    done(client.incremental_alter_configs([_set(topic, settings) for topic, settings in wrong.items()]).values())
-    log("topics-keep-everything-now", topics=sorted(wrong))
-    end = time.monotonic() + KNOWN_EVERYWHERE
-    while differing(client, prefix):
-        if time.monotonic() > end:
+    wait_for_results(
+        client.incremental_alter_configs(
+            [_build_config_update(topic, settings) for topic, settings in corrections.items()]
+        ).values()
+    )
+    log("topics-keep-everything-now", topics=sorted(corrections))
+    deadline = time.monotonic() + PROPAGATION_TIMEOUT_SECONDS
+    while find_wrong_settings(client, prefix):
+        if time.monotonic() > deadline:
             raise TimeoutError("the brokers don't know the topics' settings yet")
         time.sleep(0.02)
 
 
-def _set(topic: str, settings: dict[str, str]) -> ConfigResource:
+def _build_config_update(topic: str, settings: dict[str, str]) -> ConfigResource:
     entries = [ConfigEntry(n, v, incremental_operation=AlterConfigOpType.SET) for n, v in settings.items()]
     return ConfigResource(ConfigResource.Type.TOPIC, topic, incremental_configs=entries)

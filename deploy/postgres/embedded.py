@@ -12,12 +12,12 @@ from pathlib import Path
 from typing import IO, Self
 from urllib.parse import quote
 
-from deploy.child import StartFailed, dies_with_parent, uninterrupted
-from deploy.postgres.binaries import ENVIRONMENT, binary
-from deploy.postgres.folders import SOCKET, make_private, socket_folder
-from deploy.postgres.identity import unprivileged
+from deploy.child import ServerStartFailed, defer_signals, exit_with_parent
+from deploy.postgres.binaries import CLEAN_ENVIRONMENT, find_postgres_binary
+from deploy.postgres.folders import SOCKET_FILE_NAME, choose_socket_folder, make_private_folder
+from deploy.postgres.server_user import choose_user_switch
 
-SETTINGS = {
+SERVER_SETTINGS = {
     "listen_addresses": "",
     "unix_socket_permissions": "0700",
     "max_connections": "400",
@@ -34,10 +34,10 @@ SETTINGS = {
     "log_timezone": "UTC",
     "log_checkpoints": "off",
 }
-PATIENCE = 60
+START_TIMEOUT_SECONDS = 60
 """Seconds for a start; after a crash the server first replays what was written last."""
 MEGABYTE = 2**20
-ROOM = 150
+REQUIRED_DISK_MEGABYTES = 150
 """Megabytes that a new installation takes."""
 
 
@@ -58,14 +58,14 @@ class EmbeddedPostgres:
     prefix = ""
     """It has no databases but ours."""
 
-    def __init__(self, home: Path, access: Path | None = None) -> None:
+    def __init__(self, home: Path, hba_file: Path | None = None) -> None:
         """`access`: rules of who logs in how (pg_hba.conf); without, who reaches the socket may be anyone."""
         self.home = home.absolute()
-        self._access = {"hba_file": str(access.absolute())} if access else {}
+        self._hba_settings = {"hba_file": str(hba_file.absolute())} if hba_file else {}
         self.folder = self.home / "postgres"
         self.data = self.folder / "data"
-        self.log = self.folder / "log"
-        self.socket = socket_folder(self.folder)
+        self.log_path = self.folder / "log"
+        self.socket = choose_socket_folder(self.folder)
         self._server: subprocess.Popen[bytes] | None = None
 
     def __enter__(self) -> Self:
@@ -87,13 +87,13 @@ class EmbeddedPostgres:
         return self._server is not None and self._server.poll() is None
 
     @property
-    def served_by(self) -> int | None:
+    def owner_pid(self) -> int | None:
         """The process that serves this home now, where it lives."""
         path = self.folder / "lock"
         if not path.exists():
             return None
         with path.open() as lock:
-            owner = 0 if _taken(lock) else int(lock.read() or 0)
+            owner = 0 if _try_lock(lock) else int(lock.read() or 0)
         return owner if owner and Path(f"/proc/{owner}").exists() else None
 
     def dsn(self, database: str, user: str = "postgres") -> str:
@@ -107,97 +107,108 @@ class EmbeddedPostgres:
         Raises AlreadyRunning, StartFailed.
         """
         if sys.platform != "linux":
-            raise StartFailed("Reglament runs on Linux; elsewhere start it in a container")
-        make_private(self.folder)
+            raise ServerStartFailed("Reglament runs on Linux; elsewhere start it in a container")
+        make_private_folder(self.folder)
         with (self.folder / "lock").open("a+") as lock:
-            self._lock(lock)
-            make_private(self.socket)
-            self._clear_traces()
+            self._acquire_lock(lock)
+            make_private_folder(self.socket)
+            self._remove_stale_files()
             if not self.data.exists():
-                self._make_cluster(lock)
+                self._run_initdb(lock)
             self._launch(lock)
         self._wait_until_ready()
 
     def stop(self) -> None:
         """End all sessions and stop cleanly; does nothing when not running."""
-        self._end(signal.SIGINT)
+        self._stop_with_signal(signal.SIGINT)
 
-    def abandon(self) -> None:
+    def stop_immediately(self) -> None:
         """Stop at once, writing nothing down: for a home that is thrown away."""
-        self._end(signal.SIGQUIT)
+        self._stop_with_signal(signal.SIGQUIT)
 
     def kill(self) -> None:
         """Kill the server as a crash would; `start` recovers."""
-        self._end(signal.SIGKILL)
+        self._stop_with_signal(signal.SIGKILL)
 
-    def _lock(self, lock: IO[str]) -> None:
+    def _acquire_lock(self, lock: IO[str]) -> None:
         """The lock lives in the server's descriptors: it falls when the last of its processes is gone, not earlier."""
-        begun = time.monotonic()
-        while not _taken(lock):
+        started_at = time.monotonic()
+        while not _try_lock(lock):
             lock.seek(0)
             owner = int(lock.read() or 0)
             # A server whose owner was killed is shutting down: worth waiting for.
-            patience = 1 if owner and Path(f"/proc/{owner}").exists() else 20
-            if time.monotonic() - begun > patience:
+            timeout_seconds = 1 if owner and Path(f"/proc/{owner}").exists() else 20
+            if time.monotonic() - started_at > timeout_seconds:
                 raise AlreadyRunning(self.home, owner)
             time.sleep(0.02)
         lock.truncate(0)
         lock.write(str(os.getpid()))
         lock.flush()
 
-    def _clear_traces(self) -> None:
+    def _remove_stale_files(self) -> None:
         """Whoever holds the lock knows that a pid left by an earlier server means nothing, even if it lives again."""
-        for trace in (self.data / "postmaster.pid", self.socket / f"{SOCKET}.lock", self.socket / SOCKET):
-            trace.unlink(missing_ok=True)
+        for stale_file in (
+            self.data / "postmaster.pid",
+            self.socket / f"{SOCKET_FILE_NAME}.lock",
+            self.socket / SOCKET_FILE_NAME,
+        ):
+            stale_file.unlink(missing_ok=True)
 
-    def _make_cluster(self, lock: IO[str]) -> None:
+    def _run_initdb(self, lock: IO[str]) -> None:
         """Made aside and renamed, so that a start killed in between begins anew."""
-        if (free := shutil.disk_usage(self.folder).free // MEGABYTE) < ROOM:
-            raise StartFailed(f"{self.home} has room for {free} MB; a new installation takes {ROOM} MB")
+        if (free := shutil.disk_usage(self.folder).free // MEGABYTE) < REQUIRED_DISK_MEGABYTES:
+            raise ServerStartFailed(
+                f"{self.home} has room for {free} MB; a new installation takes {REQUIRED_DISK_MEGABYTES} MB"
+            )
         unfinished = self.folder / "data.new"
         shutil.rmtree(unfinished, ignore_errors=True)
-        make_private(unfinished)
+        make_private_folder(unfinished)
         options = ["--username=postgres", "--auth=trust", "--encoding=UTF8", "--locale=C"]
         options += ["--locale-provider=builtin", "--builtin-locale=C.UTF-8", "--no-instructions"]
-        become = dies_with_parent(signal.SIGTERM, unprivileged(self.folder, unfinished))
-        with self.log.open("ab") as log, uninterrupted():
-            made = subprocess.run(
-                [binary("initdb"), *options, "-D", unfinished],
+        preexec = exit_with_parent(signal.SIGTERM, choose_user_switch(self.folder, unfinished))
+        with self.log_path.open("ab") as log, defer_signals():
+            result = subprocess.run(
+                [find_postgres_binary("initdb"), *options, "-D", unfinished],
                 stdin=subprocess.DEVNULL,
                 stdout=subprocess.DEVNULL,
                 stderr=log,
-                env=ENVIRONMENT,
+                env=CLEAN_ENVIRONMENT,
                 pass_fds=[lock.fileno()],
-                preexec_fn=become,
+                preexec_fn=preexec,
                 start_new_session=True,
             )
-        if made.returncode != 0:
-            raise StartFailed(f"initdb failed ({made.returncode})", self.log)
+        if result.returncode != 0:
+            raise ServerStartFailed(f"initdb failed ({result.returncode})", self.log_path)
         unfinished.rename(self.data)
 
     def _launch(self, lock: IO[str]) -> None:
         sockets = '"{}"'.format(str(self.socket).replace('"', '""'))
-        settings = {**SETTINGS, **self._access, "unix_socket_directories": sockets}
-        become = dies_with_parent(signal.SIGINT, unprivileged(self.folder, self.data, self.socket))
-        with self.log.open("ab") as log, uninterrupted():
+        settings = {**SERVER_SETTINGS, **self._hba_settings, "unix_socket_directories": sockets}
+        preexec = exit_with_parent(signal.SIGINT, choose_user_switch(self.folder, self.data, self.socket))
+        with self.log_path.open("ab") as log, defer_signals():
             self._server = subprocess.Popen(
-                [binary("postgres"), "-D", self.data, *(f"--{name}={value}" for name, value in settings.items())],
+                [
+                    find_postgres_binary("postgres"),
+                    "-D",
+                    self.data,
+                    *(f"--{name}={value}" for name, value in settings.items()),
+                ],
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
-                env=ENVIRONMENT,
+                env=CLEAN_ENVIRONMENT,
                 pass_fds=[lock.fileno()],
-                preexec_fn=become,
+                preexec_fn=preexec,
                 start_new_session=True,  # Ctrl-C in the terminal is for us; we stop the server after our last write
             )
 
     def _wait_until_ready(self) -> None:
         assert self._server is not None
-        end = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + START_TIMEOUT_SECONDS
         while not self._is_ready():
-            if self._server.poll() is not None or time.monotonic() > end:
+            if self._server.poll() is not None or time.monotonic() > deadline:
                 self.stop()
-                raise StartFailed("PostgreSQL didn't start", self.log)
+                raise ServerStartFailed("PostgreSQL didn't start", self.log_path)
             time.sleep(0.005)
 
     def _is_ready(self) -> bool:
@@ -207,22 +218,22 @@ class EmbeddedPostgres:
             return len(lines) >= 8 and lines[0] == str(self.pid) and lines[7].strip() == "ready"
         return False
 
-    def _end(self, how: signal.Signals) -> None:
+    def _stop_with_signal(self, stop_signal: signal.Signals) -> None:
         if self._server is None:
             return
-        self._server.send_signal(how)
+        self._server.send_signal(stop_signal)
         try:
             self._server.wait(30)
         except subprocess.TimeoutExpired:
             self._server.kill()
             self._server.wait()
         self._server = None
-        if how is not signal.SIGKILL and self.socket.parent != self.folder:
+        if stop_signal is not signal.SIGKILL and self.socket.parent != self.folder:
             with suppress(OSError):  # not empty: another start has come
                 self.socket.rmdir()
 
 
-def _taken(lock: IO[str]) -> bool:
+def _try_lock(lock: IO[str]) -> bool:
     try:
         fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:

@@ -6,13 +6,13 @@ from base64 import b64encode
 from hashlib import pbkdf2_hmac, sha256
 from unicodedata import normalize
 
-ROUNDS = 4096
+PBKDF2_ITERATIONS = 4096
 
 
-def verifier(password: str) -> str:
+def compute_scram_verifier(password: str) -> str:
     """By SCRAM-SHA-256 (RFC 5803), as the server itself would make it."""
     salt = os.urandom(16)
-    salted = pbkdf2_hmac("sha256", normalize("NFKC", password).encode(), salt, ROUNDS)
+    salted = pbkdf2_hmac("sha256", normalize("NFKC", password).encode(), salt, PBKDF2_ITERATIONS)
     stored = sha256(hmac.digest(salted, b"Client Key", "sha256")).digest()
     parts = [b64encode(part).decode() for part in (salt, stored, hmac.digest(salted, b"Server Key", "sha256"))]
-    return f"SCRAM-SHA-256${ROUNDS}:{parts[0]}${parts[1]}:{parts[2]}"
+    return f"SCRAM-SHA-256${PBKDF2_ITERATIONS}:{parts[0]}${parts[1]}:{parts[2]}"

@@ -7,20 +7,20 @@ from typing import Protocol
 
 import asyncpg
 
-from deploy.needs import ServersUnfit
-from deploy.postgres.passwords import verifier
+from deploy.postgres.passwords import compute_scram_verifier
+from deploy.requirements import RequirementsNotMet
 
-CREATE = """create database {name} owner {owner} template template0 encoding 'UTF8'
+CREATE_DATABASE_SQL = """create database {name} owner {owner} template template0 encoding 'UTF8'
   locale 'C' locale_provider builtin builtin_locale 'C.UTF-8'"""
 """Texts are sorted by their code points, whatever the server does by itself."""
-ALTER_ROLE = "select format('alter role %I password %L', $1::text, $2::text)"
-MAY_BE = "select pg_has_role(current_user, $1, 'SET')"
-SHARED = """select exists(select from pg_database
+FORMAT_ALTER_ROLE_SQL = "select format('alter role %I password %L', $1::text, $2::text)"
+CAN_SET_ROLE_SQL = "select pg_has_role(current_user, $1, 'SET')"
+HAS_FOREIGN_DATABASES_SQL = """select exists(select from pg_database
   where datname not in ('postgres', 'template0', 'template1') and datname !~ 'reglament_')"""
 """Whether other systems have databases there, and so a right to the common ones."""
 
 
-class Databases(Protocol):
+class PostgresCluster(Protocol):
     """A PostgreSQL cluster as this process may reach it."""
 
     @property
@@ -33,15 +33,17 @@ class Databases(Protocol):
         ...
 
 
-def database(name: str) -> str:
+def get_database_name(name: str) -> str:
     return f"reglament_{name}"
 
 
-def owner(name: str) -> str:
+def get_owner_role(name: str) -> str:
     return f"{name}_owner"
 
 
-async def provision(cluster: Databases, names: Sequence[str], passwords: Mapping[str, str] | None = None) -> None:
+async def provision_databases(
+    cluster: PostgresCluster, names: Sequence[str], passwords: Mapping[str, str] | None = None
+) -> None:
     """Create what is missing for each service; doing it again changes nothing but passwords.
 
     The service's role owns nothing and may do what migrations grant it; nobody connects to another's database. A role
@@ -50,7 +52,7 @@ async def provision(cluster: Databases, names: Sequence[str], passwords: Mapping
     """
     admin = await asyncpg.connect(cluster.dsn("postgres"))
     try:
-        if not await admin.fetchval(SHARED):
+        if not await admin.fetchval(HAS_FOREIGN_DATABASES_SQL):
             with suppress(asyncpg.InsufficientPrivilegeError):
                 await admin.execute("revoke all on database postgres, template1 from public")
         for name in names:
@@ -58,32 +60,34 @@ async def provision(cluster: Databases, names: Sequence[str], passwords: Mapping
             if password := (passwords or {}).get(name):
                 await set_password(admin, cluster.prefix + name, password)
     except asyncpg.InsufficientPrivilegeError as refused:
-        says = "what is there was made by somebody else; name that administrator (POSTGRES_ADMIN), or another POSTGRES_PREFIX"
-        raise ServersUnfit(f"PostgreSQL, rights: {refused}: {says}") from None
+        hint = "what is there was made by somebody else; name that administrator (POSTGRES_ADMIN), or another POSTGRES_PREFIX"
+        raise RequirementsNotMet(f"PostgreSQL, rights: {refused}: {hint}") from None
     finally:
         await admin.close()
 
 
 async def set_password(admin: asyncpg.Connection, role: str, password: str) -> None:
     """Services see which statements others run (pg_read_all_stats): none holds the password itself."""
-    await admin.execute(await admin.fetchval(ALTER_ROLE, role, verifier(password)))
+    await admin.execute(await admin.fetchval(FORMAT_ALTER_ROLE_SQL, role, compute_scram_verifier(password)))
 
 
 async def ensure_database(admin: asyncpg.Connection, name: str, prefix: str = "") -> None:
     """Database `reglament_<name>` with roles `<name>_owner` and `<name>`; ValueError for a name that needs quoting."""
     if not re.fullmatch(r"[a-z][a-z_]{0,40}", name):
         raise ValueError(f"not a name for a database and a role: {name!r}")
-    service, its_owner, its_database = (prefix + one for one in (name, owner(name), database(name)))
-    for role in (its_owner, service):
+    service, owner_role, database_name = (
+        prefix + base_name for base_name in (name, get_owner_role(name), get_database_name(name))
+    )
+    for role in (owner_role, service):
         if not await admin.fetchval("select true from pg_roles where rolname = $1", role):
             await admin.execute(f"create role {role} login")
-    if not await admin.fetchval(MAY_BE, its_owner):  # who made a role may take it, but has to say so
-        await admin.execute(f"grant {its_owner} to current_user with inherit true, set true")
-    if not await admin.fetchval("select true from pg_database where datname = $1", its_database):
-        await admin.execute(CREATE.format(name=its_database, owner=its_owner))
+    if not await admin.fetchval(CAN_SET_ROLE_SQL, owner_role):  # who made a role may take it, but has to say so
+        await admin.execute(f"grant {owner_role} to current_user with inherit true, set true")
+    if not await admin.fetchval("select true from pg_database where datname = $1", database_name):
+        await admin.execute(CREATE_DATABASE_SQL.format(name=database_name, owner=owner_role))
     with suppress(
         asyncpg.InsufficientPrivilegeError
     ):  # then `stuck` can't tell since when another's transaction is open
         await admin.execute(f"grant pg_read_all_stats to {service}")
-    await admin.execute(f"revoke all on database {its_database} from public")
-    await admin.execute(f"grant connect on database {its_database} to {service}")
+    await admin.execute(f"revoke all on database {database_name} from public")
+    await admin.execute(f"grant connect on database {database_name} to {service}")

@@ -7,7 +7,7 @@ import asyncpg
 
 
 @asynccontextmanager
-async def session(dsn: str) -> AsyncIterator[asyncpg.Connection]:
+async def open_session(dsn: str) -> AsyncIterator[asyncpg.Connection]:
     """Open while within."""
     connection = await asyncpg.connect(dsn)
     try:

@@ -20,20 +20,25 @@ class Answered(Exception):
             self.problem: dict[str, Any] = response.json()
         except ValueError:
             self.problem = {"title": response.text[:200]}
-        super().__init__(f"{self.status} {self.problem.get('code', '')}: " + "\n".join(_lines(self.problem)))
+        super().__init__(
+            f"{self.status} {self.problem.get('code', '')}: " + "\n".join(_format_problem_lines(self.problem))
+        )
 
 
-def _lines(problem: dict[str, Any]) -> Iterator[str]:
+def _format_problem_lines(problem: dict[str, Any]) -> Iterator[str]:
     """A rule about one field says the same of it as of the whole; where several are wrong only they are told how to mend."""
     fields = [error for error in problem.get("errors") or () if not error["what"].startswith(problem["title"])]
-    yield _sentences(problem.get("title"), problem.get("detail"), "" if fields else problem.get("fix"))
+    yield _join_sentences(problem.get("title"), problem.get("detail"), "" if fields else problem.get("fix"))
     for error in fields:
         steps = [step for step in error["pointer"].split("/") if step and not step.isdigit()]
-        name, told = steps[-1] if steps else error["in"], _sentences(*dict.fromkeys((error["what"], error["how"])))
-        yield f"  {told}" if told.startswith(name) else f"  {name}: {told}"
+        name, message = (
+            steps[-1] if steps else error["in"],
+            _join_sentences(*dict.fromkeys((error["what"], error["how"]))),
+        )
+        yield f"  {message}" if message.startswith(name) else f"  {name}: {message}"
 
 
-def _sentences(*texts: str | None) -> str:
+def _join_sentences(*texts: str | None) -> str:
     return " ".join(text if text.endswith((".", "!", "?", ":")) else f"{text}." for text in texts if text)
 
 
@@ -53,27 +58,30 @@ class Client:
 
     async def session(self, path: str = "", **given: str) -> dict[str, str]:
         """A token and what the next is given for: by a log-in, or at `/renewals`."""
-        answer = await self.http.post(
+        response = await self.http.post(
             f"/api/intake/v1/sessions{path}", json=given, headers={"Accept-Language": self.language}
         )
-        session: dict[str, str] = _good(answer)
+        session: dict[str, str] = _json_or_raise(response)
         return session
 
     async def get(self, path: str, **params: Any) -> Any:
         """With `after`, what there is once the view has come that far."""
-        until = asyncio.get_running_loop().time() + PATIENCE
+        deadline = asyncio.get_running_loop().time() + PATIENCE
         while True:
-            answer = await self.http.get(path, params=params or None, headers=self._headers())
-            to_come = answer.status_code == 404 and "Retry-After" in answer.headers
-            if not (to_come or "Reglament-Behind" in answer.headers) or asyncio.get_running_loop().time() > until:
-                return _good(answer)
+            response = await self.http.get(path, params=params or None, headers=self._build_headers())
+            is_pending = response.status_code == 404 and "Retry-After" in response.headers
+            if (
+                not (is_pending or "Reglament-Behind" in response.headers)
+                or asyncio.get_running_loop().time() > deadline
+            ):
+                return _json_or_raise(response)
 
     async def file(self, path: str) -> tuple[str, bytes]:
         """What a route answers with that isn't JSON, and what it is called."""
-        answer = await self.http.get(path, headers=self._headers())
-        if answer.is_error:
-            raise Answered(answer)
-        return answer.headers["content-disposition"].partition('filename="')[2].strip('"'), answer.content
+        response = await self.http.get(path, headers=self._build_headers())
+        if response.is_error:
+            raise Answered(response)
+        return response.headers["content-disposition"].partition('filename="')[2].strip('"'), response.content
 
     async def pages(self, path: str, **params: Any) -> AsyncIterator[dict[str, Any]]:
         """A list page after page."""
@@ -85,38 +93,42 @@ class Client:
 
     async def put(self, path: str, body: Any) -> Any:
         """Set something that isn't a command of the regulation."""
-        return _good(await self.http.put(path, json=body, headers=self._headers()))
+        return _json_or_raise(await self.http.put(path, json=body, headers=self._build_headers()))
 
     async def command(self, path: str, body: Any = None, *, method: str = "POST", **options: Any) -> dict[str, Any]:
         """Send a command until it is taken or refused for good."""
-        answer = await self._answered(method, path, {"Idempotency-Key": str(uuid4())}, json=body, **options)
-        done: dict[str, Any] = _good(answer)
-        self.tokens += [done["after"]] if done.get("after") else []
-        return done
+        response = await self._request_with_retries(
+            method, path, {"Idempotency-Key": str(uuid4())}, json=body, **options
+        )
+        result: dict[str, Any] = _json_or_raise(response)
+        self.tokens += [result["after"]] if result.get("after") else []
+        return result
 
     async def to_sign(self, path: str, body: Any) -> dict[str, str]:
         """What a signature of this command would be of: its `text`, and the `bin` of the organisation for which it is."""
-        answer = await self._answered("POST", path, {"Reglament-Trial": "text"}, json=body)
-        asked: dict[str, str] = answer.json() if answer.content else {}
-        if "text" not in asked:
-            raise Answered(answer)
-        return asked
+        response = await self._request_with_retries("POST", path, {"Reglament-Trial": "text"}, json=body)
+        signing_request: dict[str, str] = response.json() if response.content else {}
+        if "text" not in signing_request:
+            raise Answered(response)
+        return signing_request
 
-    async def _answered(self, method: str, path: str, headers: dict[str, str], **options: Any) -> httpx.Response:
+    async def _request_with_retries(
+        self, method: str, path: str, headers: dict[str, str], **options: Any
+    ) -> httpx.Response:
         """Once it isn't to be asked again."""
-        until = asyncio.get_running_loop().time() + PATIENCE
+        deadline = asyncio.get_running_loop().time() + PATIENCE
         while True:
-            answer = await self.http.request(method, path, headers=self._headers() | headers, **options)
-            if "Retry-After" not in answer.headers or asyncio.get_running_loop().time() > until:
-                return answer
-            await asyncio.sleep(0.05 if answer.status_code in (404, 409) else float(answer.headers["Retry-After"]))
+            response = await self.http.request(method, path, headers=self._build_headers() | headers, **options)
+            if "Retry-After" not in response.headers or asyncio.get_running_loop().time() > deadline:
+                return response
+            await asyncio.sleep(0.05 if response.status_code in (404, 409) else float(response.headers["Retry-After"]))
 
-    def _headers(self) -> dict[str, str]:
+    def _build_headers(self) -> dict[str, str]:
         bearer = {"Authorization": f"Bearer {self.token}"} if self.token else {}
         return {"Accept-Language": self.language, **bearer}
 
 
-def _good(response: httpx.Response) -> Any:
+def _json_or_raise(response: httpx.Response) -> Any:
     if response.is_error:
         raise Answered(response)
     return response.json() if response.content else {}

@@ -11,7 +11,7 @@ import httpx
 
 from reglament.client.client import Answered, Client
 from reglament.storage.home import Home
-from reglament.storage.home_folder import folder, write_privately
+from reglament.storage.home_folder import find_home_folder, write_privately
 from shared.tls import allow_home_made_ca
 
 LOGIN = "login.json"
@@ -25,24 +25,26 @@ class NotServing(Exception):
 
 def known() -> tuple[str, str]:
     """Address and token: those of `login`, else of the installation that this home serves. Raises NotServing."""
-    login = folder() / LOGIN
+    login = find_home_folder() / LOGIN
     if login.exists():
-        kept: dict[str, str] = json.loads(login.read_text())
-        return kept["url"], kept["token"]
-    if (folder() / "installation.json").exists() and (serving := Home.open(folder()).serving()):
+        session: dict[str, str] = json.loads(login.read_text())
+        return session["url"], session["token"]
+    if (find_home_folder() / "installation.json").exists() and (
+        serving := Home.open(find_home_folder()).read_serving_info()
+    ):
         return serving
     raise NotServing(
-        f"nothing serves {folder()}; start it with `reglament run`, or name another with `reglament login`"
+        f"nothing serves {find_home_folder()}; start it with `reglament run`, or name another with `reglament login`"
     )
 
 
 def may_go_by_proxy(url: str) -> bool:
     """Only what is encrypted, and leaves this machine: a proxy would read the token of all else, or not find the way back."""
-    to = httpx.URL(url)
-    return to.scheme in ("https", "wss") and not _is_this_machine(to.host)
+    target = httpx.URL(url)
+    return target.scheme in ("https", "wss") and not _is_loopback(target.host)
 
 
-def _is_this_machine(host: str) -> bool:
+def _is_loopback(host: str) -> bool:
     try:
         return ip_address(host).is_loopback
     except ValueError:
@@ -55,9 +57,9 @@ def opened(url: str, patience: float, read: float | None = None) -> httpx.AsyncC
     Raises NotServing where the environment names a proxy that can't be used.
     """
     timeout = httpx.Timeout(patience, read=read or patience)
-    trusted = allow_home_made_ca(httpx.create_ssl_context())
+    ssl_context = allow_home_made_ca(httpx.create_ssl_context())
     try:
-        return httpx.AsyncClient(base_url=url, timeout=timeout, verify=trusted, trust_env=may_go_by_proxy(url))
+        return httpx.AsyncClient(base_url=url, timeout=timeout, verify=ssl_context, trust_env=may_go_by_proxy(url))
     except (ImportError, ValueError) as error:
         raise NotServing(f"the proxy that the environment names can't be used: {error}") from None
 
@@ -68,7 +70,7 @@ async def connected(patience: float | None = None) -> AsyncIterator[Client]:
     url = known()[0]
     async with opened(url, PATIENCE, patience) as http:
         try:
-            await _renew(http)
+            await _refresh_token_if_expiring(http)
             yield Client(http, known()[1])
         except httpx.TransportError:
             raise NotServing(f"nobody answers at {url}") from None
@@ -78,18 +80,18 @@ async def log_in(url: str, number: str, password: str) -> None:
     """Log in elsewhere and keep the session, for this user alone. Raises Answered, NotServing."""
     async with opened(url, PATIENCE) as http:
         try:
-            _keep(url, await Client(http).session(number=number, password=password))
+            _save_session(url, await Client(http).session(number=number, password=password))
         except httpx.TransportError:
             raise NotServing(f"nobody answers at {url}") from None
 
 
 async def log_out() -> None:
     """End the session there, if somebody answers, and forget it here."""
-    if (folder() / LOGIN).exists():
+    if (find_home_folder() / LOGIN).exists():
         with suppress(NotServing, Answered):
             async with connected() as client:
                 await client.command("/api/intake/v1/sessions/current/end")
-        (folder() / LOGIN).unlink()
+        (find_home_folder() / LOGIN).unlink()
 
 
 async def has_another(token: str) -> bool:
@@ -98,25 +100,25 @@ async def has_another(token: str) -> bool:
         return client.token != token
 
 
-async def _renew(http: httpx.AsyncClient) -> None:
+async def _refresh_token_if_expiring(http: httpx.AsyncClient) -> None:
     """Have the next token of the session that `login` opened, when the last is nearly over."""
-    login = folder() / LOGIN
-    kept = json.loads(login.read_text()) if login.exists() else {}
-    if "renewal" in kept and datetime.fromisoformat(kept["expires_at"]) < datetime.now(UTC) + NEARLY_OVER:
-        _keep(kept["url"], await Client(http).session("/renewals", renewal=kept["renewal"]))
+    login = find_home_folder() / LOGIN
+    session = json.loads(login.read_text()) if login.exists() else {}
+    if "renewal" in session and datetime.fromisoformat(session["expires_at"]) < datetime.now(UTC) + NEARLY_OVER:
+        _save_session(session["url"], await Client(http).session("/renewals", renewal=session["renewal"]))
 
 
-def _keep(url: str, session: dict[str, str]) -> None:
-    folder().mkdir(mode=0o700, parents=True, exist_ok=True)
-    write_privately(folder() / LOGIN, json.dumps({"url": url, **session}))
+def _save_session(url: str, session: dict[str, str]) -> None:
+    find_home_folder().mkdir(mode=0o700, parents=True, exist_ok=True)
+    write_privately(find_home_folder() / LOGIN, json.dumps({"url": url, **session}))
 
 
 async def application(client: Client, number: str) -> str:
     """The id of the application with this number. Raises NotServing when there is none."""
-    found: dict[str, Any] = await client.get("/api/intake/v1/applications", number=number)
-    if not found["items"]:
+    page: dict[str, Any] = await client.get("/api/intake/v1/applications", number=number)
+    if not page["items"]:
         raise UnknownNumber(f"there is no application {number} at this installation")
-    return str(found["items"][0]["id"])
+    return str(page["items"][0]["id"])
 
 
 class UnknownNumber(Exception):

@@ -15,21 +15,21 @@ from reglament.client.timeline import until
 async def history(number: str) -> dict[str, Any]:
     """The state of the case and its facts, numbered in the order in which they were recorded. Raises Answered."""
     async with connected() as client:
-        found = await application(client, number)
-        state = await client.get(f"/api/notification/v1/applications/{found}")
-        facts = await client.get(f"/api/notification/v1/facts/{found}")
-    return tell(state, facts)
+        application_id = await application(client, number)
+        state = await client.get(f"/api/notification/v1/applications/{application_id}")
+        events = await client.get(f"/api/notification/v1/facts/{application_id}")
+    return tell(state, events)
 
 
 def tell(state: dict[str, Any], facts: list[dict[str, Any]]) -> dict[str, Any]:
     """The same, of what the services answered; what happened is told by the act's own hours."""
     entries = {entry["fact"]: entry for entry in state["timeline"]}
-    places, zone = {fact["id"]: place for place, fact in enumerate(facts, 1)}, ZoneInfo(state["zone"])
+    positions, zone = {event["id"]: position for position, event in enumerate(facts, 1)}, ZoneInfo(state["zone"])
     return {
         "number": state["number"],
         "status": state["status"],
         "edition": state["edition"],
-        "facts": [_told(fact, places, entries.get(fact["id"]), zone) for fact in facts],
+        "facts": [_describe_event(event, positions, entries.get(event["id"]), zone) for event in facts],
         "open": state["open"],
         "contradictions": state["contradictions"],
     }
@@ -38,53 +38,59 @@ def tell(state: dict[str, Any], facts: list[dict[str, Any]]) -> dict[str, Any]:
 def show(told: dict[str, Any], console: Console) -> None:
     console.print(f"[bold]{told['number']}[/]: {told['status']['title']}  [dim]edition {told['edition'][:12]}[/]")
     calendars = {""}  # each is named once
-    for fact in told["facts"]:
-        paragraph = f" {fact['paragraph']}" if fact["paragraph"] else ""
-        console.print(f"{fact['place']:3}. {fact['at']} [bold]{fact['event']}[/]{paragraph}", highlight=False)
-        for line in fact["lines"]:
+    for event in told["facts"]:
+        paragraph = f" {event['paragraph']}" if event["paragraph"] else ""
+        console.print(f"{event['place']:3}. {event['at']} [bold]{event['event']}[/]{paragraph}", highlight=False)
+        for line in event["lines"]:
             reasons, _, calendar = line.partition("; Calendar: ")
-            _aside(console, reasons if calendar in calendars else line)
+            _print_detail(console, reasons if calendar in calendars else line)
             calendars.add(calendar)
     for step in told["open"]:
         console.print(f"  →  open: {escape(step['title'])}", highlight=False)
-        _aside(console, f"{step['role_name']}, {until(step)} ({step['paragraph']})")
+        _print_detail(console, f"{step['role_name']}, {until(step)} ({step['paragraph']})")
     for contradiction in told["contradictions"]:
         console.print(f"  ≠  {escape(contradiction['about'])}", highlight=False)
-        _aside(console, f"{contradiction['in_use']}: {contradiction['why']}")
+        _print_detail(console, f"{contradiction['in_use']}: {contradiction['why']}")
 
 
-def _aside(console: Console, line: str) -> None:
+def _print_detail(console: Console, line: str) -> None:
     """Indented, also where it takes several lines."""
     console.print(Padding(f"[dim]{escape(line)}[/]", (0, 0, 0, 7), expand=False), highlight=False)
 
 
-def _told(fact: dict[str, Any], places: dict[str, int], entry: dict[str, Any] | None, zone: ZoneInfo) -> dict[str, Any]:
-    step = fact["data"].get("step") or {}
-    happened = step.get("happened_at") or fact["data"]["happened_at"]
-    rests = [f"no. {places[i]}" if i in places else f"a fact that hasn't come ({i})" for i in step.get("rests_on", [])]
+def _describe_event(
+    event: dict[str, Any], positions: dict[str, int], entry: dict[str, Any] | None, zone: ZoneInfo
+) -> dict[str, Any]:
+    step = event["data"].get("step") or {}
+    happened = step.get("happened_at") or event["data"]["happened_at"]
+    dependencies = [
+        f"no. {positions[i]}" if i in positions else f"a fact that hasn't come ({i})" for i in step.get("rests_on", [])
+    ]
     return {
-        "place": places[fact["id"]],
-        "id": fact["id"],
+        "place": positions[event["id"]],
+        "id": event["id"],
         "at": datetime.fromisoformat(happened).astimezone(zone).isoformat(timespec="seconds"),
-        "event": fact["type"],
-        "service": fact["stream"].partition(":")[0],
+        "event": event["type"],
+        "service": event["stream"].partition(":")[0],
         "paragraph": step.get("paragraph"),
         "rests_on": step.get("rests_on", []),
-        "lines": _lines(fact, step, entry, rests),
+        "lines": _build_detail_lines(event, step, entry, dependencies),
     }
 
 
-def _lines(fact: dict[str, Any], step: dict[str, Any], entry: dict[str, Any] | None, rests: list[str]) -> list[str]:
+def _build_detail_lines(
+    event: dict[str, Any], step: dict[str, Any], entry: dict[str, Any] | None, dependencies: list[str]
+) -> list[str]:
     lines = [
-        f"recorded {fact['recorded_at']} by {fact['stream'].partition(':')[0]} as {fact['meta'].get('role', 'system')}"
+        f"recorded {event['recorded_at']} by {event['stream'].partition(':')[0]} as {event['meta'].get('role', 'system')}"
     ]
     if step:
         part = f" by {step['part']}" if step.get("part") else ""
         lines.append(f"step {step['step']}{part}: {'undone' if step.get('undone') else step['outcome']}")
     if entry and entry["due"]:
         lines += [f"{'late: ' if entry['late'] else ''}{'; '.join(entry['because'])}"]
-    if rests:
-        lines.append(f"rests on {', '.join(rests)}")
+    if dependencies:
+        lines.append(f"rests on {', '.join(dependencies)}")
     if entry and entry["standing"] != "stands":
         lines.append(f"doesn't count any more: {entry['standing']}")
     return lines

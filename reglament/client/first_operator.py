@@ -3,11 +3,11 @@
 from reglament.client.client import Client
 from reglament.client.connection import PATIENCE, opened
 from reglament.storage.home import Home
-from shared.identity.digests import installation_code
+from shared.identity.digests import derive_installation_code
 
 
 def told(url: str, home: Home) -> str:
-    return f"The first operator begins at {url}/operator\nwith the code {installation_code(home.secret)}"
+    return f"The first operator begins at {url}/operator\nwith the code {derive_installation_code(home.secret)}"
 
 
 async def told_if_needed(url: str, home: Home) -> str:

@@ -29,31 +29,33 @@ async def imported(client: Client, path: str, table: Path) -> httpx.Response:
     with Progress(*columns, console=Console(stderr=True), transient=True) as progress:
         bar = progress.add_task("sending", total=None)
         while True:
-            answer = await _followed(client, path, table, headers, partial(progress.update, bar))
-            if "Retry-After" not in answer.headers:
-                return answer
-            progress.update(bar, description=answer.json()["title"], total=None)
-            await asyncio.sleep(float(answer.headers["Retry-After"]))
+            response = await _upload_with_progress(client, path, table, headers, partial(progress.update, bar))
+            if "Retry-After" not in response.headers:
+                return response
+            progress.update(bar, description=response.json()["title"], total=None)
+            await asyncio.sleep(float(response.headers["Retry-After"]))
 
 
-async def _followed(
+async def _upload_with_progress(
     client: Client, path: str, table: Path, headers: dict[str, str], show: Callable[..., None]
 ) -> httpx.Response:
     """Sent once; meanwhile how far it has come is asked again and again."""
-    known = {told["id"] for told in await client.get(path)}
-    file = await asyncio.to_thread(_digest, table)
-    with table.open("rb") as opened:
-        sending = asyncio.ensure_future(client.http.post(path, headers=headers, files={"file": (table.name, opened)}))
+    earlier_ids = {upload["id"] for upload in await client.get(path)}
+    file_digest = await asyncio.to_thread(_hash_file, table)
+    with table.open("rb") as stream:
+        sending = asyncio.ensure_future(client.http.post(path, headers=headers, files={"file": (table.name, stream)}))
         while not sending.done():
             with suppress(TimeoutError):
                 await asyncio.wait_for(asyncio.shield(sending), EVERY)
             with suppress(Answered):  # the bar stands still for a moment
-                ours = (t for t in await client.get(path) if t["file"] == file and t["id"] not in known)
-                if told := next(ours, None):
-                    show(description=told["stage"], total=told["rows"] or None, completed=told["done"])
+                matching = (
+                    t for t in await client.get(path) if t["file"] == file_digest and t["id"] not in earlier_ids
+                )
+                if upload := next(matching, None):
+                    show(description=upload["stage"], total=upload["rows"] or None, completed=upload["done"])
         return await sending
 
 
-def _digest(table: Path) -> str:
-    with table.open("rb") as opened:
-        return hashlib.file_digest(opened, "sha256").hexdigest()
+def _hash_file(table: Path) -> str:
+    with table.open("rb") as stream:
+        return hashlib.file_digest(stream, "sha256").hexdigest()

@@ -9,7 +9,7 @@ from rich.tree import Tree
 
 from reglament.client.client import Client
 from reglament.client.connection import application
-from services.portal.operator.causes import Below, Fact, by_cause, trace_of
+from services.portal.operator.causes import ChildrenByParent, EventJson, extract_trace_id, group_by_cause
 from shared.contracts.services import SERVICES
 
 WIDE = 10_000
@@ -19,18 +19,22 @@ WIDE = 10_000
 async def trace(client: Client, number: str) -> dict[str, Any]:
     """The case's number and its facts, as each service that owns them has them. Raises Answered, UnknownNumber."""
     subject = await application(client, number)
-    facts: dict[str, Fact] = {}
+    events: dict[str, EventJson] = {}
     for service in SERVICES:
-        facts |= {f["id"]: f for f in await client.get(f"/api/{service}/v1/facts/{subject}") if f["id"] not in facts}
-    below = by_cause(facts)
-    return {"number": number, "application": subject, "facts": [_told(fact, below) for fact in below.get(None, [])]}
+        events |= {f["id"]: f for f in await client.get(f"/api/{service}/v1/facts/{subject}") if f["id"] not in events}
+    children_by_parent = group_by_cause(events)
+    return {
+        "number": number,
+        "application": subject,
+        "facts": [_describe_event(event, children_by_parent) for event in children_by_parent.get(None, [])],
+    }
 
 
 def tree(told: dict[str, Any]) -> Tree:
     """The same for people."""
     root = Tree(f"[bold]{escape(told['number'])}[/]  [dim]{told['application']}[/]")
-    for fact in told["facts"]:
-        _grow(root, fact)
+    for event in told["facts"]:
+        _add_branch(root, event)
     return root
 
 
@@ -40,14 +44,14 @@ def show(told: dict[str, Any], console: Console) -> None:
     console.print(tree(told))
 
 
-def _told(fact: Fact, below: Below) -> dict[str, Any]:
-    meta, step = fact["meta"], fact["data"].get("step") or {}
+def _describe_event(event: EventJson, children_by_parent: ChildrenByParent) -> dict[str, Any]:
+    meta, step = event["meta"], event["data"].get("step") or {}
     return {
-        "id": fact["id"],
-        "type": fact["type"],
-        "service": fact["stream"].partition(":")[0],
-        "version": fact["version"],
-        "recorded_at": fact["recorded_at"],
+        "id": event["id"],
+        "type": event["type"],
+        "service": event["stream"].partition(":")[0],
+        "version": event["version"],
+        "recorded_at": event["recorded_at"],
         "step": step.get("step"),
         "part": step.get("part"),
         "outcome": step.get("outcome"),
@@ -56,22 +60,22 @@ def _told(fact: Fact, below: Below) -> dict[str, Any]:
         "cause": meta.get("cause"),
         "rests_on": step.get("rests_on", []),
         "correlation": meta.get("correlation"),
-        "trace": trace_of(fact),
-        "facts": [_told(child, below) for child in below.get(fact["id"], [])],
+        "trace": extract_trace_id(event),
+        "facts": [_describe_event(child, children_by_parent) for child in children_by_parent.get(event["id"], [])],
     }
 
 
-def _grow(branch: Tree, fact: dict[str, Any]) -> None:
-    grown = branch.add(escape("  ".join(_words(fact))), highlight=False)
-    for child in fact["facts"]:
-        _grow(grown, child)
+def _add_branch(branch: Tree, event: dict[str, Any]) -> None:
+    child_branch = branch.add(escape("  ".join(_build_label_parts(event))), highlight=False)
+    for child in event["facts"]:
+        _add_branch(child_branch, child)
 
 
-def _words(fact: dict[str, Any]) -> Iterator[str]:
-    yield f"{fact['type']} ({fact['service']})"
-    if fact["step"]:
-        part = f" by {fact['part']}" if fact["part"] else ""
-        yield f"{fact['step']}{part}: {'undone' if fact['undone'] else fact['outcome']}"
-    yield str(fact["recorded_at"])
-    if fact["trace"]:
-        yield f"trace {fact['trace']}"
+def _build_label_parts(event: dict[str, Any]) -> Iterator[str]:
+    yield f"{event['type']} ({event['service']})"
+    if event["step"]:
+        part = f" by {event['part']}" if event["part"] else ""
+        yield f"{event['step']}{part}: {'undone' if event['undone'] else event['outcome']}"
+    yield str(event["recorded_at"])
+    if event["trace"]:
+        yield f"trace {event['trace']}"

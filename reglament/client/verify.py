@@ -39,60 +39,64 @@ class Verification:
             for check in CHECKS:
                 async for page in self.client.pages(f"/api/{service}/v1/checks/{check}"):
                     for wrong in page["differences"]:
-                        self._found(service, **wrong)
+                        self._report_difference(service, **wrong)
         for source, reader in [(s, r) for s in SERVICES for r in READERS[s]]:
-            await self._compare(source, reader)
-        await self._settle()
+            await self._compare_copies(source, reader)
+        await self._wait_for_events_in_transit()
         for part in self.unsettled.values():
             for place, (service, what) in part.items():
-                self._found(service, "copy", "{}@{}".format(*place), what)
+                self._report_difference(service, "copy", "{}@{}".format(*place), what)
         return {"clean": not self.differences, "differences": self.differences, "facts": dict(self.facts)}
 
-    def _found(self, service: str, check: str, subject: str, what: str) -> None:
+    def _report_difference(self, service: str, check: str, subject: str, what: str) -> None:
         self.differences.append({"service": service, "check": check, "subject": subject, "what": what})
         self.seen(self.differences[-1])
 
-    async def _compare(self, source: str, reader: str) -> None:
+    async def _compare_copies(self, source: str, reader: str) -> None:
         """Part by part: what is the same has the same digest and is looked at no further."""
         after = None
         while True:
-            own = await self._section(source, source, after)
-            copy = await self._section(reader, source, after, own["until"])
-            if own["until"] is None and copy["until"]:  # the reader has more
-                own = await self._section(source, source, after, copy["until"])
-            if own["digest"] != copy["digest"]:
+            original = await self._fetch_range(source, source, after)
+            copy = await self._fetch_range(reader, source, after, original["until"])
+            if original["until"] is None and copy["until"]:  # the reader has more
+                original = await self._fetch_range(source, source, after, copy["until"])
+            if original["digest"] != copy["digest"]:
                 part = source, reader, after, copy["until"]
-                self.unsettled[part] = await self._differing(*part)
-            self.facts[source] += own["count"] if reader == READERS[source][0] else 0
+                self.unsettled[part] = await self._find_differences(*part)
+            self.facts[source] += original["count"] if reader == READERS[source][0] else 0
             if (after := copy["until"]) is None:
                 return
 
-    async def _settle(self) -> None:
+    async def _wait_for_events_in_transit(self) -> None:
         """Keep what still differs when all that is on its way had the same time to come."""
         end = monotonic() + self.patience
         while any(self.unsettled.values()) and monotonic() < end:
             await asyncio.sleep(AGAIN)
             for part in [part for part, wrong in self.unsettled.items() if wrong]:
-                now = await self._differing(*part)
+                now = await self._find_differences(*part)
                 self.unsettled[part] = {place: now[place] for place in self.unsettled[part] if place in now}
 
-    async def _differing(self, source: str, reader: str, after: str | None, until: str | None) -> Wrong:
+    async def _find_differences(self, source: str, reader: str, after: str | None, until: str | None) -> Wrong:
         """The reader is asked first: what comes in between isn't what it has and the source doesn't know."""
-        copy = _facts(await self._section(reader, source, after, until, listed=True))
-        own = _facts(await self._section(source, source, after, until, listed=True))
-        lacking = dict.fromkeys(own.keys() - copy.keys(), (reader, "it hasn't come"))
-        unknown = dict.fromkeys(copy.keys() - own.keys(), (source, f"it is missing here, {reader} has it"))
-        other = {p: (reader, f"it isn't what {source} wrote") for p in own.keys() & copy.keys() if own[p] != copy[p]}
-        return dict(sorted((lacking | unknown | other).items()))
+        copy = _index_by_position(await self._fetch_range(reader, source, after, until, listed=True))
+        original = _index_by_position(await self._fetch_range(source, source, after, until, listed=True))
+        not_received = dict.fromkeys(original.keys() - copy.keys(), (reader, "it hasn't come"))
+        lost_at_source = dict.fromkeys(copy.keys() - original.keys(), (source, f"it is missing here, {reader} has it"))
+        altered = {
+            p: (reader, f"it isn't what {source} wrote")
+            for p in original.keys() & copy.keys()
+            if original[p] != copy[p]
+        }
+        return dict(sorted((not_received | lost_at_source | altered).items()))
 
-    async def _section(
+    async def _fetch_range(
         self, service: str, source: str, after: str | None, until: str | None = None, listed: bool = False
     ) -> Section:
-        given = {"of": source, "after": after, "until": until, "listed": listed or None}
+        params = {"of": source, "after": after, "until": until, "listed": listed or None}
         path = f"/api/{service}/v1/checks/facts"
-        section: Section = await self.client.get(path, **{k: v for k, v in given.items() if v is not None})
+        section: Section = await self.client.get(path, **{k: v for k, v in params.items() if v is not None})
         return section
 
 
-def _facts(section: Section) -> dict[Place, tuple[str, str]]:
+def _index_by_position(section: Section) -> dict[Place, tuple[str, str]]:
     return {(stream, version): (id, digest) for stream, version, id, digest in section["facts"]}

@@ -20,14 +20,14 @@ async def watch(number: str, seen: Callable[[dict[str, Any]], None]) -> None:
     Raises NotServing, UnknownNumber, Answered, and ConnectionClosed when the token is over and no other is given.
     """
     async with connected() as client:
-        found = await application(client, number)
+        application_id = await application(client, number)
     cursor = None
     while True:
-        address, token = _address(), known()[1]
+        address, token = _build_socket_url(), known()[1]
         try:
             async with connect(address, proxy=True if may_go_by_proxy(address) else None) as socket:
                 await socket.send(
-                    json.dumps({"token": token, "application": found, "cursor": cursor, "language": "en"})
+                    json.dumps({"token": token, "application": application_id, "cursor": cursor, "language": "en"})
                 )
                 async for text in socket:
                     frame = json.loads(text)
@@ -44,5 +44,5 @@ async def watch(number: str, seen: Callable[[dict[str, Any]], None]) -> None:
         await asyncio.sleep(AGAIN)
 
 
-def _address() -> str:
+def _build_socket_url() -> str:
     return known()[0].replace("http", "ws", 1) + "/api/cabinet/v1/live"

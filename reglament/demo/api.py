@@ -11,18 +11,18 @@ from fastapi import APIRouter, Depends, Request, Response
 from pydantic import BaseModel, Field
 
 from reglament.demo import legal_clock
-from reglament.demo.cast import engage
-from reglament.demo.demonstration import StagedDemonstration
-from reglament.demo.people import PASSWORD, PEOPLE
-from reglament.demo.plays import Play
-from reglament.demo.shown import CasesShown, PersonShown, PlayShown, shown_cases
-from reglament.demo.worked_cases import UnknownCase, load
+from reglament.demo.demonstration import DemoSession
+from reglament.demo.people import DEMO_PASSWORD, DEMO_USERS
+from reglament.demo.playback import Playback
+from reglament.demo.schemas import CasesShown, PersonShown, PlayShown, list_worked_cases
+from reglament.demo.seed_data import create_accounts
+from reglament.demo.worked_cases import UnknownCase, load_worked_case
 from shared.refusal import NotFound
 from shared.texts.languages import Language, choose_locale
-from shared.web.access import anyone
+from shared.web.access import allow_anyone
 from shared.web.idempotency import no_key_needed
 
-SESSIONS = "/api/intake/v1/sessions"
+SESSIONS_PATH = "/api/intake/v1/sessions"
 
 
 class Begin(BaseModel):
@@ -33,95 +33,101 @@ class Begin(BaseModel):
     by_itself: bool = True
 
 
-def _language(request: Request) -> Language:
+def _get_request_language(request: Request) -> Language:
     return choose_locale(request.headers.get("accept-language"))
 
 
-def _address(request: Request) -> str:
+def _get_server_url(request: Request) -> str:
     """Where this very request came in, and all interfaces answer."""
     host, port = request.scope["server"]
     return f"http://{host}:{port}"
 
 
-Spoken = Annotated[Language, Depends(_language)]
-Address = Annotated[str, Depends(_address)]
+RequestLanguage = Annotated[Language, Depends(_get_request_language)]
+ServerUrl = Annotated[str, Depends(_get_server_url)]
 
 
-def routes(prefix: str, token: Callable[[], str]) -> APIRouter:
+def build_router(prefix: str, get_operator_token: Callable[[], str]) -> APIRouter:
     """`token`: the operator's, with which the stage is set."""
-    router = APIRouter(prefix=prefix, dependencies=[Depends(anyone), Depends(no_key_needed)])
-    demonstration = StagedDemonstration(token)
-    _people(router, demonstration)
-    _clock(router, demonstration)
-    _plays(router, demonstration)
+    router = APIRouter(prefix=prefix, dependencies=[Depends(allow_anyone), Depends(no_key_needed)])
+    demonstration = DemoSession(get_operator_token)
+    _add_people_routes(router, demonstration)
+    _add_clock_routes(router, demonstration)
+    _add_playback_routes(router, demonstration)
     return router
 
 
-def _people(router: APIRouter, demonstration: StagedDemonstration) -> None:
-    @router.get("/people", summary="Whose role one can take", tags=["people"])
-    async def people(address: Address, language: Spoken) -> list[PersonShown]:
-        demonstration.expect(address, language)
-        return [PersonShown.of(person, language) for person in PEOPLE.values()]
+def _add_people_routes(router: APIRouter, demonstration: DemoSession) -> None:
+    @router.get("/people", name="people", summary="Whose role one can take", tags=["people"])
+    async def list_demo_people(address: ServerUrl, language: RequestLanguage) -> list[PersonShown]:
+        demonstration.start_seeding(address, language)
+        return [PersonShown.from_user(person, language) for person in DEMO_USERS.values()]
 
     @router.post("/people/{handle}/sessions", summary="Log in as one of them", tags=["people"])
-    async def log_in(handle: str, request: Request, address: Address, language: Spoken) -> Response:
+    async def log_in(handle: str, request: Request, address: ServerUrl, language: RequestLanguage) -> Response:
         """Answers as the log-in of accounts does."""
-        if handle not in PEOPLE:
+        if handle not in DEMO_USERS:
             raise NotFound
-        given = {"number": PEOPLE[handle].number, "password": PASSWORD}
+        credentials = {"number": DEMO_USERS[handle].number, "password": DEMO_PASSWORD}
         headers = {"Accept-Language": language, "User-Agent": request.headers.get("user-agent", "")}
-        async with demonstration.staged(address, language) as operator:
-            answer = await operator.http.post(SESSIONS, json=given, headers=headers)
-            if answer.status_code == 401:  # who had this role before chose another password
-                await engage(operator, [PEOPLE[handle]], ())
-                answer = await operator.http.post(SESSIONS, json=given, headers=headers)
-        return Response(answer.content, answer.status_code, media_type=answer.headers["content-type"])
+        async with demonstration.seeded_operator_client(address, language) as operator:
+            response = await operator.http.post(SESSIONS_PATH, json=credentials, headers=headers)
+            if response.status_code == 401:  # who had this role before chose another password
+                await create_accounts(operator, [DEMO_USERS[handle]], ())
+                response = await operator.http.post(SESSIONS_PATH, json=credentials, headers=headers)
+        return Response(response.content, response.status_code, media_type=response.headers["content-type"])
 
 
-def _clock(router: APIRouter, demonstration: StagedDemonstration) -> None:
-    @router.get("/clock/next", summary="What comes next: a term that ends, or a sitting", tags=["clock"])
-    async def following(address: Address, language: Spoken) -> legal_clock.Coming | None:
-        async with demonstration.operator(address, language) as operator:
-            return await legal_clock.coming(operator, language)
+def _add_clock_routes(router: APIRouter, demonstration: DemoSession) -> None:
+    @router.get(
+        "/clock/next", name="following", summary="What comes next: a term that ends, or a sitting", tags=["clock"]
+    )
+    async def get_next_deadline(address: ServerUrl, language: RequestLanguage) -> legal_clock.Coming | None:
+        async with demonstration.operator_client(address, language) as operator:
+            return await legal_clock.find_next_milestone(operator, language)
 
-    @router.post("/clock/moves", summary="Move legal time on", tags=["clock"])
-    async def move(by: legal_clock.Move, address: Address, language: Spoken) -> legal_clock.LegalTime:
-        async with demonstration.operator(address, language) as operator:
-            return await legal_clock.move(operator, by, language)
+    @router.post("/clock/moves", name="move", summary="Move legal time on", tags=["clock"])
+    async def advance_clock(
+        by: legal_clock.Move, address: ServerUrl, language: RequestLanguage
+    ) -> legal_clock.LegalTime:
+        async with demonstration.operator_client(address, language) as operator:
+            return await legal_clock.move_clock(operator, by, language)
 
 
-def _plays(router: APIRouter, demonstration: StagedDemonstration) -> None:
-    @router.get("/cases", summary="The worked cases of every procedure", tags=["cases"])
-    async def cases(language: Spoken) -> list[CasesShown]:
-        return shown_cases(language)
+def _add_playback_routes(router: APIRouter, demonstration: DemoSession) -> None:
+    @router.get("/cases", name="cases", summary="The worked cases of every procedure", tags=["cases"])
+    async def get_worked_cases(language: RequestLanguage) -> list[CasesShown]:
+        return list_worked_cases(language)
 
-    @router.get("/plays", summary="The cases played since the start, newest first", tags=["cases"])
-    async def plays(language: Spoken) -> list[PlayShown]:
-        return [PlayShown.of(play, language) for play in demonstration.plays.known]
+    @router.get("/plays", name="plays", summary="The cases played since the start, newest first", tags=["cases"])
+    async def list_playbacks(language: RequestLanguage) -> list[PlayShown]:
+        return [PlayShown.from_playback(play, language) for play in demonstration.plays.recent]
 
-    @router.post("/plays", status_code=201, summary="Play a worked case", tags=["cases"])
-    async def begin(what: Begin, address: Address, language: Spoken) -> PlayShown:
+    @router.post("/plays", name="begin", status_code=201, summary="Play a worked case", tags=["cases"])
+    async def start_playback(what: Begin, address: ServerUrl, language: RequestLanguage) -> PlayShown:
         try:
-            play = Play(*load(what.procedure, what.case), by_itself=what.by_itself, language=language)
+            play = Playback(*load_worked_case(what.procedure, what.case), autoplay=what.by_itself, language=language)
         except UnknownCase:
             raise NotFound from None
-        return PlayShown.of(demonstration.plays.begin(play, demonstration.staged(address, language)), language)
+        return PlayShown.from_playback(
+            demonstration.plays.start(play, demonstration.seeded_operator_client(address, language)), language
+        )
 
-    @router.get("/plays/{play}", summary="How far it is", tags=["cases"])
-    async def one(play: UUID, language: Spoken) -> PlayShown:
-        return PlayShown.of(demonstration.plays.find(play), language)
+    @router.get("/plays/{play}", name="one", summary="How far it is", tags=["cases"])
+    async def get_playback(play: UUID, language: RequestLanguage) -> PlayShown:
+        return PlayShown.from_playback(demonstration.plays.find(play), language)
 
     @router.post("/plays/{play}/step", summary="Do the next act now, and wait then", tags=["cases"])
-    async def step(play: UUID, language: Spoken) -> PlayShown:
-        (found := demonstration.plays.find(play)).step()
-        return PlayShown.of(found, language)
+    async def step(play: UUID, language: RequestLanguage) -> PlayShown:
+        (playback := demonstration.plays.find(play)).step()
+        return PlayShown.from_playback(playback, language)
 
     @router.post("/plays/{play}/resume", summary="Go on by itself", tags=["cases"])
-    async def resume(play: UUID, language: Spoken) -> PlayShown:
-        (found := demonstration.plays.find(play)).resume()
-        return PlayShown.of(found, language)
+    async def resume(play: UUID, language: RequestLanguage) -> PlayShown:
+        (playback := demonstration.plays.find(play)).resume()
+        return PlayShown.from_playback(playback, language)
 
     @router.post("/plays/{play}/stop", summary="Leave the case to whoever takes a role", tags=["cases"])
-    async def stop(play: UUID, language: Spoken) -> PlayShown:
-        await (found := demonstration.plays.find(play)).stop()
-        return PlayShown.of(found, language)
+    async def stop(play: UUID, language: RequestLanguage) -> PlayShown:
+        await (playback := demonstration.plays.find(play)).stop()
+        return PlayShown.from_playback(playback, language)

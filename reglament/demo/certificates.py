@@ -10,16 +10,17 @@ from typing import Any, Protocol
 from asn1crypto import cms, core, keys, ocsp, x509
 
 from shared.eds import gost
-from shared.eds.certificates import GOST, Certificate
+from shared.eds.certificates import GOST_KEY_OID, Certificate
 from shared.eds.streebog import streebog
 from shared.identity.digests import keyed_digest
 
-ALWAYS = datetime(2010, 1, 1, tzinfo=UTC), datetime(2049, 12, 31, tzinfo=UTC)
+DEFAULT_VALIDITY = datetime(2010, 1, 1, tzinfo=UTC), datetime(2049, 12, 31, tzinfo=UTC)
 """A demonstration's legal clock stands in any of these years."""
-SIGNING, OF_AUTHORITIES = {"digital_signature", "non_repudiation"}, {"key_cert_sign", "crl_sign"}
+SIGNER_KEY_USAGE = {"digital_signature", "non_repudiation"}
+AUTHORITY_KEY_USAGE = {"key_cert_sign", "crl_sign"}
 
 
-class Key(Protocol):
+class SigningKey(Protocol):
     """`info`: the public one. `hashing`, `signing`: the names of its algorithms."""
 
     hashing: str
@@ -44,82 +45,87 @@ class GostKey:
 
     @cached_property
     def info(self) -> keys.PublicKeyInfo:
-        x, y, _ = gost.total(self._number(), gost.BASE).flat
-        key = core.OctetString(b"".join(part.to_bytes(gost.SIZE, "little") for part in (x, y)))
-        kind = _sequence(core.ObjectIdentifier(GOST))
-        return keys.PublicKeyInfo.load(_sequence(kind, core.OctetBitString(key.dump())).dump())
+        x, y, _ = gost.multiply_and_add(self._derive_scalar(), gost.BASE_POINT).affine
+        key = core.OctetString(b"".join(part.to_bytes(gost.NUMBER_BYTES, "little") for part in (x, y)))
+        kind = _build_asn1_sequence(core.ObjectIdentifier(GOST_KEY_OID))
+        return keys.PublicKeyInfo.load(_build_asn1_sequence(kind, core.OctetBitString(key.dump())).dump())
 
     def digest(self, content: bytes) -> bytes:
         return streebog(content)
 
     def sign(self, content: bytes) -> bytes:
-        once = self._number(hashlib.sha256(content).hexdigest())
-        r = gost.total(once, gost.BASE).flat.x % gost.ORDER
-        s = (r * self._number() + once * gost.hashed(content)) % gost.ORDER
-        return b"".join(part.to_bytes(gost.SIZE, "little") for part in (r, s))
+        nonce = self._derive_scalar(hashlib.sha256(content).hexdigest())
+        r = gost.multiply_and_add(nonce, gost.BASE_POINT).affine.x % gost.GROUP_ORDER
+        s = (r * self._derive_scalar() + nonce * gost.digest_to_scalar(content)) % gost.GROUP_ORDER
+        return b"".join(part.to_bytes(gost.NUMBER_BYTES, "little") for part in (r, s))
 
-    def _number(self, of: str = "") -> int:
+    def _derive_scalar(self, label: str = "") -> int:
         """One that nobody guesses who lacks the secret."""
-        return int("".join(keyed_digest(self.secret, "eds", self.name, of, half) for half in "12"), 16) % gost.ORDER
+        return (
+            int("".join(keyed_digest(self.secret, "eds", self.name, label, half) for half in "12"), 16)
+            % gost.GROUP_ORDER
+        )
 
 
 @dataclass(frozen=True)
-class Holder:
+class CertificateHolder:
     """Somebody with a certificate and its key."""
 
     certificate: Certificate
-    key: Key
+    key: SigningKey
 
     def issue(
         self,
         subject: Mapping[str, str],
-        key: Key,
-        term: tuple[datetime, datetime] = ALWAYS,
-        usage: Iterable[str] = SIGNING,
+        key: SigningKey,
+        term: tuple[datetime, datetime] = DEFAULT_VALIDITY,
+        usage: Iterable[str] = SIGNER_KEY_USAGE,
         purposes: Iterable[str] = ("email_protection",),
-    ) -> "Holder":
-        named = self.certificate.said.subject
-        return Holder(_certificate(subject, key, named, self.key, term, usage, purposes, ()), key)
+    ) -> "CertificateHolder":
+        issuer_name = self.certificate.asn1.subject
+        return CertificateHolder(
+            _build_certificate(subject, key, issuer_name, self.key, term, usage, purposes, ()), key
+        )
 
     def sign(self, content: bytes, at: datetime) -> bytes:
         """As NCALayer does: beside the text, with its digest and the time among what is signed."""
-        said = cms.CMSAttributes(
+        signed_attributes = cms.CMSAttributes(
             [
                 {"type": "content_type", "values": ["data"]},
                 {"type": "signing_time", "values": [cms.Time({"utc_time": core.UTCTime(at)})]},
                 {"type": "message_digest", "values": [self.key.digest(content)]},
             ]
         )
-        known = self.certificate.said
+        certificate = self.certificate.asn1
         signer = {
             "version": "v1",
             "sid": cms.SignerIdentifier(
-                {"issuer_and_serial_number": {"issuer": known.issuer, "serial_number": known.serial_number}}
+                {"issuer_and_serial_number": {"issuer": certificate.issuer, "serial_number": certificate.serial_number}}
             ),
             "digest_algorithm": {"algorithm": self.key.hashing},
-            "signed_attrs": said,
+            "signed_attrs": signed_attributes,
             "signature_algorithm": {"algorithm": self.key.signing},
-            "signature": self.key.sign(said.dump()),
+            "signature": self.key.sign(signed_attributes.dump()),
         }
         signed = {
             "version": "v1",
             "digest_algorithms": [{"algorithm": self.key.hashing}],
             "encap_content_info": {"content_type": "data"},
-            "certificates": [known],
+            "certificates": [certificate],
             "signer_infos": [signer],
         }
-        made = cms.ContentInfo({"content_type": "signed_data", "content": cms.SignedData(signed)})
-        return bytes(made.dump())
+        content_info = cms.ContentInfo({"content_type": "signed_data", "content": cms.SignedData(signed)})
+        return bytes(content_info.dump())
 
-    def answer(self, question: bytes, at: datetime, status: Mapping[str, Any]) -> bytes:
+    def build_ocsp_response(self, request: bytes, at: datetime, status: Mapping[str, Any]) -> bytes:
         """What an authority says of a certificate, or its responder."""
-        [asked] = ocsp.OCSPRequest.load(question)["tbs_request"]["request_list"]
+        [single_request] = ocsp.OCSPRequest.load(request)["tbs_request"]["request_list"]
         data = ocsp.ResponseData(
             {
-                "responder_id": ocsp.ResponderId("by_name", self.certificate.said.subject),
+                "responder_id": ocsp.ResponderId("by_name", self.certificate.asn1.subject),
                 "produced_at": at,
                 "responses": [
-                    {"cert_id": asked["req_cert"], "cert_status": ocsp.CertStatus(status), "this_update": at}
+                    {"cert_id": single_request["req_cert"], "cert_status": ocsp.CertStatus(status), "this_update": at}
                 ],
             }
         )
@@ -127,42 +133,50 @@ class Holder:
             "tbs_response_data": data,
             "signature_algorithm": {"algorithm": self.key.signing},
             "signature": self.key.sign(data.dump()),
-            "certs": [self.certificate.said],
+            "certs": [self.certificate.asn1],
         }
-        told = {"response_type": "basic_ocsp_response", "response": ocsp.BasicOCSPResponse(basic)}
-        return bytes(ocsp.OCSPResponse({"response_status": "successful", "response_bytes": told}).dump())
+        response_bytes = {"response_type": "basic_ocsp_response", "response": ocsp.BasicOCSPResponse(basic)}
+        return bytes(ocsp.OCSPResponse({"response_status": "successful", "response_bytes": response_bytes}).dump())
 
 
-def authority(name: str, key: Key, *marks: str) -> Holder:
+def create_root_authority(name: str, key: SigningKey, *marker_extensions: str) -> CertificateHolder:
     """One that vouches for itself. `marks`: extensions that say nothing but that they are there."""
     subject = {"country_name": "KZ", "common_name": name}
-    named = x509.Name.build(subject)
-    return Holder(_certificate(subject, key, named, key, ALWAYS, OF_AUTHORITIES, (), marks), key)
+    issuer_name = x509.Name.build(subject)
+    return CertificateHolder(
+        _build_certificate(
+            subject, key, issuer_name, key, DEFAULT_VALIDITY, AUTHORITY_KEY_USAGE, (), marker_extensions
+        ),
+        key,
+    )
 
 
-def _certificate(
+def _build_certificate(
     subject: Mapping[str, str],
-    key: Key,
+    key: SigningKey,
     issuer: x509.Name,
-    by: Key,
-    term: tuple[datetime, datetime],
+    issuer_key: SigningKey,
+    validity: tuple[datetime, datetime],
     usage: Iterable[str],
     purposes: Iterable[str],
-    marks: Iterable[str],
+    marker_extensions: Iterable[str],
 ) -> Certificate:
-    since, until = (x509.Time({"utc_time": at}) for at in term)
-    serial = int(hashlib.sha256(repr((subject, term, key.info.dump())).encode()).hexdigest()[:30], 16)
+    since, until = (x509.Time({"utc_time": at}) for at in validity)
+    serial = int(hashlib.sha256(repr((subject, validity, key.info.dump())).encode()).hexdigest()[:30], 16)
     extensions = [
-        {"extn_id": "basic_constraints", "critical": True, "extn_value": {"ca": usage is OF_AUTHORITIES}},
+        {"extn_id": "basic_constraints", "critical": True, "extn_value": {"ca": usage is AUTHORITY_KEY_USAGE}},
         {"extn_id": "key_usage", "critical": True, "extn_value": set(usage)},
         *({"extn_id": "extended_key_usage", "extn_value": [*purposes]} for _ in [purposes] if purposes),
-        *({"extn_id": mark, "critical": True, "extn_value": core.ParsableOctetString(b"\x05\0")} for mark in marks),
+        *(
+            {"extn_id": mark, "critical": True, "extn_value": core.ParsableOctetString(b"\x05\0")}
+            for mark in marker_extensions
+        ),
     ]
     body = x509.TbsCertificate(
         {
             "version": "v3",
             "serial_number": serial,
-            "signature": {"algorithm": by.signing},
+            "signature": {"algorithm": issuer_key.signing},
             "issuer": issuer,
             "validity": {"not_before": since, "not_after": until},
             "subject": x509.Name.build(dict(subject)),
@@ -172,14 +186,14 @@ def _certificate(
     )
     signed = {
         "tbs_certificate": body,
-        "signature_algorithm": {"algorithm": by.signing},
-        "signature_value": by.sign(body.dump()),
+        "signature_algorithm": {"algorithm": issuer_key.signing},
+        "signature_value": issuer_key.sign(body.dump()),
     }
     return Certificate(x509.Certificate(signed).dump())
 
 
-def _sequence(*parts: Any) -> core.Sequence:
+def _build_asn1_sequence(*parts: Any) -> core.Sequence:
     class Parts(core.Sequence):  # type: ignore[misc]
-        _fields = [(str(place), core.Any) for place, _ in enumerate(parts)]  # noqa: RUF012
+        _fields = [(str(index), core.Any) for index, _ in enumerate(parts)]  # noqa: RUF012
 
-    return Parts({str(place): part for place, part in enumerate(parts)})
+    return Parts({str(index): part for index, part in enumerate(parts)})

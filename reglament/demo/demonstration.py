@@ -10,69 +10,71 @@ from ssl import SSLContext
 import httpx
 
 from reglament.client.client import Answered, Client
-from reglament.demo.cast import body_of, engage, fund, where_they_act
-from reglament.demo.people import PEOPLE
-from reglament.demo.plays import Plays
-from reglament.storage.demonstration_start import opening
-from shared.procedure.editions import Published, load_all
+from reglament.demo.people import DEMO_USERS
+from reglament.demo.playback import PlaybackRegistry
+from reglament.demo.seed_data import create_accounts, ensure_body, ensure_budgets, list_provider_codes
+from reglament.storage.demonstration_start import get_demo_start_time
+from shared.procedure.editions import PublishedEdition, load_all_editions
 from shared.texts.languages import Language
 
-LIMITS = httpx.Limits(keepalive_expiry=3)
+CONNECTION_LIMITS = httpx.Limits(keepalive_expiry=3)
 """Interfaces close a connection that was idle for five seconds, and a request might meet that."""
 
 
 @cache
-def _trusted() -> SSLContext:
+def _get_ssl_context() -> SSLContext:
     """Made once: it takes longer than what is asked."""
     return httpx.create_ssl_context(trust_env=False)
 
 
 @dataclass
-class StagedDemonstration:
+class DemoSession:
     """`token`: the operator's."""
 
     token: Callable[[], str]
-    plays: Plays = field(default_factory=Plays)
-    _set: bool = False
-    _coming: asyncio.Task[None] | None = None
-    _setting: asyncio.Lock = field(default_factory=asyncio.Lock)
+    plays: PlaybackRegistry = field(default_factory=PlaybackRegistry)
+    _is_seeded: bool = False
+    _seeding_task: asyncio.Task[None] | None = None
+    _seeding_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
 
     @asynccontextmanager
-    async def operator(self, address: str, language: Language) -> AsyncIterator[Client]:
+    async def operator_client(self, address: str, language: Language) -> AsyncIterator[Client]:
         async with httpx.AsyncClient(
-            base_url=address, timeout=30, trust_env=False, verify=_trusted(), limits=LIMITS
+            base_url=address, timeout=30, trust_env=False, verify=_get_ssl_context(), limits=CONNECTION_LIMITS
         ) as http:
             yield Client(http, self.token(), language)
 
-    def expect(self, address: str, language: Language) -> None:
+    def start_seeding(self, address: str, language: Language) -> None:
         """Have everybody come while somebody still reads who there is."""
-        if self._coming is None:
-            self._coming = asyncio.create_task(self._come(address, language))
+        if self._seeding_task is None:
+            self._seeding_task = asyncio.create_task(self._seed_ignoring_errors(address, language))
 
-    async def _come(self, address: str, language: Language) -> None:
+    async def _seed_ignoring_errors(self, address: str, language: Language) -> None:
         with suppress(Answered, httpx.HTTPError):  # whoever needs them tries again
-            async with self.staged(address, language):
+            async with self.seeded_operator_client(address, language):
                 pass
 
     @asynccontextmanager
-    async def staged(self, address: str, language: Language) -> AsyncIterator[Client]:
+    async def seeded_operator_client(self, address: str, language: Language) -> AsyncIterator[Client]:
         """With everybody there for all procedures, which is looked after once in the life of a process."""
-        async with self.operator(address, language) as operator:
-            async with self._setting:
-                if not self._set:
-                    await _set(operator, list(load_all().values()))
-                    self._set = True
+        async with self.operator_client(address, language) as operator:
+            async with self._seeding_lock:
+                if not self._is_seeded:
+                    await _seed_demo_data(operator, list(load_all_editions().values()))
+                    self._is_seeded = True
             yield operator
 
 
-async def _set(operator: Client, procedures: list[Published]) -> None:
+async def _seed_demo_data(operator: Client, procedures: list[PublishedEdition]) -> None:
     """A body that decides for several procedures is there from the first of them on."""
     editions = [p.edition for p in procedures]
-    providers = dict.fromkeys(place for e in editions for place in where_they_act(e))
-    accounts = await engage(operator, list(PEOPLE.values()), providers)
-    latest_first = sorted(procedures, key=opening, reverse=True)
+    providers = dict.fromkeys(place for e in editions for place in list_provider_codes(e))
+    accounts = await create_accounts(operator, list(DEMO_USERS.values()), providers)
+    latest_first = sorted(procedures, key=get_demo_start_time, reverse=True)
     sitting = [(p.edition.procedure.body, p) for p in latest_first]
     firsts = {(body.kind, p.edition.procedure.provider.code): p for body, p in sitting if body}.values()
-    await asyncio.gather(*(body_of(operator, accounts, p.edition.procedure, opening(p)) for p in firsts))
+    await asyncio.gather(
+        *(ensure_body(operator, accounts, p.edition.procedure, get_demo_start_time(p)) for p in firsts)
+    )
     for published in procedures:
-        await fund(operator, published.edition, opening(published))
+        await ensure_budgets(operator, published.edition, get_demo_start_time(published))

@@ -14,28 +14,28 @@ import yaml
 
 from reglament.client.client import PATIENCE, Client
 from reglament.client.connection import NotServing, opened
-from reglament.demo.people import PASSWORD, numbered
+from reglament.demo.people import DEMO_PASSWORD, make_valid_number
 from reglament.demo.worked_cases import UnknownCase
-from services.scoring.sheet.edition import ScaleEdition, editions
-from shared.procedure.basics import Data
-from shared.procedure.editions import code_of, folders
+from services.scoring.sheet.edition import ScaleEdition, load_installed_editions
+from shared.procedure.basics import RegulationModel
+from shared.procedure.editions import find_all_act_folders, read_act_code
 
-API = "/api/scoring/v1"
-EXAMPLES = "examples"
-NAME = {
+SCORING_API_PATH = "/api/scoring/v1"
+EXAMPLES_FOLDER = "examples"
+DEMO_BODY_NAME = {
     "kk": "Облыстың денсаулық сақтау басқармасы",
     "ru": "Управление здравоохранения области",
     "en": "Health department",
 }
-Seen = Callable[[str], None]
+ProgressCallback = Callable[[str], None]
 
 
-class ExpectedRow(Data):
+class ExpectedRow(RegulationModel):
     outcome: str
     points: int
 
 
-class ExpectedSheet(Data):
+class ExpectedSheet(RegulationModel):
     """The sheet that follows from a prepared table, worked by hand."""
 
     period: int
@@ -45,7 +45,7 @@ class ExpectedSheet(Data):
 
 
 @dataclass(frozen=True)
-class Prepared:
+class SampleEvaluation:
     """A part of the sheet, a table of facts for it, and what has to come of that."""
 
     edition: ScaleEdition
@@ -58,36 +58,48 @@ class Prepared:
         return f"{self.edition.evaluation.act.code}/{self.part}"
 
 
-def prepared() -> dict[str, Prepared]:
+def load_sample_evaluations() -> dict[str, SampleEvaluation]:
     """What can be shown, by code. Raises InvalidRegulation."""
-    known = {edition.evaluation.act.code: edition for edition in editions()}
-    tables = {table: code for folder in folders() if (code := code_of(folder)) in known for table in _tables(folder)}
-    found = [Prepared(known[code], table.stem, table, _expected(table)) for table, code in tables.items()]
-    return {one.code: one for one in found}
+    editions_by_act = {edition.evaluation.act.code: edition for edition in load_installed_editions()}
+    tables = {
+        table: code
+        for folder in find_all_act_folders()
+        if (code := read_act_code(folder)) in editions_by_act
+        for table in _list_sample_tables(folder)
+    }
+    found = [
+        SampleEvaluation(editions_by_act[code], table.stem, table, _load_expected_sheet(table))
+        for table, code in tables.items()
+    ]
+    return {sample.code: sample for sample in found}
 
 
-def _tables(folder: Path) -> list[Path]:
-    return [path for path in sorted((folder / EXAMPLES).glob("*")) if path.suffix in (".csv", ".xlsx")]
+def _list_sample_tables(folder: Path) -> list[Path]:
+    return [path for path in sorted((folder / EXAMPLES_FOLDER).glob("*")) if path.suffix in (".csv", ".xlsx")]
 
 
-def _expected(table: Path) -> ExpectedSheet:
+def _load_expected_sheet(table: Path) -> ExpectedSheet:
     return ExpectedSheet.model_validate(yaml.safe_load(table.with_suffix(".yaml").read_text()))
 
 
-def differences(result: dict[str, Any], one: Prepared) -> list[str]:
+def compare_with_expected(result: dict[str, Any], sample: SampleEvaluation) -> list[str]:
     """What came otherwise than worked out by hand."""
-    came = {row["number"]: (row["outcome"], row["points"]) for row in result["sheet"]["rows"]}
-    wanted = {number: (row.outcome, row.points) for number, row in one.expect.rows.items()}
-    rows = sorted(n for n in came.keys() | wanted.keys() if came.get(n) != wanted.get(n))
-    found = [f"row {n}: {came.get(n)}, expected {wanted.get(n)}" for n in rows]
-    sums = [(name, result["sheet"][name], getattr(one.expect, name)) for name in ("total", "max")]
-    return found + [f"{name} {is_}, expected {expected}" for name, is_, expected in sums if is_ != expected]
+    actual = {row["number"]: (row["outcome"], row["points"]) for row in result["sheet"]["rows"]}
+    expected_rows = {number: (row.outcome, row.points) for number, row in sample.expect.rows.items()}
+    rows = sorted(n for n in actual.keys() | expected_rows.keys() if actual.get(n) != expected_rows.get(n))
+    found = [f"row {n}: {actual.get(n)}, expected {expected_rows.get(n)}" for n in rows]
+    sums = [(name, result["sheet"][name], getattr(sample.expect, name)) for name in ("total", "max")]
+    return found + [
+        f"{name} {actual_value}, expected {expected}"
+        for name, actual_value, expected in sums
+        if actual_value != expected
+    ]
 
 
-def known(code: str) -> Prepared | None:
+def find_sample_evaluation(code: str) -> SampleEvaluation | None:
     """The evaluation of this code; None when it names something else. Raises UnknownCase for an unknown part."""
-    found = prepared()
-    acts = {one.partition("/")[0] for one in found}
+    found = load_sample_evaluations()
+    acts = {sample.partition("/")[0] for sample in found}
     if code in found:
         return found[code]
     if code.partition("/")[0] in acts:
@@ -95,83 +107,98 @@ def known(code: str) -> Prepared | None:
     return None
 
 
-async def play(url: str, token: str, one: Prepared, seen: Seen) -> dict[str, Any]:
+async def run_sample_evaluation(
+    url: str, token: str, sample: SampleEvaluation, on_progress: ProgressCallback
+) -> dict[str, Any]:
     """Run it at `url`; the operator's token sets the stage. Raises Answered."""
-    began = time.monotonic()
+    started_at = time.monotonic()
     async with opened(url, 120) as http:
-        story = Story(Client(http, token), one, seen)
-        told = await story.play()
-    return {**told, "seconds": round(time.monotonic() - began, 2)}
+        story = EvaluationScenario(Client(http, token), sample, on_progress)
+        result = await story.play()
+    return {**result, "seconds": round(time.monotonic() - started_at, 2)}
 
 
 @dataclass
-class Story:
+class EvaluationScenario:
     """The evaluation of an invented body."""
 
     operator: Client
-    one: Prepared
-    seen: Seen
+    sample: SampleEvaluation
+    on_progress: ProgressCallback
 
     async def play(self) -> dict[str, Any]:
-        zone = ZoneInfo(self.one.edition.evaluation.act.zone)
-        day = datetime(self.one.expect.period + 1, 4, 3, 11, tzinfo=zone)
+        zone = ZoneInfo(self.sample.edition.evaluation.act.zone)
+        day = datetime(self.sample.expect.period + 1, 4, 3, 11, tzinfo=zone)
         await self.operator.put("/api/demonstration/v1/clock", {"now": day.isoformat()})
-        body = await self._body()
-        authority, itself = await self._person("evaluator"), await self._person("evaluated-body", body=body["id"])
-        asked = {"body": body["id"], "period": self.one.expect.period, "part": self.one.part}
-        at = f"{API}/evaluations/{(await authority.command(f'{API}/evaluations', asked))['id']}"
-        await self._import(authority, at)
-        for who, what in (
+        body = await self._create_body()
+        authority, evaluated_body = (
+            await self._create_user("evaluator"),
+            await self._create_user("evaluated-body", body=body["id"]),
+        )
+        payload = {"body": body["id"], "period": self.sample.expect.period, "part": self.sample.part}
+        path = f"{SCORING_API_PATH}/evaluations/{(await authority.command(f'{SCORING_API_PATH}/evaluations', payload))['id']}"
+        await self._import_table(authority, path)
+        for actor, step in (
             (authority, "closing"),
             (authority, "computation"),
             (authority, "sending"),
-            (itself, "agreement"),
+            (evaluated_body, "agreement"),
         ):
-            await who.command(f"{at}/{what}")
-            self.seen(what)
-        digest = (await authority.get(at))["to_sign"]["digest"]
-        await authority.command(f"{at}/approval", {"digest": digest})
-        self.seen("approval")
-        return await self._told(authority, at, body)
+            await actor.command(f"{path}/{step}")
+            self.on_progress(step)
+        digest = (await authority.get(path))["to_sign"]["digest"]
+        await authority.command(f"{path}/approval", {"digest": digest})
+        self.on_progress("approval")
+        return await self._build_result(authority, path, body)
 
-    async def _body(self) -> dict[str, Any]:
+    async def _create_body(self) -> dict[str, Any]:
         """Another one each time, so that what was approved before stays."""
-        number = numbered(f"9{int(uuid4()) % 10**10:010d}")
-        given = {"bin": number, "name": NAME, "kind": "local-executive-body"}
-        return {"id": (await self.operator.command(f"{API}/bodies", given))["id"], "bin": number, "name": NAME}
-
-    async def _person(self, role: str, **scope: str) -> Client:
-        number = numbered(f"8{int(uuid4()) % 10**10:010d}")
-        grants = [{"role": role, **scope}]
-        account = {"number": number, "name": "Айгүл Сәрсен", "password": PASSWORD, "language": "en", "grants": grants}
-        await self.operator.command("/api/intake/v1/accounts", account)
-        return await self.operator.log_in(number, PASSWORD)
-
-    async def _import(self, authority: Client, at: str) -> None:
-        table = await asyncio.to_thread(self.one.table.read_bytes)
-        done = await authority.command(f"{at}/imports", files={"file": (self.one.table.name, table)})
-        self.seen(f"import of {done['rows']} organisations, {done['facts']} facts")
-
-    async def _told(self, authority: Client, at: str, body: dict[str, Any]) -> dict[str, Any]:
-        sheet = await authority.get(f"{at}/sheet")
+        number = make_valid_number(f"9{int(uuid4()) % 10**10:010d}")
+        payload = {"bin": number, "name": DEMO_BODY_NAME, "kind": "local-executive-body"}
         return {
-            "procedure": self.one.code,
-            "period": self.one.expect.period,
-            "body": {"bin": body["bin"], "name": body["name"]},
-            "sheet": {name: sheet[name] for name in ("rows", "total", "max")},
-            "event": await self._event(at.rpartition("/")[2]),
+            "id": (await self.operator.command(f"{SCORING_API_PATH}/bodies", payload))["id"],
+            "bin": number,
+            "name": DEMO_BODY_NAME,
         }
 
-    async def _event(self, evaluation: str) -> dict[str, Any]:
+    async def _create_user(self, role: str, **scope: str) -> Client:
+        number = make_valid_number(f"8{int(uuid4()) % 10**10:010d}")
+        grants = [{"role": role, **scope}]
+        account = {
+            "number": number,
+            "name": "Айгүл Сәрсен",
+            "password": DEMO_PASSWORD,
+            "language": "en",
+            "grants": grants,
+        }
+        await self.operator.command("/api/intake/v1/accounts", account)
+        return await self.operator.log_in(number, DEMO_PASSWORD)
+
+    async def _import_table(self, authority: Client, path: str) -> None:
+        table = await asyncio.to_thread(self.sample.table.read_bytes)
+        result = await authority.command(f"{path}/imports", files={"file": (self.sample.table.name, table)})
+        self.on_progress(f"import of {result['rows']} organisations, {result['facts']} facts")
+
+    async def _build_result(self, authority: Client, path: str, body: dict[str, Any]) -> dict[str, Any]:
+        sheet = await authority.get(f"{path}/sheet")
+        return {
+            "procedure": self.sample.code,
+            "period": self.sample.expect.period,
+            "body": {"bin": body["bin"], "name": body["name"]},
+            "sheet": {name: sheet[name] for name in ("rows", "total", "max")},
+            "event": await self._wait_for_approval_event(path.rpartition("/")[2]),
+        }
+
+    async def _wait_for_approval_event(self, evaluation: str) -> dict[str, Any]:
         """The public fact, as it stands in the log of a service that keeps a copy of it."""
-        until = asyncio.get_running_loop().time() + PATIENCE
-        while not (facts := await self._approvals(evaluation)):
-            if asyncio.get_running_loop().time() > until:
+        deadline = asyncio.get_running_loop().time() + PATIENCE
+        while not (facts := await self._fetch_approval_events(evaluation)):
+            if asyncio.get_running_loop().time() > deadline:
                 raise NotServing("the approval hasn't come to the service that keeps a copy of it")
             await asyncio.sleep(0.02)
         last = facts[-1]
         return {name: last[name] for name in ("type", "id", "subject", "version", "data")}
 
-    async def _approvals(self, evaluation: str) -> list[dict[str, Any]]:
+    async def _fetch_approval_events(self, evaluation: str) -> list[dict[str, Any]]:
         found: list[dict[str, Any]] = await self.operator.get(f"/api/intake/v1/facts/{evaluation}")
         return [fact for fact in found if fact["type"] == "EvaluationApproved"]

@@ -6,12 +6,12 @@ from typing import Any, Literal
 from pydantic import AwareDatetime, BaseModel, Field
 
 from reglament.client.client import Client
-from reglament.demo.script import said
+from reglament.demo.action_labels import get_action_title
 from shared.texts.languages import Language
 from shared.web.commands import Instant
 
-CLOCK = "/api/demonstration/v1/clock"
-STEPS = {"hour": timedelta(hours=1), "day": timedelta(days=1)}
+CLOCK_PATH = "/api/demonstration/v1/clock"
+CLOCK_STEPS = {"hour": timedelta(hours=1), "day": timedelta(days=1)}
 
 
 class LegalTime(BaseModel):
@@ -34,38 +34,42 @@ class Move(BaseModel):
     by: Literal["hour", "day", "next"]
 
 
-async def coming(operator: Client, language: Language) -> Coming | None:
+async def find_next_milestone(operator: Client, language: Language) -> Coming | None:
     """The sooner of both; None where nothing is under way."""
-    now = datetime.fromisoformat((await operator.get(CLOCK))["now"])
-    found = [one for one in (await _term(operator), await _sitting(operator, now, language)) if one]
-    return min(found, key=lambda one: one.at, default=None)
+    now = datetime.fromisoformat((await operator.get(CLOCK_PATH))["now"])
+    found = [
+        milestone
+        for milestone in (await _find_next_deadline(operator), await _find_next_sitting(operator, now, language))
+        if milestone
+    ]
+    return min(found, key=lambda milestone: milestone.at, default=None)
 
 
-async def _term(operator: Client) -> Coming | None:
+async def _find_next_deadline(operator: Client) -> Coming | None:
     found = await operator.get("/api/notification/v1/terms/next")
     return found and Coming(at=found.pop("due"), **found)
 
 
-async def _sitting(operator: Client, now: datetime, language: Language) -> Coming | None:
+async def _find_next_sitting(operator: Client, now: datetime, language: Language) -> Coming | None:
     sittings = (await operator.get("/api/commission/v1/sittings"))["items"]
     ahead = [s for s in sittings if s["state"] == "scheduled" and datetime.fromisoformat(s["starts_at"]) > now]
     first = min(ahead, key=lambda s: datetime.fromisoformat(s["starts_at"]), default=None)
-    return first and Coming(at=first["starts_at"], title=said("sit", language), sitting=first["id"])
+    return first and Coming(at=first["starts_at"], title=get_action_title("sit", language), sitting=first["id"])
 
 
-async def move(operator: Client, by: Move, language: Language) -> LegalTime:
+async def move_clock(operator: Client, by: Move, language: Language) -> LegalTime:
     """Nothing moves where nothing comes."""
-    now = datetime.fromisoformat((await operator.get(CLOCK))["now"])
-    following = await coming(operator, language) if by.by == "next" else None
-    to = following.at if following else now + STEPS.get(by.by, timedelta())
-    return LegalTime.model_validate(await operator.put(CLOCK, {"now": to.isoformat()}))
+    now = datetime.fromisoformat((await operator.get(CLOCK_PATH))["now"])
+    milestone = await find_next_milestone(operator, language) if by.by == "next" else None
+    target = milestone.at if milestone else now + CLOCK_STEPS.get(by.by, timedelta())
+    return LegalTime.model_validate(await operator.put(CLOCK_PATH, {"now": target.isoformat()}))
 
 
-def head_knows(state: dict[str, Any], now: datetime) -> bool:
+def are_overdue_steps_escalated(state: dict[str, Any], now: datetime) -> bool:
     """Whether a term is over by now, and the head was told of every open step that has such a one."""
 
-    def late(step: dict[str, Any]) -> bool:
+    def is_overdue(step: dict[str, Any]) -> bool:
         return step["overdue"] or any(datetime.fromisoformat(o["due"]) < now for o in step["by_outcome"])
 
-    told = [step["escalated"] for step in state["open"] if late(step)]
-    return bool(told) and all(told)
+    escalated = [step["escalated"] for step in state["open"] if is_overdue(step)]
+    return bool(escalated) and all(escalated)

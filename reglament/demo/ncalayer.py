@@ -10,45 +10,45 @@ from typing import Any
 from asn1crypto import pem
 from fastapi import WebSocket, WebSocketDisconnect
 
-from reglament.demo.authority import DemonstrationAuthority
-from reglament.demo.certificates import Holder
+from reglament.demo.certificate_authority import DemonstrationAuthority
+from reglament.demo.certificates import CertificateHolder
 
-HELLO = {"result": {"version": "1.4"}}
-KNOWN = ("kz.gov.pki.knca.basics", "sign")
+GREETING = {"result": {"version": "1.4"}}
+SUPPORTED_MODULE_AND_METHOD = ("kz.gov.pki.knca.basics", "sign")
 
 
-async def listen(socket: WebSocket, authority: DemonstrationAuthority) -> None:
+async def serve_ncalayer_socket(socket: WebSocket, authority: DemonstrationAuthority) -> None:
     """Until the page goes."""
     await socket.accept()
-    await socket.send_json(HELLO)
+    await socket.send_json(GREETING)
     try:
         while True:
             message = json.loads(await socket.receive_text())
             now = await authority.clock.now()
-            told = await asyncio.to_thread(answer, message, authority, now)
-            await socket.send_text(json.dumps(told, ensure_ascii=False))
+            response = await asyncio.to_thread(handle_message, message, authority, now)
+            await socket.send_text(json.dumps(response, ensure_ascii=False))
     except (WebSocketDisconnect, ValueError, KeyError):  # gone, or no text of JSON
         return
 
 
-def answer(message: Any, authority: DemonstrationAuthority, now: datetime) -> dict[str, Any]:
-    if not isinstance(message, dict) or (message.get("module"), message.get("method")) != KNOWN:
+def handle_message(message: Any, authority: DemonstrationAuthority, now: datetime) -> dict[str, Any]:
+    if not isinstance(message, dict) or (message.get("module"), message.get("method")) != SUPPORTED_MODULE_AND_METHOD:
         return {"status": False, "code": "MODULE_NOT_FOUND", "message": "MODULE_NOT_FOUND", "details": ""}
     try:
-        return {"status": True, "body": {"result": _result(message["args"], authority, now)}}
+        return {"status": True, "body": {"result": _sign_all(message["args"], authority, now)}}
     except (KeyError, TypeError, AttributeError, ValueError):
         return {"status": False, "code": "INVOCATION_ERROR", "message": "INVOCATION_ERROR", "details": ""}
 
 
-def _result(asked: Any, authority: DemonstrationAuthority, now: datetime) -> str | list[str]:
-    whose = asked.get("signerParams", {})
-    holder = authority.holder(whose.get("iin"), whose.get("bin"))
-    data, how = asked["data"], asked.get("signingParams", {})
-    several = data if isinstance(data, list) else [data]
-    signed = [_signed(one, how, holder, now) for one in several]
+def _sign_all(arguments: Any, authority: DemonstrationAuthority, now: datetime) -> str | list[str]:
+    signer = arguments.get("signerParams", {})
+    holder = authority.get_holder(signer.get("iin"), signer.get("bin"))
+    data, signing_params = arguments["data"], arguments.get("signingParams", {})
+    items = data if isinstance(data, list) else [data]
+    signed = [_sign_item(item, signing_params, holder, now) for item in items]
     return signed if isinstance(data, list) else signed[0]
 
 
-def _signed(data: str, how: Mapping[str, Any], holder: Holder, now: datetime) -> str:
-    content = b64decode(data) if how.get("decode") else data.encode()
+def _sign_item(data: str, signing_params: Mapping[str, Any], holder: CertificateHolder, now: datetime) -> str:
+    content = b64decode(data) if signing_params.get("decode") else data.encode()
     return str(pem.armor("CMS", holder.sign(content, now)).decode())

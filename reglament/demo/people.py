@@ -3,12 +3,12 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from shared.identity.number import check_digit
+from shared.identity.number import compute_check_digit
 from shared.identity.roles import Role
 
-PASSWORD = "demonstration-only"  # noqa: S105 - a demonstration installation says it aloud
-EXPERTS = ("expert-1", "expert-2")
-HANDLES = {
+DEMO_PASSWORD = "demonstration-only"  # noqa: S105 - a demonstration installation says it aloud
+EXPERT_HANDLES = ("expert-1", "expert-2")
+HANDLE_BY_ROLE = {
     Role.CHANCELLERY: "clerk",
     Role.EXECUTOR: "executor",
     Role.HEAD: "head",
@@ -18,15 +18,15 @@ HANDLES = {
     Role.INSTITUTE_HEAD: "institute-head",
 }
 """Who acts in a role, where one person does."""
-MEMBERS = ("chair", "deputy", "member-1", "member-2", "member-3")
-BALLOT = ("member-1", "member-2", "member-3", "deputy", "chair")
+MEMBER_HANDLES = ("chair", "deputy", "member-1", "member-2", "member-3")
+VOTING_ORDER = ("member-1", "member-2", "member-3", "deputy", "chair")
 """Who votes in this order: those in favour first, then those against, so that the chair is last."""
-AT_OFFICES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD)
+SETTLEMENT_OFFICE_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD)
 """Who acts in the offices of settlements, which have no bodies; a browser keeps no longer list of roles."""
 
 
 @dataclass(frozen=True, slots=True)
-class Person:
+class DemoUser:
     """Somebody of a demonstration: a handle, a number, a name, and the roles that they hold."""
 
     handle: str
@@ -34,40 +34,42 @@ class Person:
     name: str
     roles: tuple[Role, ...]
 
-    def grants(self, providers: Iterable[str]) -> list[dict[str, str]]:
+    def build_grants(self, providers: Iterable[str]) -> list[dict[str, str]]:
         """Their roles for these providers; applicants and operators belong to none."""
         if self.roles in ((Role.APPLICANT,), (Role.OPERATOR,)):
             return [{"role": role} for role in self.roles]
-        held = [(role, provider) for provider in providers for role in self.roles]
+        pairs = [(role, provider) for provider in providers for role in self.roles]
         return [
-            {"role": role, "provider": provider} for role, provider in held if "/" not in provider or role in AT_OFFICES
+            {"role": role, "provider": provider}
+            for role, provider in pairs
+            if "/" not in provider or role in SETTLEMENT_OFFICE_ROLES
         ]
 
 
-def numbered(first_eleven: str) -> str:
+def make_valid_number(first_eleven: str) -> str:
     """A number with its check digit; the first one at or after these eleven digits that can be issued."""
     digits = int(first_eleven)
-    while (last := check_digit(f"{digits:011d}")) is None:
+    while (last := compute_check_digit(f"{digits:011d}")) is None:
         digits += 1
     return f"{digits:011d}{last}"
 
 
 OFFICIALS = (
-    Person("clerk", numbered("85031545001"), "Асель Төлеген", (Role.CHANCELLERY,)),
-    Person("executor", numbered("80062230002"), "Ерлан Сағатов", (Role.EXECUTOR,)),
-    Person("head", numbered("71110930003"), "Гүлнар Омарова", (Role.HEAD,)),
-    Person("secretary", numbered("89042545004"), "Дина Ким", (Role.SECRETARY,)),
-    Person("chair", numbered("68020130005"), "Болат Есенов", (Role.MEMBER, Role.CHAIR)),
-    Person("deputy", numbered("74071940006"), "Ирина Павлова", (Role.MEMBER, Role.CHAIR)),
-    Person("member-1", numbered("77093030007"), "Нұрлан Әбдіров", (Role.MEMBER,)),
-    Person("member-2", numbered("82051840008"), "Мадина Жұмабек", (Role.MEMBER,)),
-    Person("member-3", numbered("79122830009"), "Сергей Ли", (Role.MEMBER,)),
-    Person("institute-head", numbered("66101840011"), "Серік Жанатов", (Role.INSTITUTE_HEAD,)),
-    Person("expert-1", numbered("81120330012"), "Лаура Бекова", (Role.INSTITUTE_EXPERT,)),
-    Person("expert-2", numbered("76052640013"), "Виктор Цой", (Role.INSTITUTE_EXPERT,)),
-    Person("agency", numbered("84081440010"), "Айгерім Нұрпейіс", (Role.FINANCIAL_AGENCY,)),
+    DemoUser("clerk", make_valid_number("85031545001"), "Асель Төлеген", (Role.CHANCELLERY,)),
+    DemoUser("executor", make_valid_number("80062230002"), "Ерлан Сағатов", (Role.EXECUTOR,)),
+    DemoUser("head", make_valid_number("71110930003"), "Гүлнар Омарова", (Role.HEAD,)),
+    DemoUser("secretary", make_valid_number("89042545004"), "Дина Ким", (Role.SECRETARY,)),
+    DemoUser("chair", make_valid_number("68020130005"), "Болат Есенов", (Role.MEMBER, Role.CHAIR)),
+    DemoUser("deputy", make_valid_number("74071940006"), "Ирина Павлова", (Role.MEMBER, Role.CHAIR)),
+    DemoUser("member-1", make_valid_number("77093030007"), "Нұрлан Әбдіров", (Role.MEMBER,)),
+    DemoUser("member-2", make_valid_number("82051840008"), "Мадина Жұмабек", (Role.MEMBER,)),
+    DemoUser("member-3", make_valid_number("79122830009"), "Сергей Ли", (Role.MEMBER,)),
+    DemoUser("institute-head", make_valid_number("66101840011"), "Серік Жанатов", (Role.INSTITUTE_HEAD,)),
+    DemoUser("expert-1", make_valid_number("81120330012"), "Лаура Бекова", (Role.INSTITUTE_EXPERT,)),
+    DemoUser("expert-2", make_valid_number("76052640013"), "Виктор Цой", (Role.INSTITUTE_EXPERT,)),
+    DemoUser("agency", make_valid_number("84081440010"), "Айгерім Нұрпейіс", (Role.FINANCIAL_AGENCY,)),
 )
-APPLICANT = Person("applicant", numbered("90051440021"), "Алия Серікқызы", (Role.APPLICANT,))
-OPERATOR = Person("operator", numbered("83112230022"), "Тимур Ахметов", (Role.OPERATOR,))
-PEOPLE = {person.handle: person for person in (APPLICANT, *OFFICIALS, OPERATOR)}
+APPLICANT = DemoUser("applicant", make_valid_number("90051440021"), "Алия Серікқызы", (Role.APPLICANT,))
+OPERATOR = DemoUser("operator", make_valid_number("83112230022"), "Тимур Ахметов", (Role.OPERATOR,))
+DEMO_USERS = {person.handle: person for person in (APPLICANT, *OFFICIALS, OPERATOR)}
 """Everybody whose role one can take, by handle."""

@@ -9,15 +9,20 @@ import websockets
 
 from reglament.client.client import Client
 
-NCALAYER = "/api/demonstration/v1/ncalayer"
-HOW = {"decode": True, "encapsulate": False, "digested": False}
+NCALAYER_PATH = "/api/demonstration/v1/ncalayer"
+SIGNING_PARAMS = {"decode": True, "encapsulate": False, "digested": False}
 
 
-async def signature(http: httpx.AsyncClient, text: str, **whose: str) -> str:
+async def request_signature(http: httpx.AsyncClient, text: str, **signer: str) -> str:
     """`whose`: iin, bin, or both."""
-    asked = {"data": b64encode(text.encode()).decode(), "format": "cms", "signingParams": HOW, "signerParams": whose}
-    message = {"module": "kz.gov.pki.knca.basics", "method": "sign", "args": asked}
-    address = str(http.base_url).rstrip("/").replace("http", "ws", 1) + NCALAYER
+    request = {
+        "data": b64encode(text.encode()).decode(),
+        "format": "cms",
+        "signingParams": SIGNING_PARAMS,
+        "signerParams": signer,
+    }
+    message = {"module": "kz.gov.pki.knca.basics", "method": "sign", "args": request}
+    address = str(http.base_url).rstrip("/").replace("http", "ws", 1) + NCALAYER_PATH
     async with websockets.connect(address, proxy=None) as socket:
         await socket.recv()  # its greeting
         await socket.send(json.dumps(message))
@@ -28,13 +33,13 @@ async def log_in(http: httpx.AsyncClient, number: str) -> Client:
     """A person by their IIN."""
     caller = Client(http)
     text = (await caller.session("/challenges"))["text"]
-    signed = await signature(http, text, iin=number)
-    caller.token = (await caller.session("/certificate", text=text, signature=signed, number=number))["token"]
+    signature = await request_signature(http, text, iin=number)
+    caller.token = (await caller.session("/certificate", text=text, signature=signature, number=number))["token"]
     return caller
 
 
-async def signed(caller: Client, number: str, path: str, body: dict[str, Any]) -> dict[str, Any]:
+async def add_signature(caller: Client, number: str, path: str, body: dict[str, Any]) -> dict[str, Any]:
     """A command's body, with a signature of what it says."""
-    asked = await caller.to_sign(path, body)
-    whose = {"iin": number} | ({"bin": asked["bin"]} if "bin" in asked else {})
-    return {**body, "signature": await signature(caller.http, asked["text"], **whose)}
+    request = await caller.to_sign(path, body)
+    signer = {"iin": number} | ({"bin": request["bin"]} if "bin" in request else {})
+    return {**body, "signature": await request_signature(caller.http, request["text"], **signer)}

@@ -6,27 +6,27 @@ from zoneinfo import ZoneInfo
 
 from pydantic import AfterValidator, Field
 
-from shared.procedure.basics import Code, Data
+from shared.procedure.basics import Code, RegulationModel
 from shared.procedure.format import Names
-from shared.procedure.kinds import KINDS
+from shared.procedure.kinds import STEP_KINDS
 
-CHOSEN = {"withdraw": "withdrawn", "decline": "declined", "close": "closed"}
+OUTCOME_BY_OPTIONAL_ACTION = {"withdraw": "withdrawn", "decline": "declined", "close": "closed"}
 """What an applicant or the provider may choose to do besides the steps, and how the case ends by it."""
-ASKED = ("ask-for-corrections", "correct-package")
+CORRECTION_ACTIONS = ("ask-for-corrections", "correct-package")
 """Corrections asked of the applicant, and the answer."""
 OVERDUE = "overdue"
 """Nobody does anything: what is overdue by then has been escalated."""
-ENTERED_LATER = ("check", "draw-protocol", "approve-protocol")
+BACKDATABLE_ACTIONS = ("check", "draw-protocol", "approve-protocol")
 
 
-def _known(do: str) -> str:
-    known = (*KINDS, *CHOSEN, *ASKED, OVERDUE)
+def _validate_action_kind(do: str) -> str:
+    known = (*STEP_KINDS, *OUTCOME_BY_OPTIONAL_ACTION, *CORRECTION_ACTIONS, OVERDUE)
     if do not in known:
         raise ValueError(f"nothing is called {do}; known: {', '.join(known)}")
     return do
 
 
-def _local(at: str) -> str:
+def _validate_local_time(at: str) -> str:
     try:
         moment = datetime.fromisoformat(at)
     except ValueError:
@@ -36,26 +36,26 @@ def _local(at: str) -> str:
     return at
 
 
-Local = Annotated[str, AfterValidator(_local)]
+LocalTime = Annotated[str, AfterValidator(_validate_local_time)]
 """Day and hour in the act's zone, in quotes."""
 
 
-class CaseAct(Data):
+class CaseAct(RegulationModel):
     """One thing that somebody does. `do`: the kind of a step, or withdraw, decline, close, ask-for-corrections,
     correct-package; `overdue` waits until what is overdue has been escalated. `step`: which, where several are of that kind.
     `stated`: when it happened, where it was entered only later. `counter`: where it is registered, if there are several;
     `what`, `count`: what is proposed or given, and how much of it. Instants are in the act's zone."""
 
-    do: Annotated[str, AfterValidator(_known)]
-    at: Local
+    do: Annotated[str, AfterValidator(_validate_action_kind)]
+    at: LocalTime
     step: Code | None = None
-    stated: Local | None = None
-    receipt: Local | None = None
+    stated: LocalTime | None = None
+    receipt: LocalTime | None = None
     outcome: Literal["admitted", "missed", "positive", "negative", "complete", "asked", "granted", "refused"] | None = (
         None
     )
     ground: str | None = None
-    sitting: Local | None = None
+    sitting: LocalTime | None = None
     absent: int = 0
     in_favour: int = 0
     against: int = 0
@@ -65,22 +65,22 @@ class CaseAct(Data):
     count: str | None = None
 
 
-class ExpectedAction(Data):
+class ExpectedAction(RegulationModel):
     code: str
-    started_at: Local
-    due_at: Local
-    completed_at: Local
+    started_at: LocalTime
+    due_at: LocalTime
+    completed_at: LocalTime
 
 
-class ExpectedEscalation(Data):
+class ExpectedEscalation(RegulationModel):
     """An action that was told to the head as overdue, or such a telling withdrawn."""
 
     event: Literal["ActionEscalated", "EscalationWithdrawn"]
     action: str
-    due_at: Local
+    due_at: LocalTime
 
 
-class ExpectedCase(Data):
+class ExpectedCase(RegulationModel):
     """`escalations`: in their order; left out where nobody waited for them."""
 
     outcome: str
@@ -88,7 +88,7 @@ class ExpectedCase(Data):
     escalations: tuple[ExpectedEscalation, ...] = ()
 
 
-class WorkedCase(Data):
+class WorkedCase(RegulationModel):
     """One worked case of a procedure."""
 
     title: Names
@@ -97,5 +97,5 @@ class WorkedCase(Data):
     expect: ExpectedCase
 
 
-def instant(text: str, zone: str) -> datetime:
+def parse_local_time(text: str, zone: str) -> datetime:
     return datetime.fromisoformat(text).replace(tzinfo=ZoneInfo(zone))

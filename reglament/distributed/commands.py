@@ -6,7 +6,7 @@ from typing import Annotated, Any
 
 import typer
 
-from reglament.door.upstreams import PORTAL, Answering
+from reglament.gateway.upstreams import PORTAL, UpstreamName
 from shared.contracts.services import Service
 
 app = typer.Typer(
@@ -19,42 +19,42 @@ app = typer.Typer(
 @app.command("provision")
 def provision() -> None:
     """Make databases and roles, and migrate."""
-    _run(lambda processes: processes.provision)
+    _run_process(lambda processes: processes.provision)
 
 
 @app.command("topics")
 def topics() -> None:
     """Make topics, Kafka users and what they may do."""
-    _run(lambda processes: processes.topics)
+    _run_process(lambda processes: processes.topics)
 
 
 @app.command("api")
-def api(service: Annotated[Answering, typer.Argument(help="Which one.")]) -> None:
+def api(service: Annotated[UpstreamName, typer.Argument(help="Which one.")]) -> None:
     """Answer a service's requests, or show the pages."""
-    _run(lambda processes: processes.portal if service == PORTAL else partial(processes.api, service))
+    _run_process(lambda processes: processes.portal if service == PORTAL else partial(processes.api, service))
 
 
 @app.command("worker")
 def worker(service: Annotated[Service, typer.Argument(help="Which one.")]) -> None:
     """Relay, receive, react and keep the read models of a service."""
-    _run(lambda processes: partial(processes.worker, service))
+    _run_process(lambda processes: partial(processes.worker, service))
 
 
 @app.command("front")
 def front() -> None:
     """One address for all interfaces."""
-    _run(lambda processes: processes.front)
+    _run_process(lambda processes: processes.front)
 
 
-def _run(chosen: Callable[[Any], Any]) -> None:
-    from deploy.needs import ServersUnfit
+def _run_process(select_main: Callable[[Any], Any]) -> None:
+    from deploy.requirements import RequirementsNotMet
     from reglament.distributed import processes
-    from shared.environment import Unset
+    from shared.environment import ConfigurationError
     from shared.procedure.editions import InvalidRegulation
 
     try:
-        processes.run(chosen(processes))
-    except (Unset, ServersUnfit, InvalidRegulation) as error:
+        processes.run(select_main(processes))
+    except (ConfigurationError, RequirementsNotMet, InvalidRegulation) as error:
         typer.echo(str(error), err=True)
         raise typer.Exit(2) from None
     except KeyboardInterrupt:

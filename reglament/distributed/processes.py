@@ -9,146 +9,159 @@ from typing import Any
 import uvloop
 from starlette.types import ASGIApp
 
-from deploy.kafka import needs as kafka
-from deploy.kafka.access import grant
-from deploy.kafka.administering import where_allowed
-from deploy.kafka.agencies import agencies
-from deploy.kafka.retention import keep_for_ever
-from deploy.needs import refuse
-from deploy.postgres.needs import needs
-from reglament.demo.authority import notary_for
-from reglament.door.front import Front
-from reglament.door.origins import open_to_others
-from reglament.door.proxies import Proxies, upstreams
+from deploy.kafka import requirements as kafka
+from deploy.kafka.access import sync_users_and_acls
+from deploy.kafka.admin_client import skip_if_not_permitted
+from deploy.kafka.agencies import load_agencies
+from deploy.kafka.retention import enforce_retention
+from deploy.postgres.requirements import check_postgres_requirements
+from deploy.requirements import enforce_requirements
+from reglament.demo.certificate_authority import build_notary
 from reglament.foreground import stop_on_sigterm
-from reglament.http_server import answering, listening
-from reglament.interpreter import everything_is_loaded
-from reglament.own_app import OWN, own_app
-from reglament.service_apps import BUILD, apps, pages
+from reglament.gateway.cors import add_cors
+from reglament.gateway.proxies import Proxies, read_upstreams
+from reglament.gateway.router import PrefixRouter
+from reglament.http_server import bind_socket, serve_app
+from reglament.interpreter import tune_after_startup
+from reglament.process_app import PROCESS_PATH_PREFIXES, build_process_app
+from reglament.service_apps import NODE_BUILDERS, build_portal_app, build_service_apps
 from reglament.settings import Settings
 from reglament.storage import stores
 from services.intake.main import begin
-from services.portal.main import client
+from services.portal.main import create_http_client
 from shared.calendar.clock import Clock, SystemClock
 from shared.contracts.topics import SERVICES, topics_read_by
-from shared.kernel.bells import ring_between_processes
-from shared.kernel.missing import RestoredBehind
 from shared.kernel.node import Node
-from shared.telemetry.exporting import exporting
+from shared.kernel.store.restore_guard import RestoredBehind
+from shared.kernel.subscriptions.notify import exchange_notifications
+from shared.telemetry.exporting import export_spans
 from shared.telemetry.log import configure_logging, log
-from shared.transport.cluster import PATIENCE, Cluster, create_topics
-from shared.transport.parked import Seal
-from shared.transport.receiver import receive
-from shared.transport.relay import relay
-from shared.web.overload import EXCEPTED
-from shared.web.room import take_all_descriptors
-from shared.web.service_app import probes
+from shared.transport.cluster import CREATE_TOPICS_TIMEOUT_SECONDS, KafkaCluster, create_topics
+from shared.transport.dead_letters import DeadLetterCipher
+from shared.transport.receiver import run_receiver
+from shared.transport.relay import run_relay
+from shared.web.connection_capacity import raise_open_file_limit
+from shared.web.load_shedding import PROBE_PATHS
+from shared.web.service_app import create_probe_app
 
-LOOKS = 10
+MAX_KAFKA_READY_CHECKS = 10
 
 
-def run(work: Callable[[Settings], Coroutine[Any, Any, None]]) -> None:
+def run(main: Callable[[Settings], Coroutine[Any, Any, None]]) -> None:
     """Do the work of a process until it is done or told to stop. Raises Unset."""
     configure_logging()
     stop_on_sigterm()
-    take_all_descriptors()
-    settings = Settings.of()
-    with exporting(settings.otel_exporter_otlp_endpoint), asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
-        runner.run(work(settings))
+    raise_open_file_limit()
+    settings = Settings.from_environment()
+    with (
+        export_spans(settings.otel_exporter_otlp_endpoint),
+        asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner,
+    ):
+        runner.run(main(settings))
 
 
 async def provision(settings: Settings) -> None:
     """Databases, roles, migrations: once before everything else, and again with every release. Raises ServersUnfit."""
-    refuse(await needs(settings, stores.DATABASES))
+    enforce_requirements(await check_postgres_requirements(settings, stores.DATABASES))
     roles = [*SERVICES, "demonstration"]
-    passwords = {role: settings.secret_of(f"postgres-{role}") for role in roles}
-    await stores.prepare(settings, settings.demo, passwords)
+    passwords = {role: settings.require_secret(f"postgres-{role}") for role in roles}
+    await stores.prepare_databases(settings, settings.demo, passwords)
     log("provisioned")
 
 
 async def topics(settings: Settings) -> None:
     """Topics, and who may write and read them: what this administrator may make is made. Raises ServersUnfit."""
-    admin, granted = settings.cluster("admin"), agencies()
-    passwords = {user: settings.secret_of(f"kafka-{user}") for user in (*SERVICES, *granted)}
-    refuse([await kafka.reached(admin, PATIENCE)])
-    with where_allowed("topics"):
+    admin, granted = settings.kafka_cluster("admin"), load_agencies()
+    passwords = {user: settings.require_secret(f"kafka-{user}") for user in (*SERVICES, *granted)}
+    enforce_requirements([await kafka.check_connection(admin, CREATE_TOPICS_TIMEOUT_SECONDS)])
+    with skip_if_not_permitted("topics"):
         await create_topics(admin, replication=settings.kafka_replication)
-    with where_allowed("retention"):
-        await keep_for_ever(admin)
-    with where_allowed("grants"):
-        await grant(admin, passwords, granted)
-    await _must_be_ready(admin, {service: settings.cluster(service) for service in SERVICES})
+    with skip_if_not_permitted("retention"):
+        await enforce_retention(admin)
+    with skip_if_not_permitted("grants"):
+        await sync_users_and_acls(admin, passwords, granted)
+    await _wait_for_kafka_grants(admin, {service: settings.kafka_cluster(service) for service in SERVICES})
     log("topics-granted")
 
 
-async def _must_be_ready(admin: Cluster, services: dict[str, Cluster]) -> None:
+async def _wait_for_kafka_grants(admin: KafkaCluster, services: dict[str, KafkaCluster]) -> None:
     """Brokers learn of new grants one after the other. Raises ServersUnfit."""
-    found = await kafka.needs(admin, services)
-    for _ in range(LOOKS):
+    found = await kafka.check_kafka_requirements(admin, services)
+    for _ in range(MAX_KAFKA_READY_CHECKS):
         if all(need.met or not need.to_start for need in found):
             break
         await asyncio.sleep(0.3)
-        found = await kafka.needs(admin, services)
-    refuse(found)
+        found = await kafka.check_kafka_requirements(admin, services)
+    enforce_requirements(found)
 
 
-async def api(service: str, settings: Settings) -> None:
+async def run_api(service: str, settings: Settings) -> None:
     """Answer requests of one service; its worker does the rest."""
-    async with _node(service, settings) as node:
-        node.run({"bells": partial(ring_between_processes, node.log)})
-        answering = apps(node, settings, notary_for(node.clock, settings.secret))
-        await _answer(settings, Front(answering, own_app(node.clock, settings, partial(hindrances, node))))
+    async with _open_node(service, settings) as node:
+        node.start_loops({"bells": partial(exchange_notifications, node.store)})
+        answering = build_service_apps(node, settings, build_notary(node.clock, settings.secret))
+        await _serve_http(
+            settings,
+            PrefixRouter(answering, build_process_app(node.clock, settings, partial(find_readiness_problems, node))),
+        )
 
 
-async def worker(service: str, settings: Settings) -> None:
+async def run_worker(service: str, settings: Settings) -> None:
     """Everything of one service but its interfaces: relay, receiver, reactions, read models."""
-    async with _node(service, settings) as node:
-        cluster = settings.cluster(service)
-        node.loops["bells"] = partial(ring_between_processes, node.log)
-        node.loops["relay"] = partial(relay, node.log, cluster)
+    async with _open_node(service, settings) as node:
+        cluster = settings.kafka_cluster(service)
+        node.loops["bells"] = partial(exchange_notifications, node.store)
+        node.loops["relay"] = partial(run_relay, node.store, cluster)
         if topics_read_by(service):
-            node.loops["receiver"] = partial(receive, node.log, cluster, Seal(settings.secret))
+            node.loops["receiver"] = partial(run_receiver, node.store, cluster, DeadLetterCipher(settings.secret))
         await node.start()
         if service == "intake":
-            await begin(node, settings.secret, notary_for(node.clock, settings.secret))
-        await _answer(settings, own_app(SystemClock(), settings, partial(hindrances, node)))
+            await begin(node, settings.secret, build_notary(node.clock, settings.secret))
+        await _serve_http(settings, build_process_app(SystemClock(), settings, partial(find_readiness_problems, node)))
 
 
-async def front(settings: Settings) -> None:
+async def run_gateway(settings: Settings) -> None:
     """The front door: one address for all interfaces, and a demonstration's legal clock."""
-    async with _clock(settings) as clock, Proxies(upstreams()) as proxy:
-        operator = partial(settings.secret_of, "demonstration-operator")
-        own = dict.fromkeys(OWN, own_app(clock, settings, proxy.readiness, operator))
-        await _answer(settings, Front(open_to_others({**proxy.apps, **own}), proxy.pages))
+    async with _open_clock(settings) as clock, Proxies(read_upstreams()) as proxy:
+        operator = partial(settings.require_secret, "demonstration-operator")
+        own = dict.fromkeys(PROCESS_PATH_PREFIXES, build_process_app(clock, settings, proxy.readiness, operator))
+        await _serve_http(settings, PrefixRouter(add_cors({**proxy.apps, **own}), proxy.pages))
 
 
-async def portal(settings: Settings) -> None:
+async def run_portal(settings: Settings) -> None:
     """The pages, which ask the interfaces through the front door as any other program."""
-    async with client(settings.portal_interface) as http:
-        answering = pages(http, settings.secret_of("portal-secret"))
-        await _answer(settings, Front(dict.fromkeys(EXCEPTED, probes()), answering))
+    async with create_http_client(settings.portal_interface) as http:
+        answering = build_portal_app(http, settings.require_secret("portal-secret"))
+        await _serve_http(settings, PrefixRouter(dict.fromkeys(PROBE_PATHS, create_probe_app()), answering))
 
 
-async def hindrances(node: Node) -> dict[str, str]:
+async def find_readiness_problems(node: Node) -> dict[str, str]:
     """Why this process shouldn't be asked anything. A service that stands still, since it was restored behind its
     neighbours, has to be asked what it lacks; its own /ready tells of it."""
-    return {what: why for what, why in (await node.readiness()).items() if why != RestoredBehind.__name__}
+    return {
+        component: reason
+        for component, reason in (await node.check_readiness()).items()
+        if reason != RestoredBehind.__name__
+    }
 
 
 @asynccontextmanager
-async def _node(service: str, settings: Settings) -> AsyncIterator[Node]:
-    async with AsyncExitStack() as closing:
-        clock = await closing.enter_async_context(_clock(settings))
-        opened, vault = await stores.open_log(settings, service), await stores.open_vault(settings, service)
-        closing.push_async_callback(opened.close)
-        closing.push_async_callback(vault.close)
-        node = BUILD[service](opened, vault, clock)
-        closing.push_async_callback(node.stop)
+async def _open_node(service: str, settings: Settings) -> AsyncIterator[Node]:
+    async with AsyncExitStack() as exit_stack:
+        clock = await exit_stack.enter_async_context(_open_clock(settings))
+        event_store, vault = (
+            await stores.open_event_store(settings, service),
+            await stores.open_vault(settings, service),
+        )
+        exit_stack.push_async_callback(event_store.close)
+        exit_stack.push_async_callback(vault.close)
+        node = NODE_BUILDERS[service](event_store, vault, clock)
+        exit_stack.push_async_callback(node.stop)
         yield node
 
 
 @asynccontextmanager
-async def _clock(settings: Settings) -> AsyncIterator[Clock]:
+async def _open_clock(settings: Settings) -> AsyncIterator[Clock]:
     if not settings.demo:
         yield SystemClock()
         return
@@ -159,8 +172,8 @@ async def _clock(settings: Settings) -> AsyncIterator[Clock]:
         await clock.pool.close()
 
 
-async def _answer(settings: Settings, app: ASGIApp) -> None:
-    everything_is_loaded()
-    with listening(*settings.address) as listener:
-        async with answering(app, listener) as server:
+async def _serve_http(settings: Settings, app: ASGIApp) -> None:
+    tune_after_startup()
+    with bind_socket(*settings.address) as listener:
+        async with serve_app(app, listener) as server:
             await server

@@ -12,86 +12,88 @@ from typing import Literal
 
 import uvloop
 
-from deploy.child import StartFailed
+from deploy.child import ServerStartFailed
 from deploy.kafka.broker import Broker
 from deploy.postgres.embedded import AlreadyRunning, EmbeddedPostgres
-from reglament.embedded.system import Embedded
-from reglament.foreground import hear_no_more, listening_on, stop_on_sigterm
-from reglament.http_server import answering
-from reglament.interpreter import everything_is_loaded
+from reglament.embedded.system import EmbeddedSystem
+from reglament.foreground import bind_port, ignore_stop_signals, stop_on_sigterm
+from reglament.http_server import serve_app
+from reglament.interpreter import tune_after_startup
 from reglament.storage.home import Home
-from reglament.storage.log_files import LogFiles
-from shared.telemetry.exporting import exporting
+from reglament.storage.log_files import LogRotator
+from shared.telemetry.exporting import export_spans
 from shared.telemetry.log import configure_logging, log
-from shared.transport.cluster import Cluster
-from shared.web.room import take_all_descriptors
+from shared.transport.cluster import KafkaCluster
+from shared.web.connection_capacity import raise_open_file_limit
 
 Mode = Literal["embedded", "kafka"]
-REVIVE = 0.2
-Work = Callable[[str], Awaitable[None]]
+SERVER_CHECK_INTERVAL_SECONDS = 0.2
+ServingTask = Callable[[str], Awaitable[None]]
 """What is done while the installation serves at this address; when it returns the installation stops."""
 
 
-def serve(home: Home, mode: Mode, port: int, work: Work, *, thrown_away: bool = False) -> None:
+def serve(home: Home, mode: Mode, port: int, work: ServingTask, *, is_temporary: bool = False) -> None:
     """Start everything, do the work, stop everything. To be called from the main thread. `thrown_away`: the home, after this.
 
     Raises AlreadyRunning, NoPort, KafkaUnavailable (no Kafka to be had), StartFailed.
     """
     configure_logging(stream=(home.path / "reglament.log").open("a", buffering=1))
     stop_on_sigterm()
-    take_all_descriptors()
+    raise_open_file_limit()
     postgres = EmbeddedPostgres(home.path)
-    if owner := postgres.served_by:
+    if owner := postgres.owner_pid:
         raise AlreadyRunning(home.path, owner)
-    with listening_on(port) as listener, ExitStack() as servers:
+    with bind_port(port) as listener, ExitStack() as servers:
         servers.enter_context(postgres)
-        if thrown_away:
-            servers.callback(postgres.abandon)
-        given = os.environ.get("KAFKA_BOOTSTRAP") if mode == "kafka" else None
-        broker = servers.enter_context(Broker(home.path / "kafka")) if mode == "kafka" and not given else None
-        bootstrap = broker.bootstrap if broker else given
-        system = Embedded(home, postgres, Cluster(bootstrap) if bootstrap else None)
-        servers.enter_context(exporting(os.environ.get("OTEL_EXPORTER_OTLP_ENDPOINT")))
+        if is_temporary:
+            servers.callback(postgres.stop_immediately)
+        external_bootstrap = os.environ.get("KAFKA_BOOTSTRAP") if mode == "kafka" else None
+        broker = (
+            servers.enter_context(Broker(home.path / "kafka")) if mode == "kafka" and not external_bootstrap else None
+        )
+        bootstrap = broker.bootstrap if broker else external_bootstrap
+        system = EmbeddedSystem(home, postgres, KafkaCluster(bootstrap) if bootstrap else None)
+        servers.enter_context(export_spans(os.environ.get("OTEL_EXPORTER_OTLP_ENDPOINT")))
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
             runner.run(_serve(system, listener, work, [postgres, broker] if broker else [postgres]))
 
 
 async def _serve(
-    system: Embedded, listener: socket.socket, work: Work, servers: Sequence[EmbeddedPostgres | Broker]
+    system: EmbeddedSystem, listener: socket.socket, work: ServingTask, servers: Sequence[EmbeddedPostgres | Broker]
 ) -> None:
     url = f"http://127.0.0.1:{listener.getsockname()[1]}"
-    reviving = asyncio.ensure_future(_look_after(servers, LogFiles(system.home.path)))
+    watchdog = asyncio.ensure_future(_restart_dead_servers(servers, LogRotator(system.home.path)))
     try:
         app = await system.start()
-        everything_is_loaded()
-        async with answering(app, listener) as server:
-            system.home.note_serving(url)
-            working = asyncio.ensure_future(work(url))
-            await asyncio.wait({working, server, reviving}, return_when=asyncio.FIRST_COMPLETED)
-            for task in (working, reviving):
+        tune_after_startup()
+        async with serve_app(app, listener) as server:
+            system.home.record_serving(url)
+            work_task = asyncio.ensure_future(work(url))
+            await asyncio.wait({work_task, server, watchdog}, return_when=asyncio.FIRST_COMPLETED)
+            for task in (work_task, watchdog):
                 if task.done():
                     await task
-            working.cancel()
+            work_task.cancel()
     except asyncio.CancelledError:
         sys.stderr.write("\nStopping …\n")
         raise
     finally:
-        hear_no_more()
-        reviving.cancel()
-        system.home.note_stopped()
+        ignore_stop_signals()
+        watchdog.cancel()
+        system.home.record_stopped()
         await system.stop()
 
 
-async def _look_after(servers: Sequence[EmbeddedPostgres | Broker], logs: LogFiles) -> None:
+async def _restart_dead_servers(servers: Sequence[EmbeddedPostgres | Broker], logs: LogRotator) -> None:
     """Start again what has died, in the main thread as it must be: the loop stands still for about a second."""
     while True:
-        await asyncio.sleep(REVIVE)
-        logs.bound(time.monotonic())
+        await asyncio.sleep(SERVER_CHECK_INTERVAL_SECONDS)
+        logs.rotate_if_due(time.monotonic())
         for server in servers:
             if not server.is_running:
                 log("server-died", server=type(server).__name__)
                 server.stop()
                 with contextlib.suppress(
-                    AlreadyRunning, StartFailed
+                    AlreadyRunning, ServerStartFailed
                 ):  # its last process isn't gone yet, or its disk is full
                     server.start()

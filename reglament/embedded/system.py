@@ -11,98 +11,107 @@ from starlette.types import ASGIApp
 
 from deploy.kafka.jars import KafkaUnavailable
 from deploy.postgres.embedded import EmbeddedPostgres
-from reglament.demo.authority import notary_for
-from reglament.door.front import Front
-from reglament.door.origins import open_to_others
-from reglament.own_app import OWN, own_app
-from reglament.service_apps import BUILD, apps, pages
+from reglament.demo.certificate_authority import build_notary
+from reglament.gateway.cors import add_cors
+from reglament.gateway.router import PrefixRouter
+from reglament.process_app import PROCESS_PATH_PREFIXES, build_process_app
+from reglament.service_apps import NODE_BUILDERS, build_portal_app, build_service_apps
 from reglament.storage import stores
 from reglament.storage.home import Home
 from services.intake.main import begin
 from services.portal import main as portal
 from shared.calendar.clock import Clock, SystemClock
 from shared.contracts.topics import READERS, SERVICES, topics_read_by
-from shared.eds.notary import Notary
+from shared.eds.notary import SignatureVerifier
 from shared.kernel.node import Node
-from shared.transport.cluster import Cluster, create_topics
-from shared.transport.copying import copying, watermarks
-from shared.transport.parked import Seal
-from shared.transport.receiver import receive
-from shared.transport.relay import relay
+from shared.transport.cluster import KafkaCluster, create_topics
+from shared.transport.copying import copy_events_forever, copy_watermarks_forever
+from shared.transport.dead_letters import DeadLetterCipher
+from shared.transport.receiver import run_receiver
+from shared.transport.relay import run_relay
 
-CLOSING = 3.0
+CLOSE_TIMEOUT_SECONDS = 3.0
 """Seconds for a store to let go."""
 
 
 @dataclass
-class Embedded:
+class EmbeddedSystem:
     """The running system. `cluster`: the Kafka between the services; None copies log to log."""
 
     home: Home
     postgres: EmbeddedPostgres
-    cluster: Cluster | None = None
+    cluster: KafkaCluster | None = None
     nodes: dict[str, Node] = field(default_factory=dict)
-    _closing: list[Callable[[], Awaitable[object]]] = field(default_factory=list)
+    _close_callbacks: list[Callable[[], Awaitable[object]]] = field(default_factory=list)
 
     async def start(self) -> ASGIApp:
         """Prepare the stores, start every loop, and return the app that serves all interfaces and the pages."""
-        await stores.prepare(self.postgres, self.home.demonstration)
-        clock = await self._clock()
+        await stores.prepare_databases(self.postgres, self.home.demonstration)
+        clock = await self._open_clock()
         for service in SERVICES:
-            self.nodes[service] = await self._node(service, clock)
-        await self._connect()
+            self.nodes[service] = await self._build_node(service, clock)
+        await self._connect_services()
         for node in self.nodes.values():
             await node.start()
-        notary = notary_for(clock, self.home.secret)
+        notary = build_notary(clock, self.home.secret)
         await begin(self.nodes["intake"], self.home.secret, notary)
-        return self._front(clock, notary)
+        return self._build_gateway(clock, notary)
 
     async def stop(self) -> None:
         for node in self.nodes.values():
             await node.stop()
-        for close in self._closing:
+        for close in self._close_callbacks:
             with suppress(TimeoutError):  # of a pool whose connection nobody gives back
-                async with asyncio.timeout(CLOSING):
+                async with asyncio.timeout(CLOSE_TIMEOUT_SECONDS):
                     await close()
 
     async def readiness(self) -> dict[str, str]:
         """What isn't well, as `service.what`."""
-        states = {name: await node.readiness() for name, node in self.nodes.items()}
-        return {f"{name}.{what}": why for name, failing in states.items() for what, why in failing.items()}
+        states = {name: await node.check_readiness() for name, node in self.nodes.items()}
+        return {f"{name}.{check}": reason for name, failing in states.items() for check, reason in failing.items()}
 
-    async def _clock(self) -> Clock:
+    async def _open_clock(self) -> Clock:
         if not self.home.demonstration:
             return SystemClock()
         clock = await stores.open_clock(self.postgres)
-        self._closing.append(clock.pool.close)
+        self._close_callbacks.append(clock.pool.close)
         return clock
 
-    async def _node(self, service: str, clock: Clock) -> Node:
-        log, vault = await stores.open_log(self.postgres, service), await stores.open_vault(self.postgres, service)
-        self._closing += [log.close, vault.close]
-        return BUILD[service](log, vault, clock)
+    async def _build_node(self, service: str, clock: Clock) -> Node:
+        store, vault = (
+            await stores.open_event_store(self.postgres, service),
+            await stores.open_vault(self.postgres, service),
+        )
+        self._close_callbacks += [store.close, vault.close]
+        return NODE_BUILDERS[service](store, vault, clock)
 
-    async def _connect(self) -> None:
+    async def _connect_services(self) -> None:
         """The one difference between the two ways: who copies facts from log to log."""
-        seal = Seal(self.home.secret)
+        seal = DeadLetterCipher(self.home.secret)
         if self.cluster is None:
             for source, reader in [(s, r) for s in SERVICES for r in READERS[s]]:
-                logs = self.nodes[source].log, self.nodes[reader].log
-                self.nodes[reader].loops[f"copy:{source}"] = partial(copying, *logs, seal)
-                self.nodes[reader].loops[f"watermark:{source}"] = partial(watermarks, *logs)
+                event_stores = self.nodes[source].store, self.nodes[reader].store
+                self.nodes[reader].loops[f"copy:{source}"] = partial(copy_events_forever, *event_stores, seal)
+                self.nodes[reader].loops[f"watermark:{source}"] = partial(copy_watermarks_forever, *event_stores)
             return
         try:
             await create_topics(self.cluster)
         except KafkaError as error:
             raise KafkaUnavailable(f"Kafka at {self.cluster.bootstrap} doesn't get ready: {error}") from None
         for service, node in self.nodes.items():
-            node.loops["relay"] = partial(relay, node.log, self.cluster)
+            node.loops["relay"] = partial(run_relay, node.store, self.cluster)
             if topics_read_by(service):
-                node.loops["receiver"] = partial(receive, node.log, self.cluster, seal)
+                node.loops["receiver"] = partial(run_receiver, node.store, self.cluster, seal)
 
-    def _front(self, clock: Clock, notary: Notary) -> ASGIApp:
-        answering = {path: app for node in self.nodes.values() for path, app in apps(node, self.home, notary).items()}
-        own = dict.fromkeys(OWN, own_app(clock, self.home, self.readiness, self.home.operator_token))
-        http = portal.client()
-        self._closing.append(http.aclose)
-        return Front(open_to_others({**answering, **own}), pages(http, self.home.portal_secret))
+    def _build_gateway(self, clock: Clock, notary: SignatureVerifier) -> ASGIApp:
+        api_apps = {
+            path: app
+            for node in self.nodes.values()
+            for path, app in build_service_apps(node, self.home, notary).items()
+        }
+        own = dict.fromkeys(
+            PROCESS_PATH_PREFIXES, build_process_app(clock, self.home, self.readiness, self.home.operator_token)
+        )
+        http = portal.create_http_client()
+        self._close_callbacks.append(http.aclose)
+        return PrefixRouter(add_cors({**api_apps, **own}), build_portal_app(http, self.home.portal_secret))

@@ -11,9 +11,11 @@ import typer
 
 from reglament.output import AsJson
 
-Folder = Annotated[Path | None, typer.Argument(help="An act's folder, or one of acts; all at hand, if left out.")]
-Language = Annotated[str, typer.Option(help="kk, ru or en")]
-Code = Annotated[str, typer.Argument(help="act/procedure, or the path of its file")]
+FolderArgument = Annotated[
+    Path | None, typer.Argument(help="An act's folder, or one of acts; all at hand, if left out.")
+]
+LanguageOption = Annotated[str, typer.Option(help="kk, ru or en")]
+ProcedureArgument = Annotated[str, typer.Argument(help="act/procedure, or the path of its file")]
 
 app = typer.Typer(no_args_is_help=True)
 procedures = typer.Typer(no_args_is_help=True, help="The procedures at hand.")
@@ -38,20 +40,20 @@ def due(
             "Type JSON lines with zone, from and term; Ctrl-D ends. `reglament due --help` tells more.", err=True
         )
     questions = (
-        lines.from_arguments(moment, term, zone, provider) if moment is not None else lines.from_lines(sys.stdin)
+        lines.parse_arguments(moment, term, zone, provider) if moment is not None else lines.parse_lines(sys.stdin)
     )
     failed = False
     for number, question in enumerate(questions, 1):
-        told = lines.answer_or_error(number, question, lang)
-        failed |= "error" in told
-        typer.echo(lines.shown(told, as_json), err="error" in told and not as_json)
+        result = lines.answer_question(number, question, lang)
+        failed |= "error" in result
+        typer.echo(lines.format_result(result, as_json), err="error" in result and not as_json)
     if failed:
         raise typer.Exit(2)
 
 
 @app.command()
 def lint(
-    folder: Folder = None,
+    folder: FolderArgument = None,
     covering: Annotated[
         bool, typer.Option("--coverage", help="Which facts stand at which sub-item, both ways.")
     ] = False,
@@ -74,7 +76,7 @@ def score_sheet(
     change: Annotated[
         Path | None, typer.Option("--if", metavar="CHANGE.json", help='What would change: {"organisation", "fact"}.')
     ] = None,
-    lang: Language = "en",
+    lang: LanguageOption = "en",
     as_json: AsJson = False,
 ) -> None:
     """The evaluation sheet that follows from the facts, and why.
@@ -91,24 +93,24 @@ def list_procedures(as_json: AsJson = False) -> None:
     """Every procedure at hand, with the interval in which its act is in force."""
     from reglament.law.procedures import run
 
-    run.list_all(as_json)
+    run.print_procedure_list(as_json)
 
 
 @procedures.command("show")
 def show_procedure(
-    code: Code,
-    lang: Language = "en",
+    code: ProcedureArgument,
+    lang: LanguageOption = "en",
     as_json: AsJson = False,
 ) -> None:
     """One procedure: actions, terms, paragraphs, the portal, contradictions with the reading in use and why."""
     from reglament.law.procedures import run
 
-    run.show_one(code, lang, as_json)
+    run.print_procedure(code, lang, as_json)
 
 
 @procedures.command("diff")
-def diff_procedures(old: Code, new: Code, as_json: AsJson = False) -> None:
+def diff_procedures(old: ProcedureArgument, new: ProcedureArgument, as_json: AsJson = False) -> None:
     """What changed from one edition to another, in words, and for whom."""
     from reglament.law.procedures import run
 
-    run.diff(old, new, as_json)
+    run.print_diff(old, new, as_json)

@@ -18,8 +18,8 @@ from shared.texts.texts import problem_text
 
 M = TypeVar("M", bound=BaseModel)
 T = TypeVar("T")
-INVALID = 2
-HINTS = {
+EXIT_INVALID_INPUT = 2
+HINT_BY_ERROR_TYPE = {
     "extra_forbidden": ": the format doesn't know this word; correct its spelling or take it out",
     "missing": ": add it here",
     "union_tag_not_found": ": say which fact it is, in the field fact",
@@ -27,37 +27,37 @@ HINTS = {
 }
 
 
-class Unknown(Exception):
+class InvalidArgument(Exception):
     """No file, no procedure at hand or no language has this name."""
 
 
-def valid(read: Callable[[], T], as_json: bool) -> T:
+def load_or_exit(load: Callable[[], T], as_json: bool) -> T:
     """What was read; data that can't be say so with file, line and how to mend them, and the command ends with 2."""
     try:
-        return read()
-    except InvalidRegulation as bad:
-        errors = [shown(error) for error in bad.errors]
-        told = [str(e) for e in bad.errors]
-    except Unknown as error:
-        errors, told = [{"file": None, "line": None, "where": "", "what": str(error)}], [str(error)]
+        return load()
+    except InvalidRegulation as invalid:
+        errors = [fault_to_json(error) for error in invalid.errors]
+        messages = [str(e) for e in invalid.errors]
+    except InvalidArgument as error:
+        errors, messages = [{"file": None, "line": None, "where": "", "what": str(error)}], [str(error)]
     if as_json:
         print_json({"errors": errors})
     else:
-        typer.echo("\n".join(told), err=True)
-    raise typer.Exit(INVALID)
+        typer.echo("\n".join(messages), err=True)
+    raise typer.Exit(EXIT_INVALID_INPUT)
 
 
-def shown(fault: FileFault) -> dict[str, Any]:
+def fault_to_json(fault: FileFault) -> dict[str, Any]:
     """For programs."""
-    return {"file": str(fault.path), "line": fault.line, "where": fault.where, "what": fault.what}
+    return {"file": str(fault.path), "line": fault.line, "where": fault.key_path, "what": fault.message}
 
 
-def language_named(code: str) -> Language:
+def parse_language(code: str) -> Language:
     """Raises Unknown."""
-    found = next((known for known in LANGUAGES if known == code), None)
-    if found is None:
-        raise Unknown(f"there is no language {code}; there are: {', '.join(LANGUAGES)}")
-    return found
+    language = next((known for known in LANGUAGES if known == code), None)
+    if language is None:
+        raise InvalidArgument(f"there is no language {code}; there are: {', '.join(LANGUAGES)}")
+    return language
 
 
 def read_json(path: Path, model: type[M]) -> M:
@@ -65,22 +65,24 @@ def read_json(path: Path, model: type[M]) -> M:
     try:
         return model.model_validate_json(path.read_bytes().removeprefix(BOM_UTF8))
     except ValidationError as error:
-        found = [FileFault(path, None, ".".join(map(str, e["loc"])), _what(e)) for e in error.errors()]
-        raise InvalidRegulation(found) from None
+        faults = [
+            FileFault(path, None, ".".join(map(str, e["loc"])), _describe_validation_error(e)) for e in error.errors()
+        ]
+        raise InvalidRegulation(faults) from None
     except OSError as error:
         raise InvalidRegulation([FileFault(path, None, "", f"{error.strerror}: give the path of a file")]) from None
 
 
-def refuse(path: Path, faults: Iterable[Fault]) -> None:
+def raise_on_faults(path: Path, found_faults: Iterable[Fault]) -> None:
     """Raises InvalidRegulation for what is wrong beyond the format."""
-    found = [FileFault(path, None, ".".join(map(str, fault.loc)), fault.what) for fault in faults]
-    if found:
-        raise InvalidRegulation(found)
+    faults = [FileFault(path, None, ".".join(map(str, fault.loc)), fault.message) for fault in found_faults]
+    if faults:
+        raise InvalidRegulation(faults)
 
 
-def _what(error: ErrorDetails) -> str:
-    refused = error.get("ctx", {}).get("error")
-    if isinstance(refused, Refused):
-        told = problem_text(refused.code(), "en", refused.params)
-        return f"{told.title}. {told.fix}"
-    return error["msg"].removeprefix("Value error, ") + HINTS.get(error["type"], "")
+def _describe_validation_error(error: ErrorDetails) -> str:
+    cause = error.get("ctx", {}).get("error")
+    if isinstance(cause, Refused):
+        text = problem_text(cause.code(), "en", cause.params)
+        return f"{text.title}. {text.fix}"
+    return error["msg"].removeprefix("Value error, ") + HINT_BY_ERROR_TYPE.get(error["type"], "")

@@ -5,40 +5,42 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from reglament.law.input import Unknown, valid
-from reglament.law.procedures.find import edition
+from reglament.law.input import InvalidArgument, load_or_exit
+from reglament.law.procedures.find import find_edition
 from services.intake.act.commands import TakeOver
-from services.intake.act.taking_over import take_over
-from shared.papers.templates import folder_of
-from shared.procedure.errors_in_words import told
-from shared.texts.yaml_places import Loc
+from services.intake.act.regional_copy import write_regional_copy
+from shared.documents.templates import find_act_folder
+from shared.procedure.validation_messages import describe_errors
+from shared.texts.strict_yaml import KeyPath
 
 
-def write(folder: Path, source: str, **given: Any) -> None:
+def write_new_act(folder: Path, source: str, **answers: Any) -> None:
     """`source`: the code of a procedure at hand; `given`: what the region answered. What can't be says so, and the command
     ends with 2."""
-    valid(lambda: _write(folder, source, given), as_json=False)
+    load_or_exit(lambda: _copy_act(folder, source, answers), as_json=False)
 
 
-def _write(folder: Path, source: str, given: dict[str, Any]) -> None:
+def _copy_act(folder: Path, source: str, answers: dict[str, Any]) -> None:
     if folder.exists():
-        raise Unknown(f"{folder} is there already; name a new one")
-    act, _, procedure = edition(source).code.partition("/")
-    home = folder_of(act)
-    assert home
+        raise InvalidArgument(f"{folder} is there already; name a new one")
+    act, _, procedure = find_edition(source).code.partition("/")
+    source_folder = find_act_folder(act)
+    assert source_folder
     try:
-        own = TakeOver(code=folder.resolve().name, **given)
+        takeover = TakeOver(code=folder.resolve().name, **answers)
     except ValidationError as error:
-        raise Unknown("\n".join(f"{_called(loc)}: {what}" for loc, what in told(error))) from None
-    for other in own.also:
-        edition(f"{act}/{other}")  # says which there are
-    if own.units and not edition(source).act.units:
-        raise Unknown(f"{source} knows no settlements; leave --unit out")
+        raise InvalidArgument(
+            "\n".join(f"{_describe_field(loc)}: {message}" for loc, message in describe_errors(error))
+        ) from None
+    for other in takeover.also:
+        find_edition(f"{act}/{other}")  # says which there are
+    if takeover.units and not find_edition(source).act.units:
+        raise InvalidArgument(f"{source} knows no settlements; leave --unit out")
     try:
-        take_over(home, procedure, own, folder)
+        write_regional_copy(source_folder, procedure, takeover, folder)
     except OSError as error:
-        raise Unknown(f"{folder} can't be written: {error.strerror}") from None
+        raise InvalidArgument(f"{folder} can't be written: {error.strerror}") from None
 
 
-def _called(loc: Loc) -> str:
+def _describe_field(loc: KeyPath) -> str:
     return "the folder's name, which is the act's code" if tuple(loc) == ("code",) else ".".join(map(str, loc))

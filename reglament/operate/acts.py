@@ -9,32 +9,32 @@ from typing import Annotated, Any
 
 import typer
 
-from reglament.operate.rest import ask
-from reglament.output import AsJson, say
+from reglament.operate.rest import call_api
+from reglament.output import AsJson, print_result
 
-ACTS = "/api/intake/v1/acts"
-DAYS = ["%Y-%m-%d", "%d.%m.%Y"]
-ZONE = "Asia/Almaty"
-WRITTEN = """Written in {folder}. `reglament lint {folder}` says what is still to be decided.
+ACTS_PATH = "/api/intake/v1/acts"
+DATE_FORMATS = ["%Y-%m-%d", "%d.%m.%Y"]
+DEFAULT_ZONE = "Asia/Almaty"
+NEXT_STEPS_MESSAGE = """Written in {folder}. `reglament lint {folder}` says what is still to be decided.
 Then publish it: on the page /acts as a ZIP archive, or with `reglament act publish {folder}`."""
 
 
-def _like(pattern: str, says: str) -> Callable[[str], str]:
-    def read(value: str) -> str:
+def _make_pattern_parser(pattern: str, error_message: str) -> Callable[[str], str]:
+    def parse(value: str) -> str:
         if re.fullmatch(pattern, value.strip()) is None:
-            raise typer.BadParameter(says)
+            raise typer.BadParameter(error_message)
         return value.strip()
 
-    return read
+    return parse
 
 
-PREFIX = _like("[A-Z]{2,6}", "write two to six capital Latin letters, such as ABA")
-SAID = _like(r".*\S.*", "write a text here")
+PREFIX_PARSER = _make_pattern_parser("[A-Z]{2,6}", "write two to six capital Latin letters, such as ABA")
+TEXT_PARSER = _make_pattern_parser(r".*\S.*", "write a text here")
 
 app = typer.Typer(no_args_is_help=True, help="An act of your own.")
 
 
-def _asked(text: str, **more: Any) -> Any:
+def _prompted_option(text: str, **more: Any) -> Any:
     """An option that is asked for where it isn't given."""
     return typer.Option(prompt=text, help=text, **more)
 
@@ -45,17 +45,29 @@ def new_act(
     source: Annotated[
         str, typer.Option("--from", metavar="ACT/PROCEDURE", help="At hand, as `reglament procedures list` names it")
     ],
-    name_kk: Annotated[str, _asked("Who provides the service, in Kazakh", parser=SAID, metavar="TEXT")],
-    name_ru: Annotated[str, _asked("Who provides the service, in Russian", parser=SAID, metavar="TEXT")],
-    name_en: Annotated[str, _asked("Who provides the service, in English", parser=SAID, metavar="TEXT")],
-    prefix: Annotated[str, _asked("How numbers of applications begin, such as ABA", parser=PREFIX, metavar="LETTERS")],
-    number: Annotated[str, _asked("Number of the act", parser=SAID, metavar="TEXT")],
-    adopted: Annotated[datetime, _asked("Adopted on, such as 2027-01-10", formats=DAYS)],
-    registered: Annotated[datetime, _asked("Registered with the justice authorities on", formats=DAYS)],
-    registered_as: Annotated[str, _asked("Registered there under the number", parser=SAID, metavar="TEXT")],
-    since: Annotated[datetime, _asked("First day in force", formats=DAYS)],
+    name_kk: Annotated[
+        str, _prompted_option("Who provides the service, in Kazakh", parser=TEXT_PARSER, metavar="TEXT")
+    ],
+    name_ru: Annotated[
+        str, _prompted_option("Who provides the service, in Russian", parser=TEXT_PARSER, metavar="TEXT")
+    ],
+    name_en: Annotated[
+        str, _prompted_option("Who provides the service, in English", parser=TEXT_PARSER, metavar="TEXT")
+    ],
+    prefix: Annotated[
+        str, _prompted_option("How numbers of applications begin, such as ABA", parser=PREFIX_PARSER, metavar="LETTERS")
+    ],
+    number: Annotated[str, _prompted_option("Number of the act", parser=TEXT_PARSER, metavar="TEXT")],
+    adopted: Annotated[datetime, _prompted_option("Adopted on, such as 2027-01-10", formats=DATE_FORMATS)],
+    registered: Annotated[
+        datetime, _prompted_option("Registered with the justice authorities on", formats=DATE_FORMATS)
+    ],
+    registered_as: Annotated[
+        str, _prompted_option("Registered there under the number", parser=TEXT_PARSER, metavar="TEXT")
+    ],
+    since: Annotated[datetime, _prompted_option("First day in force", formats=DATE_FORMATS)],
     zone: Annotated[
-        str | None, typer.Option(help=f"Time zone; asked for at a terminal, else {ZONE}.", show_default=False)
+        str | None, typer.Option(help=f"Time zone; asked for at a terminal, else {DEFAULT_ZONE}.", show_default=False)
     ] = None,
     also: Annotated[
         list[str] | None, typer.Option(metavar="PROCEDURE", help="Another of the same act; repeatable.")
@@ -66,15 +78,15 @@ def new_act(
 ) -> None:
     """Write a region's own act from one at hand. Its provider, number, dates and zone are asked for; all else is kept, and
     marked wherever it is to be compared with the region's text."""
-    from reglament.law.new_act import write
+    from reglament.law.new_act import write_new_act
 
     if zone is None:
-        zone = typer.prompt("Time zone", ZONE) if sys.stdin.isatty() else ZONE
+        zone = typer.prompt("Time zone", DEFAULT_ZONE) if sys.stdin.isatty() else DEFAULT_ZONE
     days = {"adopted": adopted.date(), "registered": registered.date(), "since": since.date()}
     name = {"kk": name_kk, "ru": name_ru, "en": name_en}
     more = {"zone": zone, "also": also or (), "units": "\n".join(unit or ())}
-    write(folder, source, name=name, prefix=prefix, number=number, registered_as=registered_as, **more, **days)
-    typer.echo(WRITTEN.format(folder=folder))
+    write_new_act(folder, source, name=name, prefix=prefix, number=number, registered_as=registered_as, **more, **days)
+    typer.echo(NEXT_STEPS_MESSAGE.format(folder=folder))
 
 
 @app.command("publish")
@@ -83,11 +95,13 @@ def publish_act(
     as_json: AsJson = False,
 ) -> None:
     """Publish an act at the running installation: all of it, or nothing and what is wrong, with file and line."""
-    from services.intake.act.archive import pack
+    from services.intake.act.archive import pack_act
 
-    archive = act.read_bytes() if act.is_file() else pack(act)
+    archive = act.read_bytes() if act.is_file() else pack_act(act)
     files = {"file": (f"{act.stem}.zip", archive, "application/zip")}
-    told = ask(lambda client: client.command(ACTS, files=files), "Reading it …")
-    say(
-        told, as_json, lambda t: "\n".join([f"Published: {t['id']}", *(f"  {note['what']}" for note in t["undecided"])])
+    result = call_api(lambda client: client.command(ACTS_PATH, files=files), "Reading it …")
+    print_result(
+        result,
+        as_json,
+        lambda t: "\n".join([f"Published: {t['id']}", *(f"  {note['what']}" for note in t["undecided"])]),
     )

@@ -4,29 +4,29 @@ from typing import Annotated, Any
 
 import typer
 
-from reglament.operate.rest import ask, done
+from reglament.operate.rest import call_api, run_or_exit
 from reglament.output import AsJson, print_json
 
 app = typer.Typer(no_args_is_help=True)
-Number = Annotated[str, typer.Argument(help="The application's: KRG/2019/000001")]
+NumberArgument = Annotated[str, typer.Argument(help="The application's: KRG/2019/000001")]
 
 
 @app.command("explain")
-def explain_case(number: Number, as_json: AsJson = False) -> None:
+def explain_case(number: NumberArgument, as_json: AsJson = False) -> None:
     """A case's history: each fact with its paragraph, deadline, and what it rests on."""
     from rich.console import Console
 
     from reglament.client import explain
 
-    told = done(explain.history(number))
+    result = run_or_exit(explain.history(number))
     if as_json:
-        print_json(told)
+        print_json(result)
     else:
-        explain.show(told, Console())
+        explain.show(result, Console())
 
 
 @app.command("watch")
-def watch_case(number: Number, as_json: AsJson = False) -> None:
+def watch_case(number: NumberArgument, as_json: AsJson = False) -> None:
     """The live cabinet of a case, until it ends or Ctrl-C."""
     from rich.console import Console
 
@@ -35,25 +35,25 @@ def watch_case(number: Number, as_json: AsJson = False) -> None:
 
     show = Show(Console())
 
-    def seen(state: dict[str, Any]) -> None:
+    def on_state(state: dict[str, Any]) -> None:
         if as_json:
             print_json(state)
         else:
             show(state)
             show.open_steps(state)
 
-    done(watch.watch(number, seen))
+    run_or_exit(watch.watch(number, on_state))
 
 
 @app.command()
-def trace(number: Number, as_json: AsJson = False) -> None:
+def trace(number: NumberArgument, as_json: AsJson = False) -> None:
     """A case's facts as a tree by cause, with service, recorded time and trace ids."""
     from rich.console import Console
 
     from reglament.client import trace as traces
 
-    told = ask(lambda client: traces.trace(client, number))
+    result = call_api(lambda client: traces.trace(client, number))
     if as_json:
-        print_json(told)
+        print_json(result)
     else:
-        traces.show(told, Console())
+        traces.show(result, Console())

@@ -4,10 +4,10 @@ from typing import Annotated
 
 import typer
 
-from reglament.operate.rest import ask
-from reglament.output import AsJson, say
+from reglament.operate.rest import call_api
+from reglament.output import AsJson, print_result
 
-CLOCK = "/api/demonstration/v1/clock"
+CLOCK_PATH = "/api/demonstration/v1/clock"
 
 app = typer.Typer(no_args_is_help=True, help="Legal time of a demonstration.")
 
@@ -15,7 +15,7 @@ app = typer.Typer(no_args_is_help=True, help="Legal time of a demonstration.")
 @app.command("show")
 def show_clock(as_json: AsJson = False) -> None:
     """What time it is there by law."""
-    say(ask(lambda client: client.get(CLOCK)), as_json, lambda t: str(t["now"]))
+    print_result(call_api(lambda client: client.get(CLOCK_PATH)), as_json, lambda t: str(t["now"]))
 
 
 @app.command("set")
@@ -24,4 +24,4 @@ def set_clock(
     as_json: AsJson = False,
 ) -> None:
     """Move legal time, forwards or back: an instant with its offset."""
-    say(ask(lambda client: client.put(CLOCK, {"now": to})), as_json, lambda t: str(t["now"]))
+    print_result(call_api(lambda client: client.put(CLOCK_PATH, {"now": to})), as_json, lambda t: str(t["now"]))

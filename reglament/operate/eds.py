@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from reglament.output import AsJson, say
+from reglament.output import AsJson, print_result
 
 if TYPE_CHECKING:
-    from shared.eds.trust import Trust
+    from shared.eds.trust import TrustConfig
 
 app = typer.Typer(no_args_is_help=True)
-FAILS = 1
+EXIT_CHECK_FAILED = 1
 
 
 @app.callback()
@@ -41,73 +41,80 @@ def check(
     if (signed is None) != (signature is None):
         raise typer.BadParameter("--signed and --signature go together")
     try:
-        own = (signed.read_bytes(), signature.read_bytes()) if signed and signature else None
+        own_signature = (signed.read_bytes(), signature.read_bytes()) if signed and signature else None
     except OSError as error:
         raise typer.BadParameter(f"{error.filename} can't be read: {error.strerror}") from None
 
-    async def found() -> list[dict[str, Any]]:
-        return [{"what": what, "holds": holds, "says": says} async for what, holds, says in _tried(path, own)]
+    async def collect_results() -> list[dict[str, Any]]:
+        return [
+            {"what": subject, "holds": passed, "says": message}
+            async for subject, passed, message in _run_checks(path, own_signature)
+        ]
 
-    verdicts = asyncio.run(found())
+    verdicts = asyncio.run(collect_results())
     lines = [f"{'✓' if v['holds'] else '✗'} {v['what']}: {v['says']}" for v in verdicts]
-    if own is None and verdicts[0]["holds"]:
+    if own_signature is None and verdicts[0]["holds"]:
         lines.append(
             "– your signature: not tried; only --signed and --signature show that this authority answers for your keys"
         )
-    say(verdicts, as_json, lambda _: "\n".join(lines))
+    print_result(verdicts, as_json, lambda _: "\n".join(lines))
     if not all(v["holds"] for v in verdicts):
-        raise typer.Exit(FAILS)
+        raise typer.Exit(EXIT_CHECK_FAILED)
 
 
-async def _tried(path: Path, own: tuple[bytes, bytes] | None) -> AsyncIterator[tuple[str, bool, str]]:
+async def _run_checks(path: Path, own_signature: tuple[bytes, bytes] | None) -> AsyncIterator[tuple[str, bool, str]]:
     """`own`: a file and the operator's signature of it."""
     from shared.eds.trust import read_trust
     from shared.procedure.editions import InvalidRegulation
 
     try:
         trust = read_trust(path)
-    except InvalidRegulation as wrong:
-        yield "authorities", False, str(wrong)
+    except InvalidRegulation as invalid:
+        yield "authorities", False, str(invalid)
         return
     names = ", ".join(issuer.holder.name for issuer in trust.issuers)
     yield "authorities", True, f"{names}; signatures: {trust.signatures}"
-    for one in dict.fromkeys((*trust.roots, *trust.issuers)):
-        if not one.in_term(datetime.now(UTC)):
-            yield one.holder.name, False, "its certificate holds only from {:%d.%m.%Y} to {:%d.%m.%Y}".format(*one.term)
-    yield "revocation", *(await _asked(trust))
-    if own:
-        yield "your signature", *(await _attested(trust, *own))
+    for certificate in dict.fromkeys((*trust.roots, *trust.issuers)):
+        if not certificate.is_valid_at(datetime.now(UTC)):
+            yield (
+                certificate.holder.name,
+                False,
+                "its certificate holds only from {:%d.%m.%Y} to {:%d.%m.%Y}".format(*certificate.validity_period),
+            )
+    yield "revocation", *(await _check_ocsp(trust))
+    if own_signature:
+        yield "your signature", *(await _check_own_signature(trust, *own_signature))
 
 
-async def _asked(trust: "Trust") -> tuple[bool, str]:
+async def _check_ocsp(trust: "TrustConfig") -> tuple[bool, str]:
     from httpx import HTTPStatusError
 
-    from shared.eds.check import is_an_answer, question_about
     from shared.eds.refusals import RevocationUnknown
+    from shared.eds.verification import build_ocsp_request, is_ocsp_response
 
     issuer = trust.issuers[0]
     try:
-        answers = is_an_answer(await trust.ask(question_about(issuer, issuer)))
+        is_valid_response = is_ocsp_response(await trust.query_ocsp(build_ocsp_request(issuer, issuer)))
     except RevocationUnknown as unknown:
         if isinstance(cause := unknown.__cause__, HTTPStatusError):
             return False, f"the address that `ocsp` names answers with HTTP {cause.response.status_code}"
         return False, "nobody answers at the address that `ocsp` names"
-    return answers, "the authority answers" if answers else "what answers at `ocsp` is no authority"
+    return is_valid_response, "the authority answers" if is_valid_response else "what answers at `ocsp` is no authority"
 
 
-async def _attested(trust: "Trust", signed: bytes, signature: bytes) -> tuple[bool, str]:
-    from shared.eds.notary import Notary
+async def _check_own_signature(trust: "TrustConfig", signed: bytes, signature: bytes) -> tuple[bool, str]:
+    from shared.eds.notary import SignatureVerifier
     from shared.eds.refusals import SignatureBroken
     from shared.refusal import Refused
     from shared.texts.texts import problem_text
 
     try:
-        notary, now = Notary(trust), datetime.now(UTC)
-        found = await notary.read(signed, signature, now)
-        await notary.prove(found, now)
+        notary, now = SignatureVerifier(trust), datetime.now(UTC)
+        found = await notary.verify(signed, signature, now)
+        await notary.collect_evidence(found, now)
     except SignatureBroken:
         return False, "it isn't a signature (CMS) of the file that --signed names"
     except Refused as refused:
-        told = problem_text(refused.code(), "en", refused.params)
-        return False, " ".join(filter(None, (f"{told.title}.", told.detail, told.fix)))
+        text = problem_text(refused.code(), "en", refused.params)
+        return False, " ".join(filter(None, (f"{text.title}.", text.detail, text.fix)))
     return True, ", ".join(filter(None, (found.holder.name, found.holder.organisation)))

@@ -5,30 +5,34 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from reglament.operate.rest import ask
-from reglament.output import AsJson, say
+from reglament.operate.rest import call_api
+from reglament.output import AsJson, print_result
 
 if TYPE_CHECKING:
     from reglament.client.client import Client
 
 app = typer.Typer(no_args_is_help=True, help="Evaluations of managing state property.")
-API = "/api/scoring/v1/evaluations"
-LONG = 3600.0
+EVALUATIONS_PATH = "/api/scoring/v1/evaluations"
+IMPORT_TIMEOUT_SECONDS = 3600.0
 
 
 @app.command("list")
 def list_evaluations(as_json: AsJson = False) -> None:
     """All that you may see: id, period, part, stage, and the body's BIN with its name."""
-    say(ask(every), as_json, lambda told: "\n".join(map(_line, told)) or "There is none yet.")
+    print_result(
+        call_api(fetch_all_evaluations),
+        as_json,
+        lambda data: "\n".join(map(_format_evaluation, data)) or "There is none yet.",
+    )
 
 
-async def every(client: "Client") -> list[dict[str, Any]]:
+async def fetch_all_evaluations(client: "Client") -> list[dict[str, Any]]:
     """Page after page."""
-    return [told async for page in client.pages(API, limit=200) for told in page["items"]]
+    return [data async for page in client.pages(EVALUATIONS_PATH, limit=200) for data in page["items"]]
 
 
-def _line(told: dict[str, Any]) -> str:
-    return f"{told['id']}  {told['period']}  {told['part']}  {told['stage']}  {told['bin']} {told['name']['kk']}"
+def _format_evaluation(data: dict[str, Any]) -> str:
+    return f"{data['id']}  {data['period']}  {data['part']}  {data['stage']}  {data['bin']} {data['name']['kk']}"
 
 
 @app.command("import")
@@ -40,25 +44,30 @@ def import_table(
     """Import a table of facts: all of it, or exit code 2 with every cell that is wrong."""
     from reglament.client.importing import imported
 
-    answer = ask(lambda client: imported(client, f"{API}/{evaluation}/imports", table), patience=LONG)
-    told: dict[str, Any] = answer.json()
-    if answer.is_error:
-        say(told, as_json, _wrong)
+    response = call_api(
+        lambda client: imported(client, f"{EVALUATIONS_PATH}/{evaluation}/imports", table),
+        timeout_seconds=IMPORT_TIMEOUT_SECONDS,
+    )
+    data: dict[str, Any] = response.json()
+    if response.is_error:
+        print_result(data, as_json, _format_import_errors)
         raise typer.Exit(2)
-    say(told, as_json, _brought)
+    print_result(data, as_json, _format_import_summary)
 
 
-def _brought(told: dict[str, Any]) -> str:
-    size = f"{told['rows']} rows of {told['organisations']} organisations, {told['facts']} facts"
-    if told["again"]:
+def _format_import_summary(data: dict[str, Any]) -> str:
+    size = f"{data['rows']} rows of {data['organisations']} organisations, {data['facts']} facts"
+    if data["again"]:
         return f"{size}; imported before, nothing was changed"
-    return f"{size}; something new of {told['new']} organisations"
+    return f"{size}; something new of {data['new']} organisations"
 
 
-def _wrong(problem: dict[str, Any]) -> str:
-    return "\n".join([f"{problem['title']}. {problem.get('detail', '')}", *map(_cell, problem.get("errors") or ())])
+def _format_import_errors(problem: dict[str, Any]) -> str:
+    return "\n".join(
+        [f"{problem['title']}. {problem.get('detail', '')}", *map(_format_cell_error, problem.get("errors") or ())]
+    )
 
 
-def _cell(error: dict[str, Any]) -> str:
-    place = error["pointer"].removeprefix("/file").lstrip("/") or "file"
-    return f"{place}: {error['what']}. {error['how']}"
+def _format_cell_error(error: dict[str, Any]) -> str:
+    cell = error["pointer"].removeprefix("/file").lstrip("/") or "file"
+    return f"{cell}: {error['what']}. {error['how']}"

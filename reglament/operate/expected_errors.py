@@ -3,24 +3,24 @@
 import httpx
 from websockets.exceptions import ConnectionClosed
 
-from deploy.child import StartFailed
+from deploy.child import ServerStartFailed
 from deploy.postgres.embedded import AlreadyRunning
 from reglament.client.client import Answered
 from reglament.client.connection import NotServing, UnknownNumber
 from reglament.storage.backup import CannotRestore
-from reglament.storage.home_folder import Unusable
-from shared.environment import Unset
+from reglament.storage.home_folder import HomeUnusable
+from shared.environment import ConfigurationError
 
-CANNOT = (
+EXPECTED_ERRORS = (
     NotServing,
     UnknownNumber,
     Answered,
     CannotRestore,
     AlreadyRunning,
-    StartFailed,
+    ServerStartFailed,
     ConnectionClosed,
-    Unusable,
-    Unset,
+    HomeUnusable,
+    ConfigurationError,
     httpx.HTTPError,
     httpx.InvalidURL,
     OSError,

@@ -5,15 +5,15 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from reglament.operate.rest import ask, done
-from reglament.output import AsJson, say
-from reglament.storage.home_folder import folder
+from reglament.operate.rest import call_api, run_or_exit
+from reglament.output import AsJson, print_result
+from reglament.storage.home_folder import find_home_folder
 
 if TYPE_CHECKING:
     from reglament.client.client import Client
 
 app = typer.Typer(no_args_is_help=True)
-DIFFERS = 1
+EXIT_CHECK_FAILED = 1
 
 
 @app.command()
@@ -23,42 +23,46 @@ def verify(
 ) -> None:
     """Whether streams and papers are whole, copies the same, reactions done once, read models right. Exit 1: something isn't."""
     from reglament.client.verify import Verification
-    from shared.kernel.checks.difference import LONGEST
+    from shared.kernel.checks.finding import CHECK_TIMEOUT_SECONDS
 
-    def seen(wrong: dict[str, str]) -> None:
+    def print_difference(difference: dict[str, str]) -> None:
         if not as_json:
-            typer.echo("{service}  {check}  {subject}  {what}".format(**wrong))
+            typer.echo("{service}  {check}  {subject}  {what}".format(**difference))
 
-    async def verified(client: "Client") -> dict[str, Any]:
-        return await Verification(client, seen, patience).run()
+    async def run_verification(client: "Client") -> dict[str, Any]:
+        return await Verification(client, print_difference, patience).run()
 
-    told = ask(verified, "Looking through every log …", LONGEST)
-    say(told, as_json, _summary)
-    if not told["clean"]:
-        raise typer.Exit(DIFFERS)
+    report = call_api(run_verification, "Looking through every log …", CHECK_TIMEOUT_SECONDS)
+    print_result(report, as_json, _format_summary)
+    if not report["clean"]:
+        raise typer.Exit(EXIT_CHECK_FAILED)
 
 
 @app.command()
 def stuck(as_json: AsJson = False) -> None:
     """What waits for a fact on its way, a parked one or a lagging service, and who holds the oldest transaction."""
     from reglament.client import stuck as waiting
-    from shared.kernel.checks.difference import LONGEST
+    from shared.kernel.checks.finding import CHECK_TIMEOUT_SECONDS
 
-    say(ask(waiting.stuck, patience=LONGEST), as_json, lambda told: "\n".join(waiting.lines(told)))
+    print_result(
+        call_api(waiting.stuck, timeout_seconds=CHECK_TIMEOUT_SECONDS),
+        as_json,
+        lambda report: "\n".join(waiting.lines(report)),
+    )
 
 
 @app.command()
 def check(as_json: AsJson = False) -> None:
     """Whether PostgreSQL, Kafka and this machine have what an installation needs. Exit 1: something hasn't."""
-    from reglament.needs import needs
+    from reglament.requirements_check import check_requirements
 
-    found = done(needs(folder()), "Looking at the servers …")
-    lines = [f"{'✓' if need.met else '✗'} {need.server}, {need.name}: {need.says}" for need in found]
-    say([asdict(need) for need in found], as_json, lambda _: "\n".join(lines))
-    if not all(need.met for need in found):
-        raise typer.Exit(DIFFERS)
+    requirements = run_or_exit(check_requirements(find_home_folder()), "Looking at the servers …")
+    lines = [f"{'✓' if need.met else '✗'} {need.server}, {need.name}: {need.says}" for need in requirements]
+    print_result([asdict(need) for need in requirements], as_json, lambda _: "\n".join(lines))
+    if not all(need.met for need in requirements):
+        raise typer.Exit(EXIT_CHECK_FAILED)
 
 
-def _summary(told: dict[str, Any]) -> str:
-    facts = ", ".join(f"{count} of {service}" for service, count in told["facts"].items())
-    return f"{len(told['differences'])} differences; public facts compared: {facts}"
+def _format_summary(report: dict[str, Any]) -> str:
+    events = ", ".join(f"{count} of {service}" for service, count in report["facts"].items())
+    return f"{len(report['differences'])} differences; public facts compared: {events}"

@@ -5,18 +5,18 @@ from typing import Annotated
 
 import typer
 
-from reglament.operate.rest import ask, done
-from reglament.output import AsJson, say
-from reglament.storage.home_folder import folder
+from reglament.operate.rest import call_api, run_or_exit
+from reglament.output import AsJson, print_result
+from reglament.storage.home_folder import find_home_folder
 from shared.contracts.services import SERVICES, Service
 
 app = typer.Typer(no_args_is_help=True)
-MISSING = """
+MISSING_EVENTS_WARNING = """
 It takes no commands: its neighbours have {missing} of its facts that the backup hadn't; `reglament verify` lists them.
 Put a later backup back, or one made of the log up to the end."""
 
 
-def _service(name: str) -> str:
+def _parse_service_name(name: str) -> str:
     """Typer itself takes no list of choices."""
     if name not in SERVICES:
         raise typer.BadParameter(f"there is no service {name}; there are: {', '.join(SERVICES)}")
@@ -30,8 +30,8 @@ def rebuild(
     as_json: AsJson = False,
 ) -> None:
     """Build a read model anew from its service's log, beside the live one."""
-    told = ask(lambda client: client.command(f"/api/{service}/v1/views/{view}/rebuild"), "Building it anew …")
-    say(told, as_json, lambda t: f"{t['view']}: {t['rows']} rows")
+    result = call_api(lambda client: client.command(f"/api/{service}/v1/views/{view}/rebuild"), "Building it anew …")
+    print_result(result, as_json, lambda t: f"{t['view']}: {t['rows']} rows")
 
 
 @app.command()
@@ -42,8 +42,8 @@ def login(
     from reglament.client.connection import log_in
 
     number = typer.prompt("IIN or BIN", err=True)
-    done(log_in(url, number, typer.prompt("Password", hide_input=True, err=True)))
-    say({"url": url}, as_json, lambda t: f"Logged in at {t['url']}.")
+    run_or_exit(log_in(url, number, typer.prompt("Password", hide_input=True, err=True)))
+    print_result({"url": url}, as_json, lambda t: f"Logged in at {t['url']}.")
 
 
 @app.command()
@@ -51,8 +51,8 @@ def logout(as_json: AsJson = False) -> None:
     """Speak to this home's own installation again."""
     from reglament.client.connection import log_out
 
-    done(log_out())
-    say({}, as_json, lambda _: "Logged out.")
+    run_or_exit(log_out())
+    print_result({}, as_json, lambda _: "Logged out.")
 
 
 @app.command()
@@ -60,15 +60,19 @@ def backup(
     to: Annotated[Path, typer.Argument(help="A folder; an older backup there is replaced once this one is whole.")],
     service: Annotated[
         list[str] | None,
-        typer.Option("--service", parser=_service, metavar="SERVICE", help="Only this one; again and again."),
+        typer.Option(
+            "--service", parser=_parse_service_name, metavar="SERVICE", help="Only this one; again and again."
+        ),
     ] = None,
     as_json: AsJson = False,
 ) -> None:
     """Write every service's database and the vault below a folder, while the installation runs or not."""
     from reglament.storage import backup as backups
 
-    files = done(backups.backup(folder(), to, tuple(service or SERVICES)), "Copying, while commands wait …")
-    say([str(f) for f in files], as_json, "\n".join)
+    files = run_or_exit(
+        backups.create_backup(find_home_folder(), to, tuple(service or SERVICES)), "Copying, while commands wait …"
+    )
+    print_result([str(f) for f in files], as_json, "\n".join)
 
 
 @app.command()
@@ -81,8 +85,10 @@ def restore(
     from reglament.storage import restore as restoring
 
     if service is None:
-        names = done(restoring.restore_all(folder(), source), "Bringing it back …")
-        return say(names, as_json, lambda t: "\n".join(f"restored {name}" for name in t))
-    missing = done(restoring.restore_service(folder(), source, service), "Bringing it back …")
-    told = {"restored": service, "missing": missing}
-    return say(told, as_json, lambda t: f"restored {t['restored']}" + (MISSING.format(**t) if missing else ""))
+        names = run_or_exit(restoring.restore_all(find_home_folder(), source), "Bringing it back …")
+        return print_result(names, as_json, lambda t: "\n".join(f"restored {name}" for name in t))
+    missing = run_or_exit(restoring.restore_service(find_home_folder(), source, service), "Bringing it back …")
+    result = {"restored": service, "missing": missing}
+    return print_result(
+        result, as_json, lambda t: f"restored {t['restored']}" + (MISSING_EVENTS_WARNING.format(**t) if missing else "")
+    )

@@ -4,17 +4,17 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from reglament.operate.rest import ask
-from reglament.output import AsJson, indented, say
+from reglament.operate.rest import call_api
+from reglament.output import AsJson, format_indented_json, print_result
 from shared.contracts.services import SERVICES, Service
 
 if TYPE_CHECKING:
     from reglament.client.client import Client
 
-Whose = Annotated[Service, typer.Argument(help="As `parked list` begins its line.")]
-What = Annotated[str, typer.Argument(help="The reader of a fact, or a record's id.")]
-Subject = Annotated[str | None, typer.Argument(help="Of a fact: what it is about.")]
-Fact = Annotated[str | None, typer.Argument(help="Of a fact: its id, as `parked show` tells it.")]
+ServiceArgument = Annotated[Service, typer.Argument(help="As `parked list` begins its line.")]
+ReaderOrRecordArgument = Annotated[str, typer.Argument(help="The reader of a fact, or a record's id.")]
+SubjectArgument = Annotated[str | None, typer.Argument(help="Of a fact: what it is about.")]
+EventIdArgument = Annotated[str | None, typer.Argument(help="Of a fact: its id, as `parked show` tells it.")]
 app = typer.Typer(no_args_is_help=True, help="Facts that a reader can't take up, and records that can't enter a log.")
 
 
@@ -25,51 +25,67 @@ def list_parked(
 ) -> None:
     """What is parked, in every service."""
 
-    async def listed(client: "Client") -> list[dict[str, Any]]:
-        found = []
+    async def fetch_dead_letters(client: "Client") -> list[dict[str, Any]]:
+        dead_letters = []
         for service in SERVICES:
-            held = await client.get(f"/api/{service}/v1/parked", waiting=waiting)
+            deferred = await client.get(f"/api/{service}/v1/parked", waiting=waiting)
             records = await client.get(f"/api/{service}/v1/records/parked")
-            found += [{"service": service, "kind": "fact", **h} for h in held]
-            found += [{"service": service, "kind": "record", **r} for r in records]
-        return found
+            dead_letters += [{"service": service, "kind": "fact", **h} for h in deferred]
+            dead_letters += [{"service": service, "kind": "record", **r} for r in records]
+        return dead_letters
 
-    say(ask(listed), as_json, lambda t: "\n".join(_parked_line(p) for p in t) or "Nothing is parked.")
+    print_result(
+        call_api(fetch_dead_letters),
+        as_json,
+        lambda t: "\n".join(_format_dead_letter(p) for p in t) or "Nothing is parked.",
+    )
 
 
 @app.command("show")
-def show_parked(service: Whose, what: What, subject: Subject = None, as_json: AsJson = False) -> None:
+def show_parked(
+    service: ServiceArgument, what: ReaderOrRecordArgument, subject: SubjectArgument = None, as_json: AsJson = False
+) -> None:
     """What is parked, whole: `show SERVICE READER SUBJECT` for a fact, `show SERVICE RECORD` for a record (base64)."""
 
-    async def shown(client: "Client") -> Any:
+    async def fetch_details(client: "Client") -> Any:
         if subject is None:
             return await client.get(f"/api/{service}/v1/records/parked/{what}")
-        held = await client.get(f"/api/{service}/v1/parked", waiting=True)
-        facts = {fact["id"]: fact for fact in await client.get(f"/api/{service}/v1/facts/{subject}")}
-        mine = [h for h in held if (h["reader"], h["subject"]) == (what, subject)]
-        return [{**h, "fact": facts.get(h["fact"], h["fact"])} for h in mine]
+        deferred = await client.get(f"/api/{service}/v1/parked", waiting=True)
+        events = {event["id"]: event for event in await client.get(f"/api/{service}/v1/facts/{subject}")}
+        matching = [h for h in deferred if (h["reader"], h["subject"]) == (what, subject)]
+        return [{**h, "fact": events.get(h["fact"], h["fact"])} for h in matching]
 
-    say(ask(shown), as_json, indented)
+    print_result(call_api(fetch_details), as_json, format_indented_json)
 
 
 @app.command("retry")
-def retry_parked(service: Whose, what: What, subject: Subject = None, as_json: AsJson = False) -> None:
+def retry_parked(
+    service: ServiceArgument, what: ReaderOrRecordArgument, subject: SubjectArgument = None, as_json: AsJson = False
+) -> None:
     """Take it up again: `retry SERVICE READER SUBJECT` for a fact, `retry SERVICE RECORD` for a record."""
     path = f"parked/{what}/{subject}/retry" if subject else f"records/parked/{what}/retry"
-    say(ask(lambda client: client.command(f"/api/{service}/v1/{path}")), as_json, lambda _: "Done.")
+    print_result(call_api(lambda client: client.command(f"/api/{service}/v1/{path}")), as_json, lambda _: "Done.")
 
 
 @app.command("discard")
 def discard_parked(
-    service: Whose, what: What, subject: Subject = None, fact: Fact = None, as_json: AsJson = False
+    service: ServiceArgument,
+    what: ReaderOrRecordArgument,
+    subject: SubjectArgument = None,
+    fact: EventIdArgument = None,
+    as_json: AsJson = False,
 ) -> None:
     """Give it up: `discard SERVICE READER SUBJECT FACT` (it stays in the log), `discard SERVICE RECORD` (for ever)."""
     path = f"parked/{what}/{subject}/{fact}" if fact else f"records/parked/{what}"
-    say(ask(lambda client: client.command(f"/api/{service}/v1/{path}", method="DELETE")), as_json, lambda _: "Done.")
+    print_result(
+        call_api(lambda client: client.command(f"/api/{service}/v1/{path}", method="DELETE")),
+        as_json,
+        lambda _: "Done.",
+    )
 
 
-def _parked_line(p: dict[str, Any]) -> str:
-    if p["kind"] == "record":
-        return f"{p['service']}  record {p['record']}  {p['topic']}/{p['partition']}@{p['offset']}  {p['reason']}"
-    why = p["error"] or (f"awaits {', '.join(p['awaits'])}" if p["awaits"] else "stands behind another")
-    return f"{p['service']}  {p['reader']}  {p['subject']}  {why}  since {p['since']}"
+def _format_dead_letter(entry: dict[str, Any]) -> str:
+    if entry["kind"] == "record":
+        return f"{entry['service']}  record {entry['record']}  {entry['topic']}/{entry['partition']}@{entry['offset']}  {entry['reason']}"
+    reason = entry["error"] or (f"awaits {', '.join(entry['awaits'])}" if entry["awaits"] else "stands behind another")
+    return f"{entry['service']}  {entry['reader']}  {entry['subject']}  {reason}  since {entry['since']}"

@@ -6,17 +6,17 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal, NoReturn, get_args
 
 import typer
 
-from reglament.door.upstreams import ANSWERING, PORTAL, Answering
-from reglament.output import AsJson, say
-from reglament.storage.home_folder import folder
+from reglament.gateway.upstreams import PORTAL, UPSTREAM_NAMES, UpstreamName
+from reglament.output import AsJson, print_result
+from reglament.storage.home_folder import find_home_folder
 from shared.contracts.services import SERVICES
 
 if TYPE_CHECKING:
     from reglament.stack.control import ProcessRow, StackState
 
 app = typer.Typer(no_args_is_help=True)
-Role = Literal["api", "worker"]
-PATIENCE = 120.0
+ProcessRole = Literal["api", "worker"]
+SUPERVISOR_TIMEOUT_SECONDS = 120.0
 """Seconds for what was asked of the supervisor."""
 
 
@@ -31,8 +31,8 @@ def stack(
 
     if brokers not in (1, 3):
         raise typer.BadParameter("1 or 3", param_hint="--brokers")
-    counts = {f"{s}-api": apis for s in ANSWERING} | {f"{s}-worker": workers for s in SERVICES}
-    raise typer.Exit(stacks.stack(brokers, counts))
+    counts = {f"{s}-api": apis for s in UPSTREAM_NAMES} | {f"{s}-worker": workers for s in SERVICES}
+    raise typer.Exit(stacks.run_stack(brokers, counts))
 
 
 @app.command()
@@ -41,57 +41,57 @@ def secrets(as_json: AsJson = False) -> None:
     from reglament.client.first_operator import told
     from reglament.stack import start as stacks
 
-    written, home = stacks.secrets()
-    say(str(written), as_json, str)
-    if not home.demonstration and (serving := home.serving()):
+    written, home = stacks.prepare_container_secrets()
+    print_result(str(written), as_json, str)
+    if not home.demonstration and (serving := home.read_serving_info()):
         typer.echo(told(serving[0], home), err=True)
 
 
 @app.command()
 def ps(as_json: AsJson = False) -> None:
     """The long-running processes of this home's stack."""
-    from reglament.stack.control import NothingRuns, known
+    from reglament.stack.control import StackNotRunning, read_state
 
     try:
-        rows = known(folder()).processes
-    except NothingRuns:
+        rows = read_state(find_home_folder()).processes
+    except StackNotRunning:
         rows = []
-    told = [{name: getattr(r, name) for name in ("name", "service", "role", "pid", "port", "ready")} for r in rows]
-    say(told, as_json, lambda _: "\n".join(map(_line, rows)) or "Nothing runs.")
+    entries = [{name: getattr(r, name) for name in ("name", "service", "role", "pid", "port", "ready")} for r in rows]
+    print_result(entries, as_json, lambda _: "\n".join(map(_format_process, rows)) or "Nothing runs.")
 
 
 @app.command()
 def down(as_json: AsJson = False) -> None:
     """Stop this home's stack, and return when nothing of it is left."""
-    from reglament.stack.control import NothingRuns, stop
+    from reglament.stack.control import StackNotRunning, stop_stack
 
     try:
-        stop(folder())
-    except NothingRuns:
+        stop_stack(find_home_folder())
+    except StackNotRunning:
         pass
     except TimeoutError as error:
         typer.echo(str(error), err=True)
         raise typer.Exit(1) from None
-    say({}, as_json, lambda _: "Nothing runs any more.")
+    print_result({}, as_json, lambda _: "Nothing runs any more.")
 
 
 @app.command()
 def scale(
-    service: Annotated[Answering, typer.Argument(help="Whose.")],
-    role: Annotated[Role, typer.Argument(help="Who answers, or who does all the rest.")],
+    service: Annotated[UpstreamName, typer.Argument(help="Whose.")],
+    role: Annotated[ProcessRole, typer.Argument(help="Who answers, or who does all the rest.")],
     count: Annotated[int, typer.Argument(min=0, max=32, help="How many there are to be.")],
     as_json: AsJson = False,
 ) -> None:
     """Run so many processes of a service and role; returns when they are ready and those that are too many gone."""
     if (service, role) == (PORTAL, "worker"):
         raise typer.BadParameter("the portal has no workers", param_hint="role")
-    _request(do="scale", name=f"{service}-{role}", count=count)
+    _send_supervisor_request(do="scale", name=f"{service}-{role}", count=count)
 
-    def is_so(state: "StackState") -> bool:
-        mine = [r for r in state.processes if (r.service, r.role) == (service, role)]
-        return len(mine) == count and all(r.ready for r in mine)
+    def is_scaled(state: "StackState") -> bool:
+        matching = [r for r in state.processes if (r.service, r.role) == (service, role)]
+        return len(matching) == count and all(r.ready for r in matching)
 
-    _wait(is_so)
+    _wait_for_state(is_scaled)
     if as_json:
         ps(as_json)
 
@@ -99,44 +99,44 @@ def scale(
 @app.command()
 def restart(name: Annotated[str, typer.Argument(help="As `reglament ps` lists it.")], as_json: AsJson = False) -> None:
     """End one process without hurry and start it anew; returns when it is ready again."""
-    row = next((r for r in _state().processes if r.name == name), None)
-    if row is None or row.role not in (*get_args(Role), "front"):
-        _fail(f"there is no process {name} to restart; `reglament ps` lists them")
-    _request(do="restart", name=name, pid=row.pid)
-    _wait(lambda state: any(r.name == name and r.pid != row.pid and r.ready for r in state.processes))
+    row = next((r for r in _read_state_or_exit().processes if r.name == name), None)
+    if row is None or row.role not in (*get_args(ProcessRole), "front"):
+        _exit_with_error(f"there is no process {name} to restart; `reglament ps` lists them")
+    _send_supervisor_request(do="restart", name=name, pid=row.pid)
+    _wait_for_state(lambda state: any(r.name == name and r.pid != row.pid and r.ready for r in state.processes))
     if as_json:
         ps(as_json)
 
 
-def _request(**asked: Any) -> None:
-    from reglament.stack.control import Request, ask
+def _send_supervisor_request(**fields: Any) -> None:
+    from reglament.stack.control import SupervisorRequest, send_request
 
-    _state()
-    ask(folder(), Request(**asked))
+    _read_state_or_exit()
+    send_request(find_home_folder(), SupervisorRequest(**fields))
 
 
-def _wait(is_so: "Callable[[StackState], bool]") -> None:
-    end = time.monotonic() + PATIENCE
-    while not is_so(_state()):
-        if time.monotonic() > end:
-            _fail("it isn't so yet; `reglament ps` shows what is")
+def _wait_for_state(condition: "Callable[[StackState], bool]") -> None:
+    deadline = time.monotonic() + SUPERVISOR_TIMEOUT_SECONDS
+    while not condition(_read_state_or_exit()):
+        if time.monotonic() > deadline:
+            _exit_with_error("it isn't so yet; `reglament ps` shows what is")
         time.sleep(0.05)
 
 
-def _state() -> "StackState":
-    from reglament.stack.control import NothingRuns, known
+def _read_state_or_exit() -> "StackState":
+    from reglament.stack.control import StackNotRunning, read_state
 
     try:
-        return known(folder())
-    except NothingRuns as error:
-        _fail(str(error))
+        return read_state(find_home_folder())
+    except StackNotRunning as error:
+        _exit_with_error(str(error))
 
 
-def _fail(why: str) -> NoReturn:
-    typer.echo(why, err=True)
+def _exit_with_error(message: str) -> NoReturn:
+    typer.echo(message, err=True)
     raise typer.Exit(2)
 
 
-def _line(row: "ProcessRow") -> str:
+def _format_process(row: "ProcessRow") -> str:
     where = f"  port {row.port}" if row.port else ""
     return f"{row.name:24}{row.pid or '-':>8}{where}{'' if row.ready else '  not ready'}"

@@ -15,37 +15,39 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 
-def done(work: Awaitable[T], waiting_for: str = "") -> T:
+def run_or_exit(work: Awaitable[T], spinner_text: str = "") -> T:
     """Wait for it, under a line that moves where it takes long; what can't be done is said in a line, exit code 2."""
     import asyncio
 
     from rich.console import Console
 
-    from reglament.operate.expected_errors import CANNOT
+    from reglament.operate.expected_errors import EXPECTED_ERRORS
 
     async def wait() -> T:
         return await work
 
     try:
-        with Console(stderr=True).status(waiting_for) if waiting_for else nullcontext():
+        with Console(stderr=True).status(spinner_text) if spinner_text else nullcontext():
             return asyncio.run(wait())
-    except CANNOT as error:
-        typer.echo(_said(error), err=True)
+    except EXPECTED_ERRORS as error:
+        typer.echo(_format_error(error), err=True)
         raise typer.Exit(2) from None
 
 
-def _said(error: Exception) -> str:
+def _format_error(error: Exception) -> str:
     if isinstance(error, OSError) and error.filename:
         return f"{error.filename}: {error.strerror}"
     return str(error)
 
 
-def ask(request: "Callable[[Client], Awaitable[T]]", waiting_for: str = "", patience: float | None = None) -> T:
+def call_api(
+    request: "Callable[[Client], Awaitable[T]]", spinner_text: str = "", timeout_seconds: float | None = None
+) -> T:
     """`patience`: seconds for each answer, where it may take longer than usual."""
     from reglament.client.connection import connected
 
-    async def asked() -> T:
-        async with connected(patience) as client:
+    async def connect_and_call() -> T:
+        async with connected(timeout_seconds) as client:
             return await request(client)
 
-    return done(asked(), waiting_for)
+    return run_or_exit(connect_and_call(), spinner_text)

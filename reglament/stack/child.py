@@ -6,13 +6,14 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Protocol
 
-from deploy.child import uninterrupted
+from deploy.child import defer_signals
 
-SHORTEST, LONGEST = 0.1, 10.0
-"""Seconds before another start; one that ran for LONGEST begins with SHORTEST again."""
-DRAIN = 0.3
+# Seconds before another start; one that ran for LONGEST begins with SHORTEST again.
+MIN_RESTART_DELAY_SECONDS = 0.1
+MAX_RESTART_DELAY_SECONDS = 10.0
+DRAIN_SECONDS = 0.3
 """Seconds in which the front door learns that a process is about to go."""
-PATIENCE = 10.0
+KILL_TIMEOUT_SECONDS = 10.0
 """Seconds that a process has for what it is doing before it is killed."""
 
 
@@ -36,40 +37,44 @@ class Phase(StrEnum):
 
 
 @dataclass
-class Child:
+class SupervisedProcess:
     """`spawn` starts the process, `is_ready` asks it; `once`: it is done when it has succeeded."""
 
     name: str
     spawn: Callable[[], Process]
     is_ready: Callable[[], bool]
-    once: bool = False
+    runs_once: bool = False
     phase: Phase = Phase.WAITING
     failures: int = 0
     process: Process | None = None
-    _again: bool = True
-    _next: float = 0.0
-    _begun: float = 0.0
-    _told: bool = False
+    _should_restart: bool = True
+    _next_action_at: float = 0.0
+    _started_at: float = 0.0
+    _sigterm_sent: bool = False
 
     @property
     def pid(self) -> int | None:
         return self.process.pid if self.process else None
 
     @property
-    def is_going(self) -> bool:
+    def is_stopping_for_good(self) -> bool:
         """Whether it is to end for good."""
-        return self.phase is Phase.LEAVING and not self._again
+        return self.phase is Phase.LEAVING and not self._should_restart
 
-    def leave(self, now: float, *, again: bool) -> None:
+    def request_stop(self, now: float, *, restart: bool) -> None:
         """End it without hurry: first nobody is sent there any more, then it is told, at last killed.
 
         What is to end for good isn't brought back by a restart that comes meanwhile.
         """
-        self._again = again and not self.is_going
+        self._should_restart = restart and not self.is_stopping_for_good
         if self.process is None:
-            self.phase = Phase.WAITING if again else Phase.DONE
+            self.phase = Phase.WAITING if restart else Phase.DONE
         elif self.phase is not Phase.LEAVING:
-            self.phase, self._next, self._told = Phase.LEAVING, now + (0.0 if self.once else DRAIN), False
+            self.phase, self._next_action_at, self._sigterm_sent = (
+                Phase.LEAVING,
+                now + (0.0 if self.runs_once else DRAIN_SECONDS),
+                False,
+            )
 
     def tick(self, now: float) -> None:
         """Do what is due at this instant of a monotonic clock."""
@@ -78,36 +83,38 @@ class Child:
         if self.process is None:
             self._start_when_due(now)
         elif (code := self.process.poll()) is not None:
-            self._ended(code, now)
-        elif self.phase is Phase.STARTING and not self.once and self.is_ready():
+            self._on_exit(code, now)
+        elif self.phase is Phase.STARTING and not self.runs_once and self.is_ready():
             self.phase = Phase.READY
-        elif self.phase is Phase.LEAVING and now >= self._next:
-            self.process.send_signal(signal.SIGKILL if self._told else signal.SIGTERM)
-            self._told, self._next = True, now + PATIENCE
+        elif self.phase is Phase.LEAVING and now >= self._next_action_at:
+            self.process.send_signal(signal.SIGKILL if self._sigterm_sent else signal.SIGTERM)
+            self._sigterm_sent, self._next_action_at = True, now + KILL_TIMEOUT_SECONDS
 
     def _start_when_due(self, now: float) -> None:
-        if now < self._next:
+        if now < self._next_action_at:
             return
         try:
-            with uninterrupted():
+            with defer_signals():
                 self.process = self.spawn()
         except OSError:  # no memory or no disk just now
-            self._failed(now)
+            self._back_off(now)
         else:
-            self.phase, self._begun = Phase.STARTING, now
+            self.phase, self._started_at = Phase.STARTING, now
 
-    def _ended(self, code: int, now: float) -> None:
+    def _on_exit(self, code: int, now: float) -> None:
         self.process = None
-        if (self.phase is Phase.LEAVING and not self._again) or (self.once and code == 0):
+        if (self.phase is Phase.LEAVING and not self._should_restart) or (self.runs_once and code == 0):
             self.phase = Phase.DONE
             return
         planned = self.phase is Phase.LEAVING
-        self.phase, self._again, self._next = Phase.WAITING, True, now
-        if planned or now - self._begun > LONGEST:
+        self.phase, self._should_restart, self._next_action_at = Phase.WAITING, True, now
+        if planned or now - self._started_at > MAX_RESTART_DELAY_SECONDS:
             self.failures = 0
         if not planned:
-            self._failed(now)
+            self._back_off(now)
 
-    def _failed(self, now: float) -> None:
+    def _back_off(self, now: float) -> None:
         self.failures += 1
-        self._next = now + min(SHORTEST * 2 ** (self.failures - 1), LONGEST)
+        self._next_action_at = now + min(
+            MIN_RESTART_DELAY_SECONDS * 2 ** (self.failures - 1), MAX_RESTART_DELAY_SECONDS
+        )

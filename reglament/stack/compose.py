@@ -12,25 +12,26 @@ from typing import Any
 
 import yaml
 
-FILE = Path(__file__).parents[2] / "deploy" / "docker-compose.yml"
-IMAGE = "reglament"
-VARIABLE = re.compile(r"\$\{(?P<name>[A-Z0-9_]+)(?P<how>:?-)(?P<default>[^}]*)\}")
-HEALTHY, COMPLETED = "service_healthy", "service_completed_successfully"
+COMPOSE_FILE = Path(__file__).parents[2] / "deploy" / "docker-compose.yml"
+IMAGE_NAME = "reglament"
+VARIABLE_PATTERN = re.compile(r"\$\{(?P<name>[A-Z0-9_]+)(?P<how>:?-)(?P<default>[^}]*)\}")
+HEALTHY = "service_healthy"
+COMPLETED = "service_completed_successfully"
 
 
-class NotUnderstood(Exception):
+class UnsupportedComposeFeature(Exception):
     """The file holds something that the supervisor has no meaning for."""
 
 
 @dataclass(frozen=True)
-class Composed:
+class ComposeService:
     """One service of our image. `after`: the condition that each other service must meet first."""
 
     name: str
     command: tuple[str, ...]
     environment: Mapping[str, str]
     secrets: tuple[str, ...]
-    after: Mapping[str, str]
+    depends_on: Mapping[str, str]
     restart: str
 
     @property
@@ -38,38 +39,40 @@ class Composed:
         return self.restart == "on-failure"
 
 
-def composed(variables: Mapping[str, str]) -> dict[str, Composed]:
+def load_compose_services(variables: Mapping[str, str]) -> dict[str, ComposeService]:
     """Our services by name, with `variables` in place of the file's defaults. Raises NotUnderstood."""
-    return {name: _composed(name, s, variables) for name, s in _services().items() if s["image"] == IMAGE}
+    return {
+        name: _parse_service(name, s, variables) for name, s in _read_compose_file().items() if s["image"] == IMAGE_NAME
+    }
 
 
 @cache
-def _services() -> dict[str, dict[str, Any]]:
+def _read_compose_file() -> dict[str, dict[str, Any]]:
     """Read once: what runs goes on as it was started, whatever becomes of the file."""
-    services: dict[str, dict[str, Any]] = yaml.safe_load(FILE.read_text())["services"]
+    services: dict[str, dict[str, Any]] = yaml.safe_load(COMPOSE_FILE.read_text())["services"]
     return services
 
 
-def interpolated(text: str, variables: Mapping[str, str]) -> str:
+def interpolate(text: str, variables: Mapping[str, str]) -> str:
     """`${NAME-default}`, and `${NAME:-default}`, where an empty variable counts as none. Raises NotUnderstood."""
 
-    def value(found: re.Match[str]) -> str:
-        given = variables.get(found["name"])
-        return found["default"] if given is None or (given == "" and found["how"] == ":-") else given
+    def substitute(match: re.Match[str]) -> str:
+        value = variables.get(match["name"])
+        return match["default"] if value is None or (value == "" and match["how"] == ":-") else value
 
-    if "$" in VARIABLE.sub("", text):
-        raise NotUnderstood(f"not a variable with a default: {text}")
-    return VARIABLE.sub(value, text)
+    if "$" in VARIABLE_PATTERN.sub("", text):
+        raise UnsupportedComposeFeature(f"not a variable with a default: {text}")
+    return VARIABLE_PATTERN.sub(substitute, text)
 
 
-def _composed(name: str, service: Mapping[str, Any], variables: Mapping[str, str]) -> Composed:
+def _parse_service(name: str, service: Mapping[str, Any], variables: Mapping[str, str]) -> ComposeService:
     if service["restart"] not in ("on-failure", "unless-stopped"):
-        raise NotUnderstood(f"restart: {service['restart']}")
-    return Composed(
+        raise UnsupportedComposeFeature(f"restart: {service['restart']}")
+    return ComposeService(
         name=name,
-        command=tuple(interpolated(str(word), variables) for word in service["command"]),
-        environment={k: interpolated(str(v), variables) for k, v in service["environment"].items()},
+        command=tuple(interpolate(str(word), variables) for word in service["command"]),
+        environment={k: interpolate(str(v), variables) for k, v in service["environment"].items()},
         secrets=tuple(service["secrets"]),
-        after={other: how["condition"] for other, how in service["depends_on"].items()},
+        depends_on={other: dependency["condition"] for other, dependency in service["depends_on"].items()},
         restart=service["restart"],
     )

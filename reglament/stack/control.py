@@ -15,10 +15,11 @@ from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from reglament.storage.home_folder import write_privately
 
-STATE, REQUESTS = "stack.json", "requests"
+STATE_FILE = "stack.json"
+REQUESTS_FOLDER = "requests"
 
 
-class NothingRuns(Exception):
+class StackNotRunning(Exception):
     """No supervisor runs in this home."""
 
 
@@ -44,16 +45,16 @@ class StackState:
     processes: list[ProcessRow] = field(default_factory=list)
 
     @property
-    def lives(self) -> bool:
-        return begun(self.supervisor) == self.begun
+    def is_alive(self) -> bool:
+        return get_process_start_time(self.supervisor) == self.begun
 
 
-def this_supervisor(url: str) -> StackState:
+def create_initial_state(url: str) -> StackState:
     """This process as a supervisor that has started nothing yet."""
-    return StackState(os.getpid(), begun(os.getpid()) or 0, url)
+    return StackState(os.getpid(), get_process_start_time(os.getpid()) or 0, url)
 
 
-class Request(BaseModel):
+class SupervisorRequest(BaseModel):
     """What the supervisor is asked: so many processes of a service and role, or one of them ended and started anew."""
 
     model_config = ConfigDict(extra="forbid")
@@ -64,7 +65,7 @@ class Request(BaseModel):
     pid: int | None = None
 
 
-def begun(pid: int) -> int | None:
+def get_process_start_time(pid: int) -> int | None:
     """When a process began; None when it is gone, or has ended and only waits to be taken note of."""
     try:
         fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
@@ -73,57 +74,61 @@ def begun(pid: int) -> int | None:
     return None if fields[0] == "Z" else int(fields[19])
 
 
-def note(home: Path, state: StackState) -> None:
-    write_privately(home / STATE, json.dumps(asdict(state)))
+def write_state(home: Path, state: StackState) -> None:
+    write_privately(home / STATE_FILE, json.dumps(asdict(state)))
 
 
-def claim(home: Path, state: StackState) -> bool:
+def claim_home(home: Path, state: StackState) -> bool:
     """Note it unless a supervisor lives here already; whether it was noted."""
     try:
-        known(home)
-    except NothingRuns:
-        note(home, state)
+        read_state(home)
+    except StackNotRunning:
+        write_state(home, state)
         return True
     return False
 
 
-def known(home: Path) -> StackState:
+def read_state(home: Path) -> StackState:
     """What runs. Raises NothingRuns."""
     try:
-        told = json.loads((home / STATE).read_text())
+        content = json.loads((home / STATE_FILE).read_text())
     except FileNotFoundError:
-        raise NothingRuns(f"nothing runs in {home}; start it with `reglament stack`") from None
-    state = StackState(**{**told, "processes": [ProcessRow(**row) for row in told["processes"]]})
-    if not state.lives:
-        raise NothingRuns(f"what ran in {home} was killed; start it with `reglament stack`")
+        raise StackNotRunning(f"nothing runs in {home}; start it with `reglament stack`") from None
+    state = StackState(**{**content, "processes": [ProcessRow(**row) for row in content["processes"]]})
+    if not state.is_alive:
+        raise StackNotRunning(f"what ran in {home} was killed; start it with `reglament stack`")
     return state
 
 
-def ask(home: Path, request: Request) -> None:
-    folder = home / REQUESTS
+def send_request(home: Path, request: SupervisorRequest) -> None:
+    folder = home / REQUESTS_FOLDER
     folder.mkdir(mode=0o700, exist_ok=True)
     write_privately(folder / f"{time.time_ns()}-{uuid4()}.json", request.model_dump_json())
 
 
-def asked(home: Path) -> Iterator[Request]:
+def take_requests(home: Path) -> Iterator[SupervisorRequest]:
     """What has come since, in order; each once. What isn't understood is passed over."""
-    folder = home / REQUESTS
+    folder = home / REQUESTS_FOLDER
     for path in sorted(folder.iterdir()) if folder.exists() else ():
         if path.suffix != ".json":
             continue
-        told = path.read_text()
+        content = path.read_text()
         path.unlink()
         with suppress(ValidationError):
-            yield Request.model_validate_json(told)
+            yield SupervisorRequest.model_validate_json(content)
 
 
-def stop(home: Path, seconds: float = 90) -> None:
+def stop_stack(home: Path, seconds: float = 90) -> None:
     """Have the supervisor stop everything, and return when nothing is left. Raises NothingRuns, TimeoutError."""
-    state = known(home)
+    state = read_state(home)
     os.kill(state.supervisor, signal.SIGTERM)
-    born = {row.pid: begun(row.pid) for row in state.processes if row.pid} | {state.supervisor: state.begun}
-    end = time.monotonic() + seconds
-    while left := [pid for pid, since in born.items() if since is not None and begun(pid) == since]:
-        if time.monotonic() > end:
-            raise TimeoutError(f"still there: {', '.join(map(str, left))}")
+    start_times = {row.pid: get_process_start_time(row.pid) for row in state.processes if row.pid} | {
+        state.supervisor: state.begun
+    }
+    deadline = time.monotonic() + seconds
+    while remaining := [
+        pid for pid, started in start_times.items() if started is not None and get_process_start_time(pid) == started
+    ]:
+        if time.monotonic() > deadline:
+            raise TimeoutError(f"still there: {', '.join(map(str, remaining))}")
         time.sleep(0.05)

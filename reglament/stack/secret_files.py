@@ -12,12 +12,12 @@ from reglament.storage.home import Home
 from reglament.storage.home_folder import write_privately
 from shared.contracts.topics import SERVICES
 
-FOLDER = "secrets"
-ROLES = ("admin", *SERVICES)
-MAIL = "smtp-password"
+SECRETS_FOLDER = "secrets"
+SERVER_USERS = ("admin", *SERVICES)
+SMTP_PASSWORD_FILE = "smtp-password"
 """The mail server's: whoever runs that gives it, so it is empty until it is written here."""
 
-STAGE = "demonstration-operator"
+DEMO_OPERATOR_TOKEN_FILE = "demonstration-operator"
 """The token with which a demonstration sets its stage; a real installation has none."""
 
 
@@ -27,29 +27,31 @@ def write_secrets(home: Home, agencies: Iterable[str] = ()) -> Path:
     Only this user can enter the folder. The files themselves may be read by anyone, since a container's user, whose
     number is another, is given single ones.
     """
-    folder = home.path / FOLDER
+    folder = home.path / SECRETS_FOLDER
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     folder.chmod(0o700)
-    passwords = [f"postgres-{role}" for role in (*ROLES, "demonstration")]
-    passwords += [f"kafka-{user}" for user in (*ROLES, *agencies)]
+    passwords = [f"postgres-{role}" for role in (*SERVER_USERS, "demonstration")]
+    passwords += [f"kafka-{user}" for user in (*SERVER_USERS, *agencies)]
     for name in passwords:
         if not (folder / name).exists():
-            _write(folder / name, secrets.token_urlsafe(24))
-    if not (folder / MAIL).exists():
-        _write(folder / MAIL, "")
-    _write(folder / "secret", home.secret.hex())
-    _write(folder / "portal-secret", home.portal_secret)
-    if not (folder / STAGE).exists():
-        _write(folder / STAGE, home.operator_token(timedelta(days=3650)) if home.demonstration else "")
-    _write(folder / "signing-key.pem", (home.path / "signing-key.pem").read_text())
-    _write(
+            _write_secret(folder / name, secrets.token_urlsafe(24))
+    if not (folder / SMTP_PASSWORD_FILE).exists():
+        _write_secret(folder / SMTP_PASSWORD_FILE, "")
+    _write_secret(folder / "secret", home.secret.hex())
+    _write_secret(folder / "portal-secret", home.portal_secret)
+    if not (folder / DEMO_OPERATOR_TOKEN_FILE).exists():
+        _write_secret(
+            folder / DEMO_OPERATOR_TOKEN_FILE, home.operator_token(timedelta(days=3650)) if home.demonstration else ""
+        )
+    _write_secret(folder / "signing-key.pem", (home.path / "signing-key.pem").read_text())
+    _write_secret(
         folder / "signing-key.pub",
         home.public_key.public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode(),
     )
     return folder
 
 
-def give(source: Path, names: Iterable[str], folder: Path) -> None:
+def copy_selected_secrets(source: Path, names: Iterable[str], folder: Path) -> None:
     """Make `folder` hold just these."""
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(mode=0o700, parents=True)
@@ -57,6 +59,6 @@ def give(source: Path, names: Iterable[str], folder: Path) -> None:
         write_privately(folder / name, (source / name).read_text())
 
 
-def _write(path: Path, text: str) -> None:
+def _write_secret(path: Path, text: str) -> None:
     write_privately(path, text)
     path.chmod(0o644)

@@ -17,13 +17,13 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import NoReturn
 
-from deploy.child import dies_with_parent
+from deploy.child import exit_with_parent
 from reglament.distributed.commands import app
-from reglament.interpreter import everything_is_loaded
-from reglament.stack.compose import Composed
-from reglament.stack.secret_files import FOLDER, give
+from reglament.interpreter import tune_after_startup
+from reglament.stack.compose import ComposeService
+from reglament.stack.secret_files import SECRETS_FOLDER, copy_selected_secrets
 
-CODE = "reglament.distributed.processes"
+PRELOADED_MODULE = "reglament.distributed.processes"
 _PR_SET_NAME = 15
 
 
@@ -32,14 +32,14 @@ class ForkedProcess:
 
     def __init__(self, pid: int) -> None:
         self.pid = pid
-        self._code: int | None = None
+        self._exit_code: int | None = None
 
     def poll(self) -> int | None:
         """Its exit code, negative for a signal; None while it runs."""
-        if self._code is None:
+        if self._exit_code is None:
             ended, status = os.waitpid(self.pid, os.WNOHANG)
-            self._code = os.waitstatus_to_exitcode(status) if ended else None
-        return self._code
+            self._exit_code = os.waitstatus_to_exitcode(status) if ended else None
+        return self._exit_code
 
     def send_signal(self, number: signal.Signals) -> None:
         if self.poll() is None:
@@ -47,30 +47,32 @@ class ForkedProcess:
 
 
 @contextlib.contextmanager
-def loading() -> Iterator[None]:
+def preload_service_code() -> Iterator[None]:
     """Load the code of all services beside what is done within."""
-    thread = threading.Thread(target=importlib.import_module, args=(CODE,))
+    thread = threading.Thread(target=importlib.import_module, args=(PRELOADED_MODULE,))
     thread.start()
     try:
         yield
     finally:
         thread.join()
         gc.collect()
-        everything_is_loaded()  # else the children's collectors touch, and so copy, what they share
+        tune_after_startup()  # else the children's collectors touch, and so copy, what they share
 
 
-def spawn(home: Path, name: str, composed: Composed) -> ForkedProcess:
+def spawn(home: Path, name: str, service: ComposeService) -> ForkedProcess:
     """A process that writes to `home/logs/NAME.log` and is killed when this one ends; from the main thread alone."""
-    give(home / FOLDER, _secrets(home / FOLDER, composed), Path(composed.environment["SECRETS"]))
-    die_with_parent = dies_with_parent(signal.SIGKILL)
+    copy_selected_secrets(
+        home / SECRETS_FOLDER, _list_secret_names(home / SECRETS_FOLDER, service), Path(service.environment["SECRETS"])
+    )
+    die_with_parent = exit_with_parent(signal.SIGKILL)
     sys.stdout.flush()
     sys.stderr.flush()
     if (pid := os.fork()) == 0:
-        _become(home / "logs" / f"{name}.log", name, composed, die_with_parent)
+        _run_in_child(home / "logs" / f"{name}.log", name, service, die_with_parent)
     return ForkedProcess(pid)
 
 
-def _become(log: Path, name: str, composed: Composed, die_with_parent: Callable[[], None]) -> NoReturn:
+def _run_in_child(log_file: Path, name: str, service: ComposeService, die_with_parent: Callable[[], None]) -> NoReturn:
     """Never returns to what the parent was doing."""
     code = 1
     try:
@@ -79,22 +81,25 @@ def _become(log: Path, name: str, composed: Composed, die_with_parent: Callable[
         die_with_parent()
         os.setsid()  # Ctrl-C in the terminal is for the supervisor
         ctypes.CDLL(None).prctl(_PR_SET_NAME, name.encode())
-        _redirect(log)
+        _redirect_standard_streams(log_file)
         os.environ.clear()
-        os.environ.update({"PATH": os.defpath, **composed.environment})
-        code = _run(composed.command)
+        os.environ.update({"PATH": os.defpath, **service.environment})
+        code = _run_process_command(service.command)
     finally:
         sys.stdout.flush()
         os._exit(code)
 
 
-def _redirect(log: Path) -> None:
-    nothing, written = os.open(os.devnull, os.O_RDONLY), os.open(log, os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o600)
-    for number, target in enumerate((nothing, written, written)):
+def _redirect_standard_streams(log_file: Path) -> None:
+    devnull_fd, log_fd = (
+        os.open(os.devnull, os.O_RDONLY),
+        os.open(log_file, os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o600),
+    )
+    for number, target in enumerate((devnull_fd, log_fd, log_fd)):
         os.dup2(target, number)
 
 
-def _run(command: tuple[str, ...]) -> int:
+def _run_process_command(command: tuple[str, ...]) -> int:
     """`process …`; the command line's other commands are for people."""
     try:
         app(list(command[1:]))
@@ -106,14 +111,14 @@ def _run(command: tuple[str, ...]) -> int:
     return 0
 
 
-def _secrets(folder: Path, composed: Composed) -> Iterator[str]:
+def _list_secret_names(folder: Path, service: ComposeService) -> Iterator[str]:
     """Those that the file names; who makes Kafka's users has to know the agencies' too."""
-    yield from composed.secrets
-    if "kafka-admin" in composed.secrets:
-        yield from (path.name for path in folder.glob("kafka-*") if path.name not in composed.secrets)
+    yield from service.secrets
+    if "kafka-admin" in service.secrets:
+        yield from (path.name for path in folder.glob("kafka-*") if path.name not in service.secrets)
 
 
-def answers_ready(port: int) -> bool:
+def is_ready_on_port(port: int) -> bool:
     """Whether a process here says that it can do its work."""
     connection = http.client.HTTPConnection("127.0.0.1", port, timeout=0.5)
     try:

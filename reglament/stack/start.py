@@ -11,112 +11,129 @@ from pathlib import Path
 
 from rich.console import Console
 
-from deploy.child import StartFailed
-from deploy.kafka.agencies import agencies
+from deploy.child import ServerStartFailed
+from deploy.kafka.agencies import load_agencies
 from deploy.kafka.jars import KafkaUnavailable
 from deploy.postgres.embedded import AlreadyRunning, EmbeddedPostgres
 from reglament.client.first_operator import told_if_needed
-from reglament.door.upstreams import ANSWERING
-from reglament.foreground import NoPort, hear_no_more, listening_on, port_to_use, stop_on_sigterm
-from reglament.stack.compose import composed
-from reglament.stack.control import REQUESTS, STATE, claim, this_supervisor
+from reglament.foreground import PortUnavailable, bind_port, ignore_stop_signals, read_port, stop_on_sigterm
+from reglament.gateway.upstreams import UPSTREAM_NAMES
+from reglament.stack.compose import load_compose_services
+from reglament.stack.control import REQUESTS_FOLDER, STATE_FILE, claim_home, create_initial_state
 from reglament.stack.secret_files import write_secrets
-from reglament.stack.servers import Servers
-from reglament.stack.spawning import loading
-from reglament.stack.supervisor import TICK, UPSTREAMS, Supervisor
-from reglament.storage.home import Home, WrongKind
-from reglament.storage.home_folder import Unusable
-from reglament.storage.log_files import LogFiles
-from shared.eds.trust import trusted
+from reglament.stack.servers import LocalServers
+from reglament.stack.spawning import preload_service_code
+from reglament.stack.supervisor import TICK_SECONDS, UPSTREAMS_FOLDER, Supervisor
+from reglament.storage.home import Home, WrongInstallationKind
+from reglament.storage.home_folder import HomeUnusable
+from reglament.storage.log_files import LogRotator
+from shared.eds.trust import load_trust_config
 from shared.procedure.editions import InvalidRegulation
 from shared.telemetry.log import configure_logging
-from shared.web.room import take_all_descriptors
+from shared.web.connection_capacity import raise_open_file_limit
 
-CANNOT = (AlreadyRunning, NoPort, KafkaUnavailable, StartFailed, WrongKind, Unusable, InvalidRegulation, ValueError)
-TIMES = 5
+EXPECTED_ERRORS = (
+    AlreadyRunning,
+    PortUnavailable,
+    KafkaUnavailable,
+    ServerStartFailed,
+    WrongInstallationKind,
+    HomeUnusable,
+    InvalidRegulation,
+    ValueError,
+)
+MAX_STARTUP_FAILURES = 5
 """A process that ends so often while the installation starts won't come up."""
 
 
-def stack(brokers: int, counts: Mapping[str, int]) -> int:
+def run_stack(brokers: int, counts: Mapping[str, int]) -> int:
     """Serve until told to stop; returns the exit code. `counts`: how many processes, by docker-compose.yml's names."""
     console = Console()
     stop_on_sigterm()
-    take_all_descriptors()
+    raise_open_file_limit()
     try:
-        home, url = _home(), f"http://127.0.0.1:{_free_port()}"
+        home, url = _open_home(), f"http://127.0.0.1:{_choose_gateway_port()}"
         if not home.demonstration:
-            trusted()  # told here and at once, not in the logs of processes that don't come up
-        with ExitStack() as closing:
+            load_trust_config()  # told here and at once, not in the logs of processes that don't come up
+        with ExitStack() as exit_stack:
             console.print("Starting PostgreSQL, Kafka and the services …")
-            servers, supervisor = _start(home, url, brokers, counts, closing)
-            home.note_serving(url)
+            servers, supervisor = _start_stack(home, url, brokers, counts, exit_stack)
+            home.record_serving(url)
             console.print(f"Open [bold]{url}/[/]{asyncio.run(told_if_needed(url, home))}\n", highlight=False)
             console.print(f"`reglament ps` lists the processes. Their state is in {home.path}. Ctrl-C stops them.")
-            logs = LogFiles(home.path)
+            logs = LogRotator(home.path)
             while True:
-                _step(servers, supervisor)
-                logs.bound(time.monotonic())
+                _supervise_once(servers, supervisor)
+                logs.rotate_if_due(time.monotonic())
     except KeyboardInterrupt:
         console.print("Stopped.")
-    except CANNOT as error:
+    except EXPECTED_ERRORS as error:
         sys.stderr.write(f"{error}\n")
         return 2
     return 0
 
 
-def secrets() -> tuple[Path, Home]:
+def prepare_container_secrets() -> tuple[Path, Home]:
     """Write the secrets of the home's installation alone, for containers, and where this command line will find it; returns
     the secrets' folder. Raises WrongKind, Unusable, NoPort."""
-    home = _home()
-    if EmbeddedPostgres(home.path).served_by is None:
-        home.note_serving(f"http://{os.environ.get('HOST') or '127.0.0.1'}:{port_to_use()}")
-    return write_secrets(home, agencies()), home
+    home = _open_home()
+    if EmbeddedPostgres(home.path).owner_pid is None:
+        home.record_serving(f"http://{os.environ.get('HOST') or '127.0.0.1'}:{read_port()}")
+    return write_secrets(home, load_agencies()), home
 
 
-def _home() -> Home:
+def _open_home() -> Home:
     return Home.open(None, os.environ.get("DEMO") != "0")
 
 
-def _start(
-    home: Home, url: str, brokers: int, counts: Mapping[str, int], closing: ExitStack
-) -> tuple[Servers, Supervisor]:
+def _start_stack(
+    home: Home, url: str, brokers: int, counts: Mapping[str, int], exit_stack: ExitStack
+) -> tuple[LocalServers, Supervisor]:
     """Return when everything is ready; `closing` stops what was started, the last first."""
-    if claim(home.path, this_supervisor(url)):  # so that `reglament down` finds us while everything is being started
-        closing.callback((home.path / STATE).unlink, missing_ok=True)
-        shutil.rmtree(home.path / REQUESTS, ignore_errors=True)
-    granted = agencies()
-    secrets = write_secrets(home, granted)
-    servers = Servers(home.path, brokers, (secrets / "kafka-admin").read_text())
-    closing.callback(servers.stop)
-    with loading():
+    if claim_home(
+        home.path, create_initial_state(url)
+    ):  # so that `reglament down` finds us while everything is being started
+        exit_stack.callback((home.path / STATE_FILE).unlink, missing_ok=True)
+        shutil.rmtree(home.path / REQUESTS_FOLDER, ignore_errors=True)
+    agency_grants = load_agencies()
+    secrets = write_secrets(home, agency_grants)
+    servers = LocalServers(home.path, brokers, (secrets / "kafka-admin").read_text())
+    exit_stack.callback(servers.stop)
+    with preload_service_code():
         servers.start()
-    configure_logging(stream=closing.enter_context((home.path / "stack.log").open("a", buffering=1)))
-    closing.callback(home.note_stopped)
-    ours = {**variables(home), **servers.variables, "PORTAL_INTERFACE": url}
-    supervisor = Supervisor(home.path, lambda own: composed({**ours, **own}), counts, url, servers.rows)
-    closing.callback(supervisor.stop)
-    closing.callback(hear_no_more)
+    configure_logging(stream=exit_stack.enter_context((home.path / "stack.log").open("a", buffering=1)))
+    exit_stack.callback(home.record_stopped)
+    stack_variables = {**build_compose_variables(home), **servers.variables, "PORTAL_INTERFACE": url}
+    supervisor = Supervisor(
+        home.path,
+        lambda overrides: load_compose_services({**stack_variables, **overrides}),
+        counts,
+        url,
+        servers.list_processes,
+    )
+    exit_stack.callback(supervisor.stop)
+    exit_stack.callback(ignore_stop_signals)
     while not supervisor.is_ready:
-        _step(servers, supervisor)
-        if name := supervisor.failing(TIMES):
-            raise StartFailed(f"{name} doesn't start", home.path / "logs" / f"{name}.log")
+        _supervise_once(servers, supervisor)
+        if name := supervisor.find_failing_process(MAX_STARTUP_FAILURES):
+            raise ServerStartFailed(f"{name} doesn't start", home.path / "logs" / f"{name}.log")
     return servers, supervisor
 
 
-def variables(home: Home) -> dict[str, str]:
+def build_compose_variables(home: Home) -> dict[str, str]:
     """What docker-compose.yml is told of this installation, but for its servers: as Compose does, whatever is set here."""
-    upstreams = {f"{s.upper()}_API_URLS": f"file:{home.path / UPSTREAMS / s}" for s in ANSWERING}
+    upstreams = {f"{s.upper()}_API_URLS": f"file:{home.path / UPSTREAMS_FOLDER / s}" for s in UPSTREAM_NAMES}
     telemetry = os.environ.get("OTEL_EXPORTER_OTLP_ENDPOINT", "")
     return {**os.environ, **upstreams, "DEMO": str(int(home.demonstration)), "OTEL_EXPORTER_OTLP_ENDPOINT": telemetry}
 
 
-def _step(servers: Servers, supervisor: Supervisor) -> None:
+def _supervise_once(servers: LocalServers, supervisor: Supervisor) -> None:
     supervisor.tick()
-    servers.revive(time.monotonic())
-    time.sleep(TICK)
+    servers.restart_dead(time.monotonic())
+    time.sleep(TICK_SECONDS)
 
 
-def _free_port() -> int:
+def _choose_gateway_port() -> int:
     """The front door's. Raises NoPort."""
-    with listening_on(port_to_use()) as listener:
+    with bind_port(read_port()) as listener:
         return int(listener.getsockname()[1])

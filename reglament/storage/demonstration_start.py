@@ -4,17 +4,17 @@ from datetime import datetime, time
 from statistics import mode
 from zoneinfo import ZoneInfo
 
-from shared.procedure.editions import Published, load_all
+from shared.procedure.editions import PublishedEdition, load_all_editions
 
-OPENS = time(9)
+OPENING_TIME = time(9)
 
 
-def opening(published: Published) -> datetime:
+def get_demo_start_time(published: PublishedEdition) -> datetime:
     """Of the first case of this procedure."""
     day = published.edition.procedure.demonstration.starts_on
-    return datetime.combine(day, OPENS, ZoneInfo(published.edition.act.zone))
+    return datetime.combine(day, OPENING_TIME, ZoneInfo(published.edition.act.zone))
 
 
-def first_morning() -> datetime:
+def choose_initial_clock_time() -> datetime:
     """The one that suits most of the procedures."""
-    return mode(opening(published) for published in load_all().values())
+    return mode(get_demo_start_time(published) for published in load_all_editions().values())

@@ -3,28 +3,29 @@
 import os
 from pathlib import Path
 
-from deploy.xdg import data
+from deploy.xdg import get_data_dir
 
-_HERE, _CHECKOUT = Path(".reglament"), Path("reglament/cli.py")
+_LOCAL_HOME = Path(".reglament")
+_CHECKOUT_MARKER = Path("reglament/cli.py")
 
 
-class Unusable(Exception):
+class HomeUnusable(Exception):
     """The folder can't be made or read, or what it holds is damaged."""
 
 
-def folder() -> Path:
+def find_home_folder() -> Path:
     """REGLAMENT_HOME; else .reglament where there is one or the checkout is; else the user's own. Raises Unusable."""
-    if given := os.environ.get("REGLAMENT_HOME"):
-        return Path(given).absolute()
+    if configured := os.environ.get("REGLAMENT_HOME"):
+        return Path(configured).absolute()
     try:
-        return _HERE.absolute() if _HERE.exists() or _CHECKOUT.exists() else data()
-    except RuntimeError as homeless:
-        raise Unusable(f"name a folder with REGLAMENT_HOME: {homeless}") from None
+        return _LOCAL_HOME.absolute() if _LOCAL_HOME.exists() or _CHECKOUT_MARKER.exists() else get_data_dir()
+    except RuntimeError as error:
+        raise HomeUnusable(f"name a folder with REGLAMENT_HOME: {error}") from None
 
 
 def write_privately(path: Path, text: str) -> None:
     """Whole or not at all, for this user alone."""
-    beside = path.with_suffix(".new")
-    beside.touch(mode=0o600)
-    beside.write_text(text)
-    beside.rename(path)
+    temporary = path.with_suffix(".new")
+    temporary.touch(mode=0o600)
+    temporary.write_text(text)
+    temporary.rename(path)

@@ -6,31 +6,31 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-LARGEST = 20 * 1024 * 1024
+MAX_LOG_BYTES = 20 * 1024 * 1024
 """Bytes; as much is kept of what came before."""
-EVERY = 10.0
-LOGS = ("*.log", "logs/*.log", "postgres/log", "kafka/broker.log", "brokers/*/broker.log")
+CHECK_INTERVAL_SECONDS = 10.0
+LOG_FILE_GLOBS = ("*.log", "logs/*.log", "postgres/log", "kafka/broker.log", "brokers/*/broker.log")
 
 
 @dataclass
-class LogFiles:
+class LogRotator:
     """Their processes hold them open and append, so a log that is full is copied aside and goes on empty."""
 
     home: Path
-    _next: float = 0.0
+    _next_check_at: float = 0.0
 
-    def bound(self, now: float) -> None:
+    def rotate_if_due(self, now: float) -> None:
         """Every ten seconds of a monotonic clock."""
-        if now < self._next:
+        if now < self._next_check_at:
             return
-        self._next = now + EVERY
-        for log in [path for pattern in LOGS for path in self.home.glob(pattern)]:
+        self._next_check_at = now + CHECK_INTERVAL_SECONDS
+        for log_file in [path for pattern in LOG_FILE_GLOBS for path in self.home.glob(pattern)]:
             with suppress(OSError):  # somebody took it away, or keeps it elsewhere: nothing stops for a log
-                if log.stat().st_size > LARGEST:
-                    _begin_anew(log)
+                if log_file.stat().st_size > MAX_LOG_BYTES:
+                    _rotate(log_file)
 
 
-def _begin_anew(log: Path) -> None:
+def _rotate(log_file: Path) -> None:
     with suppress(OSError):  # the disk is full: all the more reason to empty it
-        shutil.copy(log, f"{log}.before")
-    os.truncate(log, 0)
+        shutil.copy(log_file, f"{log_file}.before")
+    os.truncate(log_file, 0)

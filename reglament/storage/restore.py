@@ -11,18 +11,24 @@ from pathlib import Path
 import yaml
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from deploy.postgres.provision import CREATE, Databases, database, ensure_database, owner
-from deploy.postgres.session import session
+from deploy.postgres.provision import (
+    CREATE_DATABASE_SQL,
+    PostgresCluster,
+    ensure_database,
+    get_database_name,
+    get_owner_role,
+)
+from deploy.postgres.session import open_session
 from reglament.storage import stores
-from reglament.storage.backup import SECRETS, TAKEN, CannotRestore, copy_secrets, run
-from reglament.storage.home import SHOWN, Home
+from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES, CannotRestore, copy_secrets, run_postgres_tool
+from reglament.storage.home import SAMPLE_CASE_MARKER_FILE, Home
 from reglament.storage.home_folder import write_privately
-from reglament.storage.moved_logs import begin_anew, erase_again
-from reglament.storage.postgres import databases
+from reglament.storage.moved_stores import adopt_moved_store, repeat_erasures
+from reglament.storage.postgres import open_postgres
 from shared.contracts.topics import READERS, SERVICES
 
 # What this service has of a neighbour's facts, and what was sent to it, it gets once more.
-SEND_AGAIN = "delete from cursors where name = $1 or name like 'kafka:%'"
+RESET_DELIVERY_CHECKPOINTS_SQL = "delete from cursors where name = $1 or name like 'kafka:%'"
 
 
 async def restore_all(home: Path, folder: Path) -> list[str]:
@@ -31,19 +37,19 @@ async def restore_all(home: Path, folder: Path) -> list[str]:
     Its databases are made there too, or on the server that POSTGRES_HOST names. It is made beside and put in place at the
     end: what fails leaves nothing. Raises CannotRestore.
     """
-    _must_be_new(home)
-    files = _files(folder)
-    must_be_young(folder / "vault", datetime.now(UTC))
-    beside = home.with_name(f"{home.name}.restoring")
-    shutil.rmtree(beside, ignore_errors=True)
+    _require_empty_home(home)
+    files = _find_dump_files(folder)
+    require_recent_backup(folder / "vault", datetime.now(UTC))
+    staging = home.with_name(f"{home.name}.restoring")
+    shutil.rmtree(staging, ignore_errors=True)
     try:
-        copy_secrets(folder / "vault", beside)
-        with databases(beside, new=True) as cluster:
-            await _fill(cluster, files)
-        write_privately(beside / SHOWN, "")
-        beside.rename(home)
+        copy_secrets(folder / "vault", staging)
+        with open_postgres(staging, new=True) as cluster:
+            await _restore_databases(cluster, files)
+        write_privately(staging / SAMPLE_CASE_MARKER_FILE, "")
+        staging.rename(home)
     finally:
-        shutil.rmtree(beside, ignore_errors=True)
+        shutil.rmtree(staging, ignore_errors=True)
     return list(files)
 
 
@@ -61,64 +67,68 @@ async def restore_service(home: Path, folder: Path, service: str) -> int:
     if not (home / "installation.json").exists():
         raise CannotRestore(f"{home} holds no installation; restore all services into it")
     postgres = EmbeddedPostgres(home)
-    if pid := postgres.served_by:
+    if pid := postgres.owner_pid:
         raise CannotRestore(f"{home} is being served (process {pid}); stop it first")
     with postgres:
-        await stores.create(postgres)
-        await _replace(postgres, service, file)
+        await stores.create_databases(postgres)
+        await _replace_database(postgres, service, file)
         for neighbour in (s for s in SERVICES if s == service or service in READERS[s]):
-            async with session(postgres.dsn(database(neighbour))) as connection:
-                await connection.execute(SEND_AGAIN, f"copy:{service}")
-        return (await stores.prepare(postgres, Home.open(home).demonstration))[service]
+            async with open_session(postgres.dsn(get_database_name(neighbour))) as connection:
+                await connection.execute(RESET_DELIVERY_CHECKPOINTS_SQL, f"copy:{service}")
+        return (await stores.prepare_databases(postgres, Home.open(home).demonstration))[service]
 
 
-async def _replace(postgres: EmbeddedPostgres, service: str, file: Path) -> None:
+async def _replace_database(postgres: EmbeddedPostgres, service: str, file: Path) -> None:
     """Made beside, then renamed, both at once."""
-    name, beside, old = (database(n) for n in (service, f"{service}_restored", f"{service}_replaced"))
-    async with session(postgres.dsn("postgres")) as admin:
-        for left in (beside, old):
-            await admin.execute(f"drop database if exists {left}")
-        await admin.execute(CREATE.format(name=beside, owner=owner(service)))
-        run("pg_restore", postgres.dsn(beside), "--exit-on-error", str(file))
-        await begin_anew(postgres.dsn(beside, owner(service)), service)
+    name, staging, old = (get_database_name(n) for n in (service, f"{service}_restored", f"{service}_replaced"))
+    async with open_session(postgres.dsn("postgres")) as admin:
+        for leftover in (staging, old):
+            await admin.execute(f"drop database if exists {leftover}")
+        await admin.execute(CREATE_DATABASE_SQL.format(name=staging, owner=get_owner_role(service)))
+        run_postgres_tool("pg_restore", postgres.dsn(staging), "--exit-on-error", str(file))
+        await adopt_moved_store(postgres.dsn(staging, get_owner_role(service)), service)
         await admin.execute(
-            f"begin; alter database {name} rename to {old}; alter database {beside} rename to {name}; end"
+            f"begin; alter database {name} rename to {old}; alter database {staging} rename to {name}; end"
         )
         await admin.execute(f"drop database {old}")
         await ensure_database(admin, service)
 
 
-def _files(folder: Path) -> dict[str, Path]:
+def _find_dump_files(folder: Path) -> dict[str, Path]:
     """The dump of each database. Raises CannotRestore when one, or a secret, isn't there."""
-    if not (folder / "vault" / TAKEN).exists():
+    if not (folder / "vault" / BACKUP_TIME_FILE).exists():
         raise CannotRestore(f"{folder / 'vault'} holds no backup of the vault: back up all services together")
     files = {name: folder / "services" / f"{name}.dump" for name in SERVICES}
     files["vault"] = folder / "vault" / "vault.dump"
     clock = folder / "services" / "demonstration.dump"
-    wanted = [*files.values(), *(folder / "vault" / name for name in SECRETS)]
-    if missing := [str(path) for path in wanted if not path.exists()]:
+    required = [*files.values(), *(folder / "vault" / name for name in SECRET_FILES)]
+    if missing := [str(path) for path in required if not path.exists()]:
         raise CannotRestore(f"the backup isn't whole; missing: {', '.join(missing)}")
     return files | ({"demonstration": clock} if clock.exists() else {})
 
 
-async def _fill(cluster: Databases, files: dict[str, Path]) -> None:
-    async with _made_whole(cluster):
-        await stores.create(cluster)
+async def _restore_databases(cluster: PostgresCluster, files: dict[str, Path]) -> None:
+    async with _drop_databases_on_failure(cluster):
+        await stores.create_databases(cluster)
         for name, file in files.items():
-            run("pg_restore", cluster.dsn(database(name)), "--exit-on-error", str(file))
+            run_postgres_tool("pg_restore", cluster.dsn(get_database_name(name)), "--exit-on-error", str(file))
         for service in SERVICES:
-            await begin_anew(cluster.dsn(database(service), owner(service)), cluster.prefix + service)
-        await erase_again(cluster)
+            await adopt_moved_store(
+                cluster.dsn(get_database_name(service), get_owner_role(service)), cluster.prefix + service
+            )
+        await repeat_erasures(cluster)
 
 
 @asynccontextmanager
-async def _made_whole(cluster: Databases) -> AsyncIterator[None]:
+async def _drop_databases_on_failure(cluster: PostgresCluster) -> AsyncIterator[None]:
     """None of the databases is there before, nor afterwards if it fails."""
-    names = [cluster.prefix + database(name) for name in stores.DATABASES]
-    async with session(cluster.dsn("postgres")) as admin:
-        if there := await admin.fetchval("select min(datname) from pg_database where datname = any($1::text[])", names):
+    names = [cluster.prefix + get_database_name(name) for name in stores.DATABASES]
+    async with open_session(cluster.dsn("postgres")) as admin:
+        if existing := await admin.fetchval(
+            "select min(datname) from pg_database where datname = any($1::text[])", names
+        ):
             raise CannotRestore(
-                f"the server holds {there} already; name another server, by the backup's POSTGRES_PREFIX"
+                f"the server holds {existing} already; name another server, by the backup's POSTGRES_PREFIX"
             )
         try:
             yield
@@ -128,16 +138,16 @@ async def _made_whole(cluster: Databases) -> AsyncIterator[None]:
             raise
 
 
-def _must_be_new(home: Path) -> None:
+def _require_empty_home(home: Path) -> None:
     if home.exists() and any(home.iterdir()):
         raise CannotRestore(f"{home} holds something already; restore into a new REGLAMENT_HOME")
 
 
-def must_be_young(vault: Path, now: datetime) -> None:
+def require_recent_backup(vault: Path, now: datetime) -> None:
     """A demonstration's doesn't age: it holds invented people alone. Raises CannotRestore."""
     if json.loads((vault / "installation.json").read_text())["demonstration"]:
         return
     days = yaml.safe_load((Path(__file__).parent / "backup.yaml").read_text())["vault_days"]["value"]
-    age = now - datetime.fromisoformat(json.loads((vault / TAKEN).read_text())["at"])
+    age = now - datetime.fromisoformat(json.loads((vault / BACKUP_TIME_FILE).read_text())["at"])
     if age > timedelta(days=days):
         raise CannotRestore(f"the vault's backup is {age.days} days old; it is good for {days}")

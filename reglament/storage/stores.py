@@ -5,93 +5,101 @@ from pathlib import Path
 
 import asyncpg
 
-from deploy.postgres.provision import Databases, database, owner, provision
-from deploy.postgres.session import session
-from reglament.storage.demonstration_start import first_morning
-from reglament.storage.missing_facts import compare
-from reglament.storage.moved_logs import begin_anew, erase_again, is_from_elsewhere
+from deploy.postgres.provision import PostgresCluster, get_database_name, get_owner_role, provision_databases
+from deploy.postgres.session import open_session
+from reglament.storage.demonstration_start import choose_initial_clock_time
+from reglament.storage.missing_events import record_missing_events
+from reglament.storage.moved_stores import adopt_moved_store, is_moved_store, repeat_erasures
 from shared.contracts.topics import SERVICES
-from shared.kernel.demonstration_clock import DemonstrationClock
-from shared.kernel.log import Log
 from shared.kernel.migrate import migrate
-from shared.kernel.pool import Pool
-from shared.kernel.sessions import open_pool
-from shared.kernel.vault import SCHEMA as VAULT_SCHEMA
-from shared.kernel.vault import NoVault, Vault
+from shared.kernel.postgres.connections import open_pool
+from shared.kernel.postgres.pool import Pool
+from shared.kernel.runtime.demonstration_clock import DemonstrationClock
+from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.vault import CREATE_KEYS_TABLE_SQL as VAULT_SCHEMA
+from shared.kernel.store.vault import NoVault, Vault
 from shared.telemetry.log import log
 
-ROOT = Path(__file__).parents[2]
+PACKAGE_ROOT = Path(__file__).parents[2]
 DATABASES = (*SERVICES, "vault", "demonstration")
 VAULT_GRANTS = {"intake": "select, insert, delete"} | dict.fromkeys(
     ("expertise", "commission", "notification"), "select"
 )
 
 
-async def create(cluster: Databases, passwords: Mapping[str, str] | None = None) -> None:
+async def create_databases(cluster: PostgresCluster, passwords: Mapping[str, str] | None = None) -> None:
     """Make the databases and roles that are missing; `passwords` by role."""
-    await provision(cluster, DATABASES, passwords)
+    await provision_databases(cluster, DATABASES, passwords)
 
 
-async def prepare(
-    cluster: Databases, demonstration: bool, passwords: Mapping[str, str] | None = None
+async def prepare_databases(
+    cluster: PostgresCluster, demonstration: bool, passwords: Mapping[str, str] | None = None
 ) -> dict[str, int]:
     """Make what is missing, migrate what is there, take up what was moved here, and look whether a log was restored behind
     its neighbours' copies.
 
     Doing it again changes nothing but passwords. Returns how many of its public facts each service lacks.
     """
-    await create(cluster, passwords)
+    await create_databases(cluster, passwords)
     for service in SERVICES:
-        own = ROOT / "services" / service / "migrations"
-        await migrate(cluster.dsn(database(service), owner(service)), cluster.prefix + service, own)
+        migrations_folder = PACKAGE_ROOT / "services" / service / "migrations"
+        await migrate(
+            cluster.dsn(get_database_name(service), get_owner_role(service)),
+            cluster.prefix + service,
+            migrations_folder,
+        )
     await _prepare_vault(cluster)
     if demonstration:
         await _prepare_clock(cluster)
-    await _take_up(cluster)
-    return await compare(cluster)
+    await _adopt_moved_stores(cluster)
+    return await record_missing_events(cluster)
 
 
-async def _take_up(cluster: Databases) -> None:
+async def _adopt_moved_stores(cluster: PostgresCluster) -> None:
     """What was brought here from another PostgreSQL by its own tools goes on, as after `restore`."""
-    owners = {service: cluster.dsn(database(service), owner(service)) for service in SERVICES}
-    if any([await is_from_elsewhere(dsn) for dsn in owners.values()]):
-        await erase_again(cluster)  # first: once all logs have begun anew, nobody looks again
+    owners = {service: cluster.dsn(get_database_name(service), get_owner_role(service)) for service in SERVICES}
+    if any([await is_moved_store(dsn) for dsn in owners.values()]):
+        await repeat_erasures(cluster)  # first: once all logs have begun anew, nobody looks again
         for service, dsn in owners.items():
-            await begin_anew(dsn, cluster.prefix + service)
+            await adopt_moved_store(dsn, cluster.prefix + service)
         log("logs-began-anew")
 
 
-async def open_log(cluster: Databases, service: str) -> Log:
-    return await Log(service, cluster.dsn(database(service), service)).open()
+async def open_event_store(cluster: PostgresCluster, service: str) -> EventStore:
+    return await EventStore(service, cluster.dsn(get_database_name(service), service)).open()
 
 
-async def open_vault(cluster: Databases, service: str) -> Vault:
+async def open_vault(cluster: PostgresCluster, service: str) -> Vault:
     """The vault as this service may use it: the database's grants say what that is."""
     if service not in VAULT_GRANTS:
         return NoVault()
-    return Vault(await _pool(cluster.dsn(database("vault"), service)))
+    return Vault(await _open_small_pool(cluster.dsn(get_database_name("vault"), service)))
 
 
-async def open_clock(cluster: Databases) -> DemonstrationClock:
-    return DemonstrationClock(await _pool(cluster.dsn(database("demonstration"), "demonstration")))
+async def open_clock(cluster: PostgresCluster) -> DemonstrationClock:
+    return DemonstrationClock(await _open_small_pool(cluster.dsn(get_database_name("demonstration"), "demonstration")))
 
 
-async def _pool(dsn: str) -> Pool[asyncpg.Record]:
+async def _open_small_pool(dsn: str) -> Pool[asyncpg.Record]:
     return await open_pool(dsn, 4, asyncpg.Record)
 
 
-async def _prepare_vault(cluster: Databases) -> None:
-    async with session(cluster.dsn(database("vault"), owner("vault"))) as connection:
+async def _prepare_vault(cluster: PostgresCluster) -> None:
+    async with open_session(cluster.dsn(get_database_name("vault"), get_owner_role("vault"))) as connection:
         await connection.execute(VAULT_SCHEMA)
-        for service, may in VAULT_GRANTS.items():
+        for service, privileges in VAULT_GRANTS.items():
             role = cluster.prefix + service
-            await connection.execute(f"grant connect on database {cluster.prefix}{database('vault')} to {role}")
-            await connection.execute(f"grant {may} on keys to {role}")
+            await connection.execute(
+                f"grant connect on database {cluster.prefix}{get_database_name('vault')} to {role}"
+            )
+            await connection.execute(f"grant {privileges} on keys to {role}")
 
 
-async def _prepare_clock(cluster: Databases) -> None:
-    async with session(cluster.dsn(database("demonstration"), owner("demonstration"))) as connection:
-        pool = await _pool(cluster.dsn(database("demonstration"), owner("demonstration")))
-        await DemonstrationClock(pool).ensure(first_morning())
+async def _prepare_clock(cluster: PostgresCluster) -> None:
+    async with open_session(
+        cluster.dsn(get_database_name("demonstration"), get_owner_role("demonstration"))
+    ) as connection:
+        pool = await _open_small_pool(cluster.dsn(get_database_name("demonstration"), get_owner_role("demonstration")))
+        await DemonstrationClock(pool).initialize(choose_initial_clock_time())
         await pool.close()
         await connection.execute(f"grant select, update on clock to {cluster.prefix}demonstration")

@@ -8,32 +8,32 @@ from shared.case.refusals import UnknownApplication
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, NotYourProvider
 from shared.web.access import allow
-from shared.web.sent import By, by
+from shared.web.command_request import CommandRequest, command_from
 
 PREFIX = "/api/commission/v1"
 
-SEATED = (Role.MEMBER, Role.CHAIR, Role.SECRETARY)
-OF_PROVIDER = (Role.EXECUTOR, Role.HEAD, Role.CHANCELLERY)
-CONVENERS = (*OF_PROVIDER, Role.SECRETARY)
+SEATED_ROLES = (Role.MEMBER, Role.CHAIR, Role.SECRETARY)
+PROVIDER_ROLES = (Role.EXECUTOR, Role.HEAD, Role.CHANCELLERY)
+CONVENER_ROLES = (*PROVIDER_ROLES, Role.SECRETARY)
 """Who arranges agendas by some procedure; the case's step says which of them."""
-ONLOOKERS = (*OF_PROVIDER, *SEATED, Role.AUDITOR)
+VIEWER_ROLES = (*PROVIDER_ROLES, *SEATED_ROLES, Role.AUDITOR)
 
-Overseer = Annotated[Caller, Depends(allow(Role.OPERATOR, Role.AUDITOR))]
-ByOperator = Annotated[By, by(Role.OPERATOR)]
-ByConvener = Annotated[By, by(*CONVENERS)]
-BySecretary = Annotated[By, by(Role.SECRETARY)]
-ByMember = Annotated[By, by(*SEATED)]
-ByChancellery = Annotated[By, by(Role.CHANCELLERY)]
-ByHead = Annotated[By, by(Role.HEAD)]
-Member = Annotated[Caller, Depends(allow(*SEATED))]
-Onlooker = Annotated[Caller, Depends(allow(*ONLOOKERS))]
+OperatorOrAuditor = Annotated[Caller, Depends(allow(Role.OPERATOR, Role.AUDITOR))]
+ByOperator = Annotated[CommandRequest, command_from(Role.OPERATOR)]
+ByConvener = Annotated[CommandRequest, command_from(*CONVENER_ROLES)]
+BySecretary = Annotated[CommandRequest, command_from(Role.SECRETARY)]
+ByMember = Annotated[CommandRequest, command_from(*SEATED_ROLES)]
+ByChancellery = Annotated[CommandRequest, command_from(Role.CHANCELLERY)]
+ByHead = Annotated[CommandRequest, command_from(Role.HEAD)]
+Member = Annotated[Caller, Depends(allow(*SEATED_ROLES))]
+Viewer = Annotated[Caller, Depends(allow(*VIEWER_ROLES))]
 
 
-def must_serve(caller: Caller, provider: str, *roles: Role) -> None:
+def require_provider_official(caller: Caller, provider: str, *roles: Role) -> None:
     """In one of these roles an official of the provider, or the auditor. Raises UnknownApplication for who has none of them:
     another applicant; and NotYourProvider."""
-    held = [role for role in (*roles, Role.AUDITOR) if caller.holds(role)]
-    if not held:
+    held_roles = [role for role in (*roles, Role.AUDITOR) if caller.has_role(role)]
+    if not held_roles:
         raise UnknownApplication
-    if Role.AUDITOR not in held and not any(caller.holds(role, provider=provider) for role in held):
-        raise NotYourProvider(role=held[0])
+    if Role.AUDITOR not in held_roles and not any(caller.has_role(role, provider=provider) for role in held_roles):
+        raise NotYourProvider(role=held_roles[0])

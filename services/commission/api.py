@@ -7,11 +7,11 @@ from fastapi import APIRouter
 from services.commission.access import PREFIX, ByOperator
 from services.commission.body.commands import Appoint
 from services.commission.handlers import appoint
-from shared.web.performing import Accepted
+from shared.web.command_execution import Accepted
 
 router = APIRouter(prefix=PREFIX, tags=["bodies"])
 
 
 @router.post("/bodies/{body}/appointments", summary="Give somebody a seat from a day on")
 async def give_seat(body: UUID, by: ByOperator, command: Appoint) -> Accepted:
-    return await by.perform(appoint, body, command)
+    return await by.execute(appoint, body, command)

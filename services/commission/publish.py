@@ -9,15 +9,15 @@ from services.commission.determination.domain import Determination
 from services.commission.determination.publish import publish as of_determination
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.publish import publish as of_entitlement
-from services.commission.people.domain import GrantedPart, PaidList
+from services.commission.people.domain import GrantedPart, ListPayment
 from services.commission.people.publish import publish as of_people
 from services.commission.result.domain import Result
 from services.commission.result.publish import publish as of_result
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.publish import publish as of_sitting
 from shared.contracts.common import PublicFact
-from shared.kernel.events import DomainEvent
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.aggregate import DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
@@ -29,7 +29,7 @@ def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tu
             return of_determination(event, aggregate, work)
         case Entitlement():
             return of_entitlement(event, aggregate, work)
-        case GrantedPart() | PaidList():
+        case GrantedPart() | ListPayment():
             return of_people(event, aggregate, work)
         case Contract():
             return of_contract(event, aggregate, work)

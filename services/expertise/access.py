@@ -5,29 +5,29 @@ from typing import Annotated
 from fastapi import Depends
 
 from services.expertise.refusals import NotItsExpert
-from shared.case.assigned import experts_of
+from shared.case.assignment import get_assigned_experts
 from shared.case.case import Case
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, NotYourProvider
 from shared.web.access import allow
-from shared.web.sent import By, by
+from shared.web.command_request import CommandRequest, command_from
 
 PREFIX = "/api/expertise/v1"
-OVERSEEING = (Role.INSTITUTE_HEAD, Role.EXECUTOR, Role.HEAD)
+SUPERVISOR_ROLES = (Role.INSTITUTE_HEAD, Role.EXECUTOR, Role.HEAD)
 
-ByInstituteHead = Annotated[By, by(Role.INSTITUTE_HEAD)]
-ByExpert = Annotated[By, by(Role.INSTITUTE_EXPERT)]
-Reader = Annotated[Caller, Depends(allow(*OVERSEEING, Role.INSTITUTE_EXPERT, Role.AUDITOR))]
+ByInstituteHead = Annotated[CommandRequest, command_from(Role.INSTITUTE_HEAD)]
+ByExpert = Annotated[CommandRequest, command_from(Role.INSTITUTE_EXPERT)]
+Reader = Annotated[Caller, Depends(allow(*SUPERVISOR_ROLES, Role.INSTITUTE_EXPERT, Role.AUDITOR))]
 
 
-def must_see(caller: Caller, case: Case) -> None:
+def require_expertise_access(caller: Caller, case: Case) -> None:
     """Officials for this provider, its own experts, the auditor. Raises NotItsExpert, NotYourProvider."""
     provider = case.registered.provider
-    if caller.holds(Role.AUDITOR) or any(caller.holds(role, provider=provider) for role in OVERSEEING):
+    if caller.has_role(Role.AUDITOR) or any(caller.has_role(role, provider=provider) for role in SUPERVISOR_ROLES):
         return
-    if caller.holds(Role.INSTITUTE_EXPERT):
-        if caller.account not in experts_of(case):
+    if caller.has_role(Role.INSTITUTE_EXPERT):
+        if caller.account not in get_assigned_experts(case):
             raise NotItsExpert
         return
-    held = next(role for role in OVERSEEING if caller.holds(role))
-    raise NotYourProvider(role=held)
+    held_role = next(role for role in SUPERVISOR_ROLES if caller.has_role(role))
+    raise NotYourProvider(role=held_role)

@@ -4,24 +4,24 @@ from uuid import UUID
 
 from pydantic import Field
 
-from shared.web.commands import Signature, Stated, Text
+from shared.web.commands import BackdatableCommand, Signature, Text
 
 
-class NameExperts(Stated):
+class NameExperts(BackdatableCommand):
     experts: tuple[UUID, ...] = Field(min_length=1, max_length=50)
     lead: UUID = Field(description="Who of them files the conclusion")
 
 
-class DeclareConflict(Stated):
+class DeclareConflict(BackdatableCommand):
     reason: Text
 
 
-class ReplaceExpert(Stated):
+class ReplaceExpert(BackdatableCommand):
     by: UUID = Field(description="The new expert")
     reason: Text
 
 
-class GiveFindings(Stated):
+class GiveFindings(BackdatableCommand):
     """An opinion, or the conclusion; `words` say why, to the commission and the applicant's case."""
 
     points: dict[str, int] = Field(default_factory=dict, max_length=100, examples=[{"novelty": 4, "feasibility": 3}])

@@ -10,18 +10,18 @@ from shared.contracts.canonical import canonical
 from shared.contracts.personal import Personal
 
 
-class Frozen(BaseModel):
+class FrozenModel(BaseModel):
     model_config = ConfigDict(frozen=True)
 
 
-class Scale(Frozen):
+class Scale(FrozenModel):
     """A criterion of the procedure's data: whole points from none to the most."""
 
     criterion: str
     most: int
 
 
-class Findings(Frozen):
+class Findings(FrozenModel):
     """What an expert, or the conclusion, finds. `words` are sealed under the applicant's key."""
 
     points: dict[str, int]
@@ -29,7 +29,7 @@ class Findings(Frozen):
     words: Personal
 
 
-class Conclusion(Frozen):
+class Conclusion(FrozenModel):
     """A filed version. `corrects`: the digest of the version before, `reason`: why there is a later one."""
 
     number: int
@@ -39,14 +39,16 @@ class Conclusion(Frozen):
     reason: str | None = None
 
 
-def must_fit(points: Mapping[str, int], scales: tuple[Scale, ...]) -> None:
+def validate_points(points: Mapping[str, int], scales: tuple[Scale, ...]) -> None:
     """Raises PointsNotInScale."""
-    known = {s.criterion: s for s in scales}
-    if points.keys() != known.keys() or any(not 0 <= p <= known[c].most for c, p in points.items()):
+    scales_by_criterion = {s.criterion: s for s in scales}
+    if points.keys() != scales_by_criterion.keys() or any(
+        not 0 <= p <= scales_by_criterion[c].most for c, p in points.items()
+    ):
         raise PointsNotInScale
 
 
-def text(
+def build_conclusion_text(
     application: UUID,
     materials: tuple[str, ...],
     opinions: Mapping[UUID, Findings],
@@ -55,16 +57,16 @@ def text(
     reason: str | None = None,
 ) -> str:
     """Canonical JSON of a conclusion with the opinions that it rests on and the digests of what was examined."""
-    said = {
+    content = {
         "application": str(application),
         "materials": list(materials),
-        "opinions": {str(expert): _said(opinion) for expert, opinion in opinions.items()},
-        "conclusion": _said(findings),
+        "opinions": {str(expert): _serialize_findings(opinion) for expert, opinion in opinions.items()},
+        "conclusion": _serialize_findings(findings),
         "corrects": corrects,
         "reason": reason,
     }
-    return canonical(said)
+    return canonical(content)
 
 
-def _said(findings: Findings) -> dict[str, object]:
+def _serialize_findings(findings: Findings) -> dict[str, object]:
     return {"points": findings.points, "recommended": findings.recommended, "words": findings.words.text}

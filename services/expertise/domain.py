@@ -7,7 +7,7 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.expertise.conclusion import Conclusion, Findings, Scale, must_fit, text
+from services.expertise.conclusion import Conclusion, Findings, Scale, build_conclusion_text, validate_points
 from services.expertise.refusals import (
     ConclusionFiled,
     ConflictsOpen,
@@ -23,9 +23,9 @@ from services.expertise.refusals import (
 )
 from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
-KIND = "examine"
+EXAMINE_STEP = "examine"
 """The kind of step that an examination is."""
 
 
@@ -89,7 +89,7 @@ class Examination(Aggregate):
         self.conflicts: dict[UUID, Personal] = {}
         self.opinions: dict[UUID, Findings] = {}
         self.conclusions: list[Conclusion] = []
-        self.composed_at = self.latest = at
+        self.experts_set_at = self.last_activity_at = at
 
     # -- rules
 
@@ -107,80 +107,80 @@ class Examination(Aggregate):
         """The expert has an interest in the matter: what they wrote counts no more, and somebody replaces them."""
         if expert in self.conflicts:
             return
-        self._must_take_part(expert)
-        self._must_be_unfiled()
+        self._require_expert(expert)
+        self._require_not_filed()
         self._conflict_declared(expert, reason, at)
 
-    def replace(self, expert: UUID, by: UUID, reason: Personal, at: datetime) -> None:
+    def replace_expert(self, expert: UUID, replacement: UUID, reason: Personal, at: datetime) -> None:
         """Another expert in this one's place, in the lead too where this one led."""
-        if expert not in self.experts and by in self.experts:
+        if expert not in self.experts and replacement in self.experts:
             return
-        self._must_take_part(expert)
-        self._must_be_unfiled()
-        if by in self.experts or by in self.conflicts:
+        self._require_expert(expert)
+        self._require_not_filed()
+        if replacement in self.experts or replacement in self.conflicts:
             raise WouldReplaceThemselves
-        self._expert_replaced(expert, by, reason, at)
+        self._expert_replaced(expert, replacement, reason, at)
 
     def give_opinion(self, expert: UUID, findings: Findings, at: datetime) -> None:
         """The expert's findings; until the conclusion is filed, others may take their place."""
-        self._must_take_part(expert)
+        self._require_expert(expert)
         if expert in self.conflicts:
             raise InConflict
-        must_fit(findings.points, self.scales)
+        validate_points(findings.points, self.scales)
         if self.opinions.get(expert) != findings:
-            self._must_be_unfiled()
+            self._require_not_filed()
             self._opinion_given(expert, findings, at)
 
     def conclude(self, by: UUID, findings: Findings, at: datetime) -> None:
         """File the conclusion, once every expert has given an opinion. It is frozen then; the same again changes
         nothing."""
-        self._must_lead(by)
-        must_fit(findings.points, self.scales)
+        self._require_lead(by)
+        validate_points(findings.points, self.scales)
         if self.conclusions and self.conclusions[0].findings == findings:
             return
-        self._must_be_unfiled()
-        if waiting := [e for e in self.experts if e in self.conflicts]:
-            raise ConflictsOpen(experts=waiting)
+        self._require_not_filed()
+        if conflicted := [e for e in self.experts if e in self.conflicts]:
+            raise ConflictsOpen(experts=conflicted)
         if missing := [e for e in self.experts if e not in self.opinions]:
             raise OpinionsMissing(experts=missing)
-        self._concluded(by, findings, digest_of(self.text(findings)), at)
+        self._concluded(by, findings, digest_of(self.build_text(findings)), at)
 
     def correct(self, by: UUID, findings: Findings, reason: str, at: datetime) -> None:
         """A later version of what was filed; the same findings again change nothing."""
-        self._must_lead(by)
-        must_fit(findings.points, self.scales)
+        self._require_lead(by)
+        validate_points(findings.points, self.scales)
         if not self.conclusions:
             raise NothingFiled
         newest = self.conclusions[-1]
         if newest.findings != findings:
-            said = self.text(findings, newest.digest, reason)
-            self._corrected(by, findings, digest_of(said), newest.digest, reason, at)
+            conclusion_text = self.build_text(findings, newest.digest, reason)
+            self._corrected(by, findings, digest_of(conclusion_text), newest.digest, reason, at)
 
     # -- reading
 
-    def ground(self, *, of_all: bool) -> datetime:
+    def get_earliest_legal_time(self, *, after_all_activity: bool) -> datetime:
         """Before when nothing is dated: the naming of the experts, as it stands; what is said `of_all`, and anything once a
         conclusion is filed, rests on everything that was written."""
-        return self.latest if of_all or self.conclusions else self.composed_at
+        return self.last_activity_at if after_all_activity or self.conclusions else self.experts_set_at
 
-    def text(self, findings: Findings, corrects: str | None = None, reason: str | None = None) -> str:
+    def build_text(self, findings: Findings, corrects: str | None = None, reason: str | None = None) -> str:
         """What a conclusion of these findings says, byte for byte; `corrects`: the digest of the version before."""
-        return text(self.application, self.materials, self.opinions, findings, corrects, reason)
+        return build_conclusion_text(self.application, self.materials, self.opinions, findings, corrects, reason)
 
     # -- inside
 
-    def _must_take_part(self, expert: UUID) -> None:
+    def _require_expert(self, expert: UUID) -> None:
         if not self.experts:
             raise ExpertsNotNamed
         if expert not in self.experts:
             raise NotItsExpert
 
-    def _must_lead(self, by: UUID) -> None:
-        self._must_take_part(by)
+    def _require_lead(self, by: UUID) -> None:
+        self._require_expert(by)
         if by != self.lead:
             raise NotItsLead
 
-    def _must_be_unfiled(self) -> None:
+    def _require_not_filed(self) -> None:
         if self.conclusions:
             raise ConclusionFiled
 
@@ -189,44 +189,44 @@ class Examination(Aggregate):
     @event(ExpertsNamed)
     def _experts_named(self, experts: tuple[UUID, ...], lead: UUID, at: datetime) -> None:
         self.experts, self.lead = experts, lead
-        self._composed(at)
+        self._note_experts_changed(at)
 
     @event(ConflictDeclared)
     def _conflict_declared(self, expert: UUID, reason: Personal, at: datetime) -> None:
         self.conflicts[expert] = reason
         self.opinions.pop(expert, None)
-        self._came(at)
+        self._note_activity(at)
 
     @event(ExpertReplaced)
     def _expert_replaced(self, expert: UUID, by: UUID, reason: Personal | str, at: datetime) -> None:
         self.experts = tuple(by if e == expert else e for e in self.experts)
         self.lead = by if self.lead == expert else self.lead
         self.opinions.pop(expert, None)
-        self._composed(at)
+        self._note_experts_changed(at)
 
     @event(OpinionGiven)
     def _opinion_given(self, expert: UUID, findings: Findings, at: datetime) -> None:
         self.opinions[expert] = findings
-        self._came(at)
+        self._note_activity(at)
 
     @event(Concluded)
     def _concluded(self, by: UUID, findings: Findings, digest: str, at: datetime) -> None:
         self.conclusions.append(Conclusion(number=1, digest=digest, findings=findings))
-        self._came(at)
+        self._note_activity(at)
 
     @event(Corrected)
     def _corrected(self, by: UUID, findings: Findings, digest: str, corrects: str, reason: str, at: datetime) -> None:
         number = len(self.conclusions) + 1
-        said = Conclusion(number=number, digest=digest, findings=findings, corrects=corrects, reason=reason)
-        self.conclusions.append(said)
-        self._came(at)
+        conclusion = Conclusion(number=number, digest=digest, findings=findings, corrects=corrects, reason=reason)
+        self.conclusions.append(conclusion)
+        self._note_activity(at)
 
-    def _composed(self, at: datetime) -> None:
-        self.composed_at = max(self.composed_at, at)
-        self._came(at)
+    def _note_experts_changed(self, at: datetime) -> None:
+        self.experts_set_at = max(self.experts_set_at, at)
+        self._note_activity(at)
 
-    def _came(self, at: datetime) -> None:
-        self.latest = max(self.latest, at)
+    def _note_activity(self, at: datetime) -> None:
+        self.last_activity_at = max(self.last_activity_at, at)
 
 
 STORED: dict[str, type[DomainEvent]] = {

@@ -8,11 +8,11 @@ from services.expertise.domain import Examination
 from services.expertise.report.domain import Report
 from services.expertise.report.publish import publish as of_report
 from shared.case.case import Case
-from shared.case.read_case import case_read
+from shared.case.loading import get_loaded_case
 from shared.contracts.common import PublicFact
 from shared.contracts.expertise import ExpertiseConcluded, ExpertiseCorrected, ExpertsNamed
-from shared.kernel.events import DomainEvent
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.aggregate import DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
@@ -21,32 +21,32 @@ def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tu
         yield from of_report(event, aggregate, work)
     if isinstance(aggregate, Examination):
         subject = str(aggregate.application)
-        if said := _said(event, aggregate, case_read(work, subject)):
-            yield subject, said
+        if integration_event := _translate_event(event, aggregate, get_loaded_case(work, subject)):
+            yield subject, integration_event
 
 
-def _said(event: DomainEvent, examination: Examination, case: Case) -> PublicFact | None:
+def _translate_event(event: DomainEvent, examination: Examination, case: Case) -> PublicFact | None:
     match event:
         case Examination.ExpertsNamed(at=at):
-            return _experts(examination, "named", at)
+            return _build_experts_named(examination, "named", at)
         case Examination.ExpertReplaced(at=at):
-            return _experts(examination, "replaced", at)
+            return _build_experts_named(examination, "replaced", at)
         case Examination.Concluded():
-            return _concluded(event, examination, case)
+            return _build_concluded(event, examination, case)
         case Examination.Corrected():
-            return _corrected(event, examination)
+            return _build_corrected(event, examination)
     return None
 
 
-def _experts(examination: Examination, why: Literal["named", "replaced"], at: datetime) -> ExpertsNamed:
+def _build_experts_named(examination: Examination, why: Literal["named", "replaced"], at: datetime) -> ExpertsNamed:
     assert examination.lead
     return ExpertsNamed(happened_at=at, experts=examination.experts, lead=examination.lead, why=why)
 
 
-def _concluded(event: Examination.Concluded, examination: Examination, case: Case) -> ExpertiseConcluded:
+def _build_concluded(event: Examination.Concluded, examination: Examination, case: Case) -> ExpertiseConcluded:
     return ExpertiseConcluded(
         happened_at=event.at,
-        step=case.completes(examination.step, at=event.at, pins=examination.materials),
+        step=case.build_step_done(examination.step, at=event.at, pins=examination.materials),
         digest=event.digest,
         recommended=event.findings.recommended,
         points=event.findings.points,
@@ -54,7 +54,7 @@ def _concluded(event: Examination.Concluded, examination: Examination, case: Cas
     )
 
 
-def _corrected(event: Examination.Corrected, examination: Examination) -> ExpertiseCorrected:
+def _build_corrected(event: Examination.Corrected, examination: Examination) -> ExpertiseCorrected:
     return ExpertiseCorrected(
         happened_at=event.at,
         number=len(examination.conclusions),

@@ -4,22 +4,22 @@ from typing import Annotated
 
 from fastapi import Depends
 
-from shared.identity.roles import OFFICIALS, Role
+from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow
-from shared.web.sent import By, by, in_earnest
+from shared.web.command_request import CommandRequest, command_from, plain_command_from
 
 PREFIX = "/api/intake/v1"
 
-Anybody = Annotated[Caller, Depends(allow(*Role))]
-Head = Annotated[Caller, Depends(allow(Role.HEAD))]
-Official = Annotated[Caller, Depends(allow(*OFFICIALS))]
+AnyCaller = Annotated[Caller, Depends(allow(*Role))]
+HeadCaller = Annotated[Caller, Depends(allow(Role.HEAD))]
+OfficialCaller = Annotated[Caller, Depends(allow(*OFFICIAL_ROLES))]
 """Whoever acts in a case; the procedure's step says in which role."""
-Operator = Annotated[Caller, Depends(allow(Role.OPERATOR))]
-Overseer = Annotated[Caller, Depends(allow(Role.OPERATOR, Role.AUDITOR))]
-ByAnybody = Annotated[By, in_earnest(*Role)]
-ByChancellery = Annotated[By, by(Role.CHANCELLERY)]
-ByHead = Annotated[By, in_earnest(Role.HEAD)]
-ByOfficial = Annotated[By, by(*OFFICIALS)]
-ByOperator = Annotated[By, by(Role.OPERATOR)]
-ByOperatorInEarnest = Annotated[By, in_earnest(Role.OPERATOR)]
+OperatorCaller = Annotated[Caller, Depends(allow(Role.OPERATOR))]
+OperatorOrAuditorCaller = Annotated[Caller, Depends(allow(Role.OPERATOR, Role.AUDITOR))]
+ByAnyCaller = Annotated[CommandRequest, plain_command_from(*Role)]
+ByChancellery = Annotated[CommandRequest, command_from(Role.CHANCELLERY)]
+ByHead = Annotated[CommandRequest, plain_command_from(Role.HEAD)]
+ByOfficial = Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)]
+ByOperator = Annotated[CommandRequest, command_from(Role.OPERATOR)]
+ByOperatorNoDryRun = Annotated[CommandRequest, plain_command_from(Role.OPERATOR)]

@@ -1,15 +1,17 @@
 """What follows at the counter when others' facts come."""
 
-from shared.case.read_case import case_of
-from shared.case.withdrawal import answer_requests, comings
-from shared.kernel.log import Row
-from shared.kernel.reactions import Reaction
-from shared.kernel.work import UnitOfWork
+from shared.case.loading import load_case
+from shared.case.withdrawal import answer_withdrawal_requests, get_trigger_event_names
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+from shared.kernel.subscriptions.reactions import Reaction
 
 
-async def when_a_case_comes_back_then_answer_withdrawal(work: UnitOfWork, row: Row) -> None:
+async def when_a_case_comes_back_then_answer_withdrawal(work: UnitOfWork, row: EventRow) -> None:
     """One that was asked while another service had the case, and is still without an answer."""
-    await answer_requests(work, await case_of(work, row.subject or ""))
+    await answer_withdrawal_requests(work, await load_case(work, row.subject or ""))
 
 
-REACTIONS: dict[str, Reaction] = dict.fromkeys(comings("intake"), when_a_case_comes_back_then_answer_withdrawal)
+REACTIONS: dict[str, Reaction] = dict.fromkeys(
+    get_trigger_event_names("intake"), when_a_case_comes_back_then_answer_withdrawal
+)

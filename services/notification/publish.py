@@ -7,8 +7,8 @@ from services.notification.mail.domain import Delivery
 from services.notification.mail.publish import publish as of_delivery
 from services.notification.notice.publish import publish as of_notice
 from shared.contracts.common import PublicFact
-from shared.kernel.events import DomainEvent
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.aggregate import DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
-from shared.environment import settings
+from shared.environment import load_settings
 
 
 class MailSettings(BaseModel):
@@ -26,17 +26,17 @@ class MailSettings(BaseModel):
     password: str = ""
 
     @model_validator(mode="after")
-    def _no_password_in_clear(self) -> "MailSettings":
+    def _require_encryption_for_login(self) -> "MailSettings":
         if self.user and not (self.tls or self.starttls):
             raise ValueError("SMTP_USER needs SMTP_TLS=1 or SMTP_STARTTLS=1: a password isn't sent in clear")
         return self
 
     @classmethod
-    def of(cls, environment: Mapping[str, str] = os.environ) -> "MailSettings | None":
+    def from_environment(cls, environment: Mapping[str, str] = os.environ) -> "MailSettings | None":
         """From SMTP_HOST, SMTP_PORT, SMTP_SENDER …; none without SMTP_HOST: nothing is mailed then. The password may
         stand in a file instead, `smtp-password` in the folder SECRETS. Raises Unset."""
         if not environment.get("SMTP_HOST"):
             return None
         file = Path(environment.get("SECRETS", "")) / "smtp-password"
-        known = {"password": file.read_text().strip()} if "SECRETS" in environment and file.exists() else {}
-        return settings(cls, environment, "SMTP_", **known)
+        from_file = {"password": file.read_text().strip()} if "SECRETS" in environment and file.exists() else {}
+        return load_settings(cls, environment, "SMTP_", **from_file)

@@ -5,59 +5,59 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.interface import INTAKE, Problem
+from services.portal.api_client import INTAKE_API, ApiError
 from services.portal.visit import Visit
 
-ME = f"{INTAKE}/accounts/me"
-Given = Mapping[str, str]
+MY_ACCOUNT_PATH = f"{INTAKE_API}/accounts/me"
+FormValues = Mapping[str, str]
 
 
-async def account(visit: Visit) -> Response:
+async def account_page(visit: Visit) -> Response:
     if visit.request.method != "POST":
-        return await _shown(visit)
-    given = await visit.typed()
-    change = CHANGES.get(given.get("change", ""))
+        return await _render_account(visit)
+    form = await visit.read_form()
+    change = ACCOUNT_CHANGES.get(form.get("change", ""))
     if change is None:
-        return await _shown(visit)
-    make, button = change
-    if make is _password and "old" not in given:
+        return await _render_account(visit)
+    apply_change, button = change
+    if apply_change is _change_password and "old" not in form:
         button = "choose-password"
     try:
-        await make(visit, given)
-    except Problem as problem:
+        await apply_change(visit, form)
+    except ApiError as problem:
         if problem.status == 401:
             raise
-        return await _shown(visit, problem, given)
-    return visit.did(visit.word(button), "/account")
+        return await _render_account(visit, problem, form)
+    return visit.redirect_with_message(visit.word(button), "/account")
 
 
-async def _shown(visit: Visit, problem: Problem | None = None, given: Given | None = None) -> Response:
+async def _render_account(visit: Visit, problem: ApiError | None = None, form: FormValues | None = None) -> Response:
     """`given`: what was typed and not taken."""
-    me = await visit.interface.get(ME)
-    sessions = await visit.interface.get(f"{INTAKE}/sessions")
-    told = visit.told(problem) if problem else None
-    return visit.page(
-        "account.html", problem.status if problem else 200, me=me, sessions=sessions, problem=told, given=given or {}
+    me = await visit.api.get(MY_ACCOUNT_PATH)
+    sessions = await visit.api.get(f"{INTAKE_API}/sessions")
+    details = visit.describe_error(problem) if problem else None
+    return visit.render_page(
+        "account.html", problem.status if problem else 200, me=me, sessions=sessions, problem=details, given=form or {}
     )
 
 
-async def _contact(visit: Visit, given: Given) -> None:
-    asked: dict[str, Any] = {"language": given.get("language"), "email": given.get("email", "").strip() or None}
-    await visit.interface.command("POST", f"{ME}/contact", given.get("key", ""), json=asked)
+async def _change_contact(visit: Visit, form: FormValues) -> None:
+    body: dict[str, Any] = {"language": form.get("language"), "email": form.get("email", "").strip() or None}
+    await visit.api.send_command("POST", f"{MY_ACCOUNT_PATH}/contact", form.get("key", ""), json=body)
 
 
-async def _password(visit: Visit, given: Given) -> None:
-    asked = {"old": given.get("old", ""), "new": given.get("new", "")}
-    await visit.interface.command("POST", f"{ME}/password", given.get("key", ""), json=asked)
+async def _change_password(visit: Visit, form: FormValues) -> None:
+    body = {"old": form.get("old", ""), "new": form.get("new", "")}
+    await visit.api.send_command("POST", f"{MY_ACCOUNT_PATH}/password", form.get("key", ""), json=body)
 
 
-async def _end(visit: Visit, given: Given) -> None:
-    await visit.interface.sent("POST", f"{INTAKE}/sessions/{given.get('session', 'others')}/end")
+async def _end_session(visit: Visit, form: FormValues) -> None:
+    await visit.api.send("POST", f"{INTAKE_API}/sessions/{form.get('session', 'others')}/end")
 
 
-CHANGES: dict[str, tuple[Callable[[Visit, Given], Awaitable[None]], str]] = {
-    "contact": (_contact, "save"),
-    "password": (_password, "change-password"),
-    "end": (_end, "end-session"),
+ACCOUNT_CHANGES: dict[str, tuple[Callable[[Visit, FormValues], Awaitable[None]], str]] = {
+    "contact": (_change_contact, "save"),
+    "password": (_change_password, "change-password"),
+    "end": (_end_session, "end-session"),
 }
 """Each with what its button says."""

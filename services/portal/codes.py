@@ -5,73 +5,76 @@ from collections.abc import Mapping
 
 from starlette.responses import Response
 
-from services.portal.interface import INTAKE, Problem
+from services.portal.api_client import INTAKE_API, ApiError
 from services.portal.login import log_in
-from services.portal.visit import BOTH, Address, Visit
+from services.portal.visit import GET_AND_POST, PageRoute, Visit
 
-ACCOUNTS, INSTALLATION = f"{INTAKE}/accounts", f"{INTAKE}/installation"
-
-
-async def open_cabinet(visit: Visit) -> Response:
-    lines = {"number": "number", "application": "application-number", "code": "code"}
-    return await _with_code(visit, f"{ACCOUNTS}/claims", "open-cabinet", lines)
+ACCOUNTS_PATH = f"{INTAKE_API}/accounts"
+INSTALLATION_PATH = f"{INTAKE_API}/installation"
 
 
-async def choose_password(visit: Visit) -> Response:
-    lines = {"number": "number", "code": "one-time-code"}
-    return await _with_code(visit, f"{ACCOUNTS}/passwords", "choose-password", lines)
+async def open_cabinet_page(visit: Visit) -> Response:
+    fields = {"number": "number", "application": "application-number", "code": "code"}
+    return await _handle_code_form(visit, f"{ACCOUNTS_PATH}/claims", "open-cabinet", fields)
 
 
-async def become_operator(visit: Visit) -> Response:
+async def choose_password_page(visit: Visit) -> Response:
+    fields = {"number": "number", "code": "one-time-code"}
+    return await _handle_code_form(visit, f"{ACCOUNTS_PATH}/passwords", "choose-password", fields)
+
+
+async def first_operator_page(visit: Visit) -> Response:
     """What a new installation opens with."""
-    lines = {"code": "installation-code", "number": "number", "name": "name"}
-    return await _with_code(visit, f"{INSTALLATION}/operator", "first-operator", lines)
+    fields = {"code": "installation-code", "number": "number", "name": "name"}
+    return await _handle_code_form(visit, f"{INSTALLATION_PATH}/operator", "first-operator", fields)
 
 
-async def is_new(visit: Visit) -> bool:
+async def is_new_installation(visit: Visit) -> bool:
     """Whether nobody has an office here yet. Once somebody has, it isn't asked again."""
-    kept = visit.request.app.state
-    if not getattr(kept, "staffed", False):
-        kept.staffed = (await visit.interface.get(INSTALLATION))["staffed"]
-    return not kept.staffed
+    app_state = visit.request.app.state
+    if not getattr(app_state, "staffed", False):
+        app_state.staffed = (await visit.api.get(INSTALLATION_PATH))["staffed"]
+    return not app_state.staffed
 
 
-async def _with_code(visit: Visit, place: str, title: str, lines: Mapping[str, str]) -> Response:
+async def _handle_code_form(visit: Visit, path: str, title: str, fields: Mapping[str, str]) -> Response:
     """`lines`: what is asked for beside the new password. Who gives it all is logged in."""
     if visit.request.method != "POST":
-        return visit.page("with_code.html", title=title, lines=lines, given={})
-    given = await _given(visit)
-    body = {name: given.get(name, "") for name in (*lines, "password")}
+        return visit.render_page("with_code.html", title=title, lines=fields, given={})
+    values = await _read_code_form(visit)
+    body = {name: values.get(name, "") for name in (*fields, "password")}
     try:
-        await visit.interface.command("POST", place, given.get("key", ""), json=body)
-    except Problem as problem:
-        told = visit.told(problem)
+        await visit.api.send_command("POST", path, values.get("key", ""), json=body)
+    except ApiError as problem:
+        details = visit.describe_error(problem)
         if problem.key_reused:
-            del given["key"]
-        return visit.page("with_code.html", problem.status, title=title, lines=lines, given=given, problem=told)
+            del values["key"]
+        return visit.render_page(
+            "with_code.html", problem.status, title=title, lines=fields, given=values, problem=details
+        )
     return await log_in(visit)
 
 
-async def give_code(visit: Visit) -> Response:
+async def issue_password_code(visit: Visit) -> Response:
     """From the operator's page. The code stands in the answer and in no address."""
     if visit.request.method != "POST":
-        return visit.to("/")
-    given = await _given(visit)
-    asked = {"number": given.get("number", "")}
-    code = await visit.interface.command("POST", f"{ACCOUNTS}/codes", given.get("key", ""), json=asked)
-    return visit.page("operator/code.html", code=code, says=[], back="/system")
+        return visit.redirect("/")
+    values = await _read_code_form(visit)
+    body = {"number": values.get("number", "")}
+    code = await visit.api.send_command("POST", f"{ACCOUNTS_PATH}/codes", values.get("key", ""), json=body)
+    return visit.render_page("operator/code.html", code=code, says=[], back="/system")
 
 
-async def _given(visit: Visit) -> dict[str, str]:
+async def _read_code_form(visit: Visit) -> dict[str, str]:
     """A number may be typed in groups; blanks around a password are part of it."""
-    form = await visit.typed()
-    kept = {"password": form.get("password", ""), "number": "".join(form.get("number", "").split())}
-    return {name: value.strip() for name, value in form.items()} | kept
+    form = await visit.read_form()
+    special_cases = {"password": form.get("password", ""), "number": "".join(form.get("number", "").split())}
+    return {name: value.strip() for name, value in form.items()} | special_cases
 
 
-PAGES: tuple[Address, ...] = (
-    ("/cabinet", open_cabinet, BOTH),
-    ("/operator", become_operator, BOTH),
-    ("/password", choose_password, BOTH),
-    ("/password/code", give_code, BOTH),
+ROUTES: tuple[PageRoute, ...] = (
+    ("/cabinet", open_cabinet_page, GET_AND_POST),
+    ("/operator", first_operator_page, GET_AND_POST),
+    ("/password", choose_password_page, GET_AND_POST),
+    ("/password/code", issue_password_code, GET_AND_POST),
 )

@@ -10,27 +10,27 @@ from starlette.datastructures import QueryParams
 from starlette.responses import JSONResponse, Response
 
 from services.portal import eds, session
-from services.portal.case import commands_of, opinions_of, state_of
-from services.portal.cells import mistakes
-from services.portal.forms import Field, body_of, fields_of, keep, mark
-from services.portal.interface import INTAKE, Problem, if_shown
-from services.portal.money.pages import ENTITLEMENTS, PAYMENTS
+from services.portal.api_client import INTAKE_API, ApiError, none_if_hidden
+from services.portal.case import fetch_case_commands, fetch_case_state, fetch_expert_opinions
+from services.portal.forms import Field, attach_errors, build_fields, build_request_body, restore_input
+from services.portal.money.pages import ENTITLEMENTS_PATH, PAYMENTS_PATH
+from services.portal.table_errors import group_table_errors
 from services.portal.visit import Visit
 
-TRIALS = {"check": "1", "text": "text"}
+DRY_RUN_MODES = {"check": "1", "text": "text"}
 """What the page's script asks while a form is filled: which fields are wrong, or what would be signed."""
-ABOUT = {
-    "services": f"{INTAKE}/procedures",
-    "drafts": f"{INTAKE}/drafts",
-    "people": f"{INTAKE}/accounts",
+API_PATH_BY_SECTION = {
+    "services": f"{INTAKE_API}/procedures",
+    "drafts": f"{INTAKE_API}/drafts",
+    "people": f"{INTAKE_API}/accounts",
     "bodies": "/api/commission/v1/bodies",
-    "payments": PAYMENTS,
-    "entitlements": ENTITLEMENTS,
+    "payments": PAYMENTS_PATH,
+    "entitlements": ENTITLEMENTS_PATH,
     "sittings": "/api/commission/v1/sittings",
     "evaluations": "/api/scoring/v1/evaluations",
 }
 """Where the interfaces have what the pages below each address are about; an application is with several services."""
-MADE = dict.fromkeys(("register", "give-code"), "/cases/{id}/receipt") | {
+REDIRECT_BY_COMMAND = dict.fromkeys(("register", "give-code"), "/cases/{id}/receipt") | {
     "take-over-act": "/acts/{id}",
     "announce-call": "/acts/{act}",
     "set-figure": "/acts/{id}",
@@ -43,184 +43,202 @@ MADE = dict.fromkeys(("register", "give-code"), "/cases/{id}/receipt") | {
     "discard-draft": "/",
 }
 """Where these commands lead; others lead back."""
-LONG = 3600.0
+TABLE_UPLOAD_TIMEOUT_SECONDS = 3600.0
 """Seconds that a table may be checked and taken."""
 
 
-async def command(visit: Visit) -> Response:
+async def command_page(visit: Visit) -> Response:
     """The form of one command; sent, the command is given, once, however often the button is pressed."""
     back = visit.request.url.path.rsplit("/", 1)[0]
     if visit.request.method == "POST":
         async with visit.request.form() as form:
-            return await _give(visit, back, {name: form.getlist(name) for name in form})
-    found = await _offered(visit)
-    return visit.to(back) if found is None or found["blocked"] else await show_form(visit, found, {}, back)
+            return await _submit_command(visit, back, {name: form.getlist(name) for name in form})
+    offer = await _find_available_command(visit)
+    return visit.redirect(back) if offer is None or offer["blocked"] else await show_form(visit, offer, {}, back)
 
 
-async def signed_paper(visit: Visit) -> Response:
+async def download_document_to_sign(visit: Visit) -> Response:
     """One of those that a command signs, by its place among them."""
-    found, place = await _offered(visit), visit.request.path_params["paper"]
-    if found is None or place >= len(found["papers"]):
-        raise Problem(404, {})
-    return await visit.file(found["papers"][place]["href"])
+    offer, index = await _find_available_command(visit), visit.request.path_params["paper"]
+    if offer is None or index >= len(offer["papers"]):
+        raise ApiError(404, {})
+    return await visit.proxy_file(offer["papers"][index]["href"])
 
 
-async def empty_table(visit: Visit) -> Response:
+async def download_table_template(visit: Visit) -> Response:
     """The one to fill in and send with a command."""
-    found = await _offered(visit)
-    address = found and _of_a_field(found, "empty")
-    if not address:
-        raise Problem(404, {})
-    return await visit.file(address)
+    offer = await _find_available_command(visit)
+    url = offer and _find_field_url(offer, "empty")
+    if not url:
+        raise ApiError(404, {})
+    return await visit.proxy_file(url)
 
 
-def _of_a_field(found: Mapping[str, Any], what: str) -> str | None:
+def _find_field_url(offer: Mapping[str, Any], key: str) -> str | None:
     """The address that one of a command's fields names."""
-    return next((one[what] for one in found["form"]["properties"].values() if what in one), None)
+    return next((field[key] for field in offer["form"]["properties"].values() if key in field), None)
 
 
-async def _offered(visit: Visit) -> dict[str, Any] | None:
+async def _find_available_command(visit: Visit) -> dict[str, Any] | None:
     """The command that this address names, where it is offered."""
     params = visit.request.path_params
     if "application" in params:
-        listed = await commands_of(visit, params["application"])
+        commands = await fetch_case_commands(visit, params["application"])
     else:
-        _, pages, *about = visit.request.url.path.rpartition(f"/{params['command']}")[0].split("/")
-        listed = await visit.interface.get("/".join([ABOUT[pages], *about, "commands"]))
+        _, section, *path_parts = visit.request.url.path.rpartition(f"/{params['command']}")[0].split("/")
+        commands = await visit.api.get("/".join([API_PATH_BY_SECTION[section], *path_parts, "commands"]))
     item = visit.request.query_params.get("item")
-    return next((c for c in listed if c["name"] == params["command"] and item in (None, c["item"])), None)
+    return next((c for c in commands if c["name"] == params["command"] and item in (None, c["item"])), None)
 
 
-async def ready(visit: Visit, found: dict[str, Any]) -> dict[str, Any]:
+async def prepare_form(visit: Visit, offer: dict[str, Any]) -> dict[str, Any]:
     """A form to be filled: its fields, its command under seal, the key under which it is given."""
     return {
-        "fields": await fields_of(found["form"], visit.interface.get),
-        "sealed": visit.seal.sealed(visit.account, found),
+        "fields": await build_fields(offer["form"], visit.api.get),
+        "sealed": visit.signer.sign(visit.account, offer),
         "key": uuid4().hex,
     }
 
 
-def fill(fields: list[Field], query: QueryParams) -> None:
+def prefill_from_query(fields: list[Field], query: QueryParams) -> None:
     """What a link suggests."""
-    for one in (inner for top in fields for inner in top.every):
-        if one.name in query:
-            one.value = query.getlist(one.name) if one.kind == "several" else query[one.name]
+    for field in (inner for top in fields for inner in top.with_descendants):
+        if field.name in query:
+            field.value = query.getlist(field.name) if field.kind == "several" else query[field.name]
 
 
 async def show_form(
     visit: Visit,
-    found: dict[str, Any],
-    typed: Mapping[str, list[Any]],
+    offer: dict[str, Any],
+    submitted: Mapping[str, list[Any]],
     back: str,
     problem: Mapping[str, Any] | None = None,
     status: int = 200,
 ) -> Response:
     """`typed`: what the form held before; `problem`: why it wasn't taken."""
-    form, about, progress = await asyncio.gather(ready(visit, found), _about(visit, found), _progress(visit, found))
-    fill(form["fields"], visit.request.query_params)
-    if typed:
-        keep(form["fields"], typed)
-        form["key"] = typed.get("key", [form["key"]])[0]
-    summary = mark(form["fields"], problem) if problem else []
-    return visit.page(
+    form, context, progress = await asyncio.gather(
+        prepare_form(visit, offer), _fetch_form_context(visit, offer), _fetch_import_progress(visit, offer)
+    )
+    prefill_from_query(form["fields"], visit.request.query_params)
+    if submitted:
+        restore_input(form["fields"], submitted)
+        form["key"] = submitted.get("key", [form["key"]])[0]
+    summary = attach_errors(form["fields"], problem) if problem else []
+    return visit.render_page(
         "command.html",
         status,
-        command=found,
+        command=offer,
         back=back,
         problem=problem,
         summary=summary,
-        mistakes=mistakes(problem or {}),
+        mistakes=group_table_errors(problem or {}),
         progress=progress,
-        **about,
+        **context,
         **form,
     )
 
 
-async def _progress(visit: Visit, found: Mapping[str, Any]) -> Any:
+async def _fetch_import_progress(visit: Visit, offer: Mapping[str, Any]) -> Any:
     """How far the tables have come that were sent before; None where the command takes none."""
-    address = _of_a_field(found, "progress")
-    return await visit.interface.get(address) if address else None
+    url = _find_field_url(offer, "progress")
+    return await visit.api.get(url) if url else None
 
 
-async def _about(visit: Visit, found: dict[str, Any]) -> dict[str, Any]:
+async def _fetch_form_context(visit: Visit, offer: dict[str, Any]) -> dict[str, Any]:
     """What the command is about, to be read beside its form."""
     params = visit.request.path_params
-    if application := params.get("application") or ("sitting" in params and found["item"]):
-        state, opinions = await asyncio.gather(state_of(visit, application), opinions_of(visit, application))
+    if application := params.get("application") or ("sitting" in params and offer["item"]):
+        state, opinions = await asyncio.gather(
+            fetch_case_state(visit, application), fetch_expert_opinions(visit, application)
+        )
         return {"state": state, "opinions": opinions, "case": f"/cases/{application}"}
     if "act" in params:
-        return {"service": await visit.interface.get(f"{INTAKE}/procedures/{params['act']}/{params['procedure']}")}
-    if "draft" in params and found["papers"]:
-        return {"draft": await visit.interface.get(f"{INTAKE}/drafts/{params['draft']}")}
+        return {"service": await visit.api.get(f"{INTAKE_API}/procedures/{params['act']}/{params['procedure']}")}
+    if "draft" in params and offer["papers"]:
+        return {"draft": await visit.api.get(f"{INTAKE_API}/drafts/{params['draft']}")}
     return {}
 
 
-async def _give(visit: Visit, back: str, typed: dict[str, list[Any]]) -> Response:
-    if visit.interface.token is None:
-        return await session.ask(visit, 401, to=back, kept=typed)
-    found, key = visit.seal.opened(visit.account, typed.get("command", [""])[0]), typed.get("key", [""])[0]
-    fields = await fields_of(found["form"], _no_options)
-    trial = next((value for name, value in TRIALS.items() if name in visit.request.query_params), None)
+async def _submit_command(visit: Visit, back: str, submitted: dict[str, list[Any]]) -> Response:
+    if visit.api.token is None:
+        return await session.render_login(visit, 401, to=back, kept=submitted)
+    offer, key = visit.signer.verify(visit.account, submitted.get("command", [""])[0]), submitted.get("key", [""])[0]
+    fields = await build_fields(offer["form"], _skip_options)
+    dry_run = next((value for name, value in DRY_RUN_MODES.items() if name in visit.request.query_params), None)
     try:
-        body = await body_of(found["form"], fields, typed, found["zone"], partial(_upload, visit, typed))
-        done = await visit.interface.command(found["method"], found["href"], key, trial, **_sent(found, body))
-    except Problem as problem:
-        if trial == TRIALS["check"]:
-            mark(fields, visit.told(problem))
-            return JSONResponse({f.name: f.wrong for top in fields for f in top.every if f.wrong})
-        if trial and "text" in problem.told:
-            return await eds.of_command(visit, problem.told)
-        return await _refused(visit, found, typed, back, problem)
-    if trial:
+        body = await build_request_body(
+            offer["form"], fields, submitted, offer["zone"], partial(_upload_scan, visit, submitted)
+        )
+        result = await visit.api.send_command(
+            offer["method"], offer["href"], key, dry_run, **_request_arguments(offer, body)
+        )
+    except ApiError as problem:
+        if dry_run == DRY_RUN_MODES["check"]:
+            attach_errors(fields, visit.describe_error(problem))
+            return JSONResponse({f.name: f.wrong for top in fields for f in top.with_descendants if f.wrong})
+        if dry_run and "text" in problem.details:
+            return await eds.signing_request_for_command(visit, problem.details)
+        return await _handle_refusal(visit, offer, submitted, back, problem)
+    if dry_run:
         return JSONResponse({})
-    if "code" in done:  # it stands in the answer and in no address
-        return visit.page("operator/code.html", code=done, says=found["says"], back=back)
-    leads_to, _, query = MADE.get(found["name"], back).format_map(visit.request.path_params | done).partition("?")
-    return visit.did(_told(visit, found, done), leads_to, after=done.get("after", ""), **QueryParams(query))
-
-
-def _told(visit: Visit, found: Mapping[str, Any], done: Mapping[str, Any]) -> str:
-    """What was done; of a table also what it brought."""
-    if "organisations" not in done:
-        return str(found["title"])
-    return (
-        visit.word("taken-before") if done["again"] else visit.word("taken").format(done["organisations"], done["new"])
+    if "code" in result:  # it stands in the answer and in no address
+        return visit.render_page("operator/code.html", code=result, says=offer["says"], back=back)
+    next_path, _, query = (
+        REDIRECT_BY_COMMAND.get(offer["name"], back).format_map(visit.request.path_params | result).partition("?")
+    )
+    return visit.redirect_with_message(
+        _success_message(visit, offer, result), next_path, after=result.get("after", ""), **QueryParams(query)
     )
 
 
-async def _refused(
-    visit: Visit, found: dict[str, Any], typed: dict[str, list[Any]], back: str, problem: Problem
+def _success_message(visit: Visit, offer: Mapping[str, Any], result: Mapping[str, Any]) -> str:
+    """What was done; of a table also what it brought."""
+    if "organisations" not in result:
+        return str(offer["title"])
+    return (
+        visit.word("taken-before")
+        if result["again"]
+        else visit.word("taken").format(result["organisations"], result["new"])
+    )
+
+
+async def _handle_refusal(
+    visit: Visit, offer: dict[str, Any], submitted: dict[str, list[Any]], back: str, problem: ApiError
 ) -> Response:
     """The form again, with what was typed."""
     if problem.status == 401:
-        return await session.ask(visit, 401, to=back, kept=typed)
+        return await session.render_login(visit, 401, to=back, kept=submitted)
     if "draft" in visit.request.path_params and problem.status in (404, 409):  # another device was faster
-        fresh = await if_shown(_offered(visit))
+        fresh = await none_if_hidden(_find_available_command(visit))
         if fresh is None:
-            return visit.to(back)
-        found = fresh
+            return visit.redirect(back)
+        offer = fresh
     if problem.key_reused:
-        typed = {name: given for name, given in typed.items() if name != "key"}
-    status = eds.TOLD_BY_OTHERS.get(problem.told.get("code", ""), problem.status)
-    return await show_form(visit, found, typed, back, visit.told(problem), status)
+        submitted = {name: values for name, values in submitted.items() if name != "key"}
+    status = eds.STATUS_OVERRIDES.get(problem.details.get("code", ""), problem.status)
+    return await show_form(visit, offer, submitted, back, visit.describe_error(problem), status)
 
 
-async def _no_options(_: str) -> list[Any]:
+async def _skip_options(_: str) -> list[Any]:
     """Who only reads what was typed needs no list to choose from."""
     return []
 
 
-def _sent(found: dict[str, Any], body: dict[str, Any]) -> dict[str, Any]:
-    if found["media_type"] == "application/json":
+def _request_arguments(offer: dict[str, Any], body: dict[str, Any]) -> dict[str, Any]:
+    if offer["media_type"] == "application/json":
         return {"json": body}
     files = {k: (v.filename, v.file, v.content_type) for k, v in body.items() if hasattr(v, "file")}
-    return {"data": {k: v for k, v in body.items() if k not in files}, "files": files, "timeout": LONG}
+    return {
+        "data": {k: v for k, v in body.items() if k not in files},
+        "files": files,
+        "timeout": TABLE_UPLOAD_TIMEOUT_SECONDS,
+    }
 
 
-async def _upload(visit: Visit, typed: dict[str, list[Any]], scan: Any, to: str) -> str:
+async def _upload_scan(visit: Visit, submitted: dict[str, list[Any]], scan: Any, url: str) -> str:
     """Keeps a scan for the applicant, whose number is typed where there is no application yet; returns its digest. Each has a
     key of its own: the same file may come under another name, or for somebody else, and is kept once in any case."""
-    number = typed.get("applicant.number")
+    number = submitted.get("applicant.number")
     file = {"file": (scan.filename, await scan.read(), scan.content_type)}
-    given = {"number": "".join(number[0].split())} if number else {}
-    return str((await visit.interface.command("POST", to, uuid4().hex, data=given, files=file))["id"])
+    data = {"number": "".join(number[0].split())} if number else {}
+    return str((await visit.api.send_command("POST", url, uuid4().hex, data=data, files=file))["id"])

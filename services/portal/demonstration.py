@@ -8,60 +8,62 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal import session
-from services.portal.interface import Problem
+from services.portal.api_client import ApiError
 from services.portal.visit import Visit
 
-AT = "/api/demonstration/v1"
-PLAYING = ("step", "resume", "stop")
+DEMONSTRATION_API = "/api/demonstration/v1"
+PLAYBACK_ACTIONS = ("step", "resume", "stop")
 
 
-async def find_out(visit: Visit) -> None:
+async def detect_demonstration(visit: Visit) -> None:
     """Whether this installation is a demonstration: what it is it stays, so it is asked until it has answered once."""
-    kept = visit.request.app.state
-    if hasattr(kept, "demonstration"):
+    app_state = visit.request.app.state
+    if hasattr(app_state, "demonstration"):
         return
     try:
-        await visit.interface.get(f"{AT}/clock")
-        kept.demonstration = True
-    except Problem as problem:
+        await visit.api.get(f"{DEMONSTRATION_API}/clock")
+        app_state.demonstration = True
+    except ApiError as problem:
         if problem.status == 404:
-            kept.demonstration = False
+            app_state.demonstration = False
 
 
-async def demonstration(visit: Visit) -> Response:
-    if not visit.demonstration:
-        return visit.page("problem.html", 404, problem=visit.own("not-found"))
+async def demonstration_page(visit: Visit) -> Response:
+    if not visit.is_demonstration:
+        return visit.render_page("problem.html", 404, problem=visit.portal_problem("not-found"))
     if visit.request.method != "POST":
-        return await _shown(visit)
-    given = await visit.typed()
+        return await _render_demonstration(visit)
+    form = await visit.read_form()
     try:
-        if "person" in given:
-            answer = await visit.interface.sent("POST", f"{AT}/people/{given['person']}/sessions")
-            await session.begin(visit, answer.json())
-            return visit.to("/")
-        return visit.to(f"/demonstration#{await _moved(visit, given)}")
-    except Problem as problem:
-        return await _shown(visit, problem)
+        if "person" in form:
+            response = await visit.api.send("POST", f"{DEMONSTRATION_API}/people/{form['person']}/sessions")
+            await session.start_session(visit, response.json())
+            return visit.redirect("/")
+        return visit.redirect(f"/demonstration#{await _run_action(visit, form)}")
+    except ApiError as problem:
+        return await _render_demonstration(visit, problem)
 
 
-async def _moved(visit: Visit, given: Mapping[str, str]) -> str:
+async def _run_action(visit: Visit, form: Mapping[str, str]) -> str:
     """What was asked for is done; returns the part of the page that tells of it."""
-    if "by" in given:
-        await visit.interface.sent("POST", f"{AT}/clock/moves", json={"by": given["by"]})
+    if "by" in form:
+        await visit.api.send("POST", f"{DEMONSTRATION_API}/clock/moves", json={"by": form["by"]})
         return "clock"
-    if given.get("do") in PLAYING:
-        await visit.interface.sent("POST", f"{AT}/plays/{given.get('play')}/{given['do']}")
+    if form.get("do") in PLAYBACK_ACTIONS:
+        await visit.api.send("POST", f"{DEMONSTRATION_API}/plays/{form.get('play')}/{form['do']}")
     else:
-        procedure, _, case = given.get("case", "").rpartition(":")
-        asked = {"procedure": procedure, "case": case, "by_itself": True}
-        await visit.interface.sent("POST", f"{AT}/plays", json=asked)
+        procedure, _, case = form.get("case", "").rpartition(":")
+        body = {"procedure": procedure, "case": case, "by_itself": True}
+        await visit.api.send("POST", f"{DEMONSTRATION_API}/plays", json=body)
     return "play"
 
 
-async def _shown(visit: Visit, problem: Problem | None = None) -> Response:
-    asked = ("people", "clock", "clock/next", "cases", "plays")
-    people, clock, coming, cases, plays = await asyncio.gather(*(visit.interface.get(f"{AT}/{one}") for one in asked))
-    visit.interface.now = clock["now"]
-    told: dict[str, Any] = {"people": people, "coming": coming, "cases": cases, "play": next(iter(plays), None)}
-    status, said = (problem.status, visit.told(problem)) if problem else (200, None)
-    return visit.page("demonstration.html", status, problem=said, **told)
+async def _render_demonstration(visit: Visit, problem: ApiError | None = None) -> Response:
+    paths = ("people", "clock", "clock/next", "cases", "plays")
+    people, clock, coming, cases, plays = await asyncio.gather(
+        *(visit.api.get(f"{DEMONSTRATION_API}/{path}") for path in paths)
+    )
+    visit.api.now = clock["now"]
+    values: dict[str, Any] = {"people": people, "coming": coming, "cases": cases, "play": next(iter(plays), None)}
+    status, details = (problem.status, visit.describe_error(problem)) if problem else (200, None)
+    return visit.render_page("demonstration.html", status, problem=details, **values)

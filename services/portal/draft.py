@@ -4,32 +4,34 @@ import asyncio
 
 from starlette.responses import Response
 
-from services.portal.account import ME
-from services.portal.interface import INTAKE, Problem
-from services.portal.visit import Address, Visit
+from services.portal.account import MY_ACCOUNT_PATH
+from services.portal.api_client import INTAKE_API, ApiError
+from services.portal.visit import PageRoute, Visit
 
 
-async def draft(visit: Visit) -> Response:
+async def draft_page(visit: Visit) -> Response:
     """Once it is filed, the application has its id."""
-    at = _at(visit)
+    path = _draft_api_path(visit)
     try:
-        found, commands, me = await asyncio.gather(*map(visit.interface.get, (at, f"{at}/commands", ME)))
-    except Problem as problem:
+        draft_data, commands, me = await asyncio.gather(
+            *map(visit.api.get, (path, f"{path}/commands", MY_ACCOUNT_PATH))
+        )
+    except ApiError as problem:
         if problem.status != 404:
             raise
-        return visit.to(f"/cases/{visit.request.path_params['draft']}", **visit.request.query_params)
-    return visit.page("draft.html", found=found, me=me, commands={c["name"]: c for c in commands})
+        return visit.redirect(f"/cases/{visit.request.path_params['draft']}", **visit.request.query_params)
+    return visit.render_page("draft.html", found=draft_data, me=me, commands={c["name"]: c for c in commands})
 
 
-async def scan(visit: Visit) -> Response:
-    return await visit.file(f"{_at(visit)}/documents/{visit.request.path_params['digest']}")
+async def download_draft_attachment(visit: Visit) -> Response:
+    return await visit.proxy_file(f"{_draft_api_path(visit)}/documents/{visit.request.path_params['digest']}")
 
 
-PAGES: tuple[Address, ...] = (
-    ("/drafts/{draft:uuid}", draft, ()),
-    ("/drafts/{draft:uuid}/documents/{digest}", scan, ()),
+ROUTES: tuple[PageRoute, ...] = (
+    ("/drafts/{draft:uuid}", draft_page, ()),
+    ("/drafts/{draft:uuid}/documents/{digest}", download_draft_attachment, ()),
 )
 
 
-def _at(visit: Visit) -> str:
-    return f"{INTAKE}/drafts/{visit.request.path_params['draft']}"
+def _draft_api_path(visit: Visit) -> str:
+    return f"{INTAKE_API}/drafts/{visit.request.path_params['draft']}"

@@ -6,30 +6,30 @@ from typing import Any
 from starlette.responses import JSONResponse, Response
 
 from services.portal import session
-from services.portal.interface import INTAKE, Problem
+from services.portal.api_client import INTAKE_API, ApiError
 from services.portal.visit import Visit
 
-ORGANISATIONS = "456"
+BIN_FIFTH_DIGITS = "456"
 """The fifth digit of a BIN; that of an IIN begins a day."""
-TOLD_BY_OTHERS = {"revocation-unknown": 424}
+STATUS_OVERRIDES = {"revocation-unknown": 424}
 """Refusals that the page's script mustn't take for a lost connection, with the status under which it shows them."""
 
 
-async def of_command(visit: Visit, told: Mapping[str, Any]) -> Response:
+async def signing_request_for_command(visit: Visit, refusal: Mapping[str, Any]) -> Response:
     """`told`: the interface's refusal, which has the text."""
-    number = (await visit.interface.get(f"{INTAKE}/accounts/me"))["number"]
-    return _asked(told["text"], number, told.get("bin"))
+    number = (await visit.api.get(f"{INTAKE_API}/accounts/me"))["number"]
+    return _signing_request_response(refusal["text"], number, refusal.get("bin"))
 
 
-async def of_log_in(visit: Visit, number: str) -> Response:
+async def signing_request_for_login(visit: Visit, number: str) -> Response:
     """`number`: of the account, where it was typed."""
     try:
-        text = (await visit.interface.sent("POST", f"{INTAKE}/sessions/challenges")).json()["text"]
-    except Problem as problem:
-        return await session.ask(visit, problem.status, problem=visit.told(problem), number=number)
-    return _asked(text, number, None)
+        text = (await visit.api.send("POST", f"{INTAKE_API}/sessions/challenges")).json()["text"]
+    except ApiError as problem:
+        return await session.render_login(visit, problem.status, problem=visit.describe_error(problem), number=number)
+    return _signing_request_response(text, number, None)
 
 
-def _asked(text: str, number: str, organisation: str | None) -> Response:
-    own = {"bin" if number[4:5] in ORGANISATIONS else "iin": number} if number else {}
-    return JSONResponse({"text": text, "whose": {**own, **({"bin": organisation} if organisation else {})}})
+def _signing_request_response(text: str, number: str, organisation: str | None) -> Response:
+    signer = {"bin" if number[4:5] in BIN_FIFTH_DIGITS else "iin": number} if number else {}
+    return JSONResponse({"text": text, "whose": {**signer, **({"bin": organisation} if organisation else {})}})

@@ -8,52 +8,58 @@ from hashlib import sha256
 import websockets
 from starlette.responses import Response, StreamingResponse
 
-from services.portal.visit import HEADERS, Address, Visit
+from services.portal.visit import PAGE_HEADERS, PageRoute, Visit
 
-Mark = Callable[[str], object]
+ChangeMarker = Callable[[str], object]
 """What is another one once something else stands in a frame; nothing for a sign of life."""
 
 
-async def live_case(visit: Visit) -> Response:
+async def stream_case_changes(visit: Visit) -> Response:
     application = str(visit.request.path_params["application"])
-    return _told(visit, "/api/cabinet/v1/live", _version, application=application)
+    return _event_stream_response(visit, "/api/cabinet/v1/live", _frame_version, application=application)
 
 
-async def live_sitting(visit: Visit) -> Response:
-    return _told(visit, f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}/live", _version)
+async def stream_sitting_changes(visit: Visit) -> Response:
+    return _event_stream_response(
+        visit, f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}/live", _frame_version
+    )
 
 
-async def live_work(visit: Visit) -> Response:
-    return _told(visit, "/api/notification/v1/work/live", _digest)
+async def stream_work_changes(visit: Visit) -> Response:
+    return _event_stream_response(visit, "/api/notification/v1/work/live", _frame_digest)
 
 
-def _told(visit: Visit, socket: str, mark: Mark, **asked: str) -> Response:
+def _event_stream_response(
+    visit: Visit, socket_path: str, extract_marker: ChangeMarker, **hello_fields: str
+) -> Response:
     """Once it ends, the browser asks again by itself, with the cookies that it has then."""
-    hello = {"token": visit.interface.token, **asked}
-    changes = _changes(visit.interface.socket(socket), hello, mark)
-    return StreamingResponse(changes, media_type="text/event-stream", headers=HEADERS)
+    hello = {"token": visit.api.token, **hello_fields}
+    changes = _relay_changes(visit.api.websocket_url(socket_path), hello, extract_marker)
+    return StreamingResponse(changes, media_type="text/event-stream", headers=PAGE_HEADERS)
 
 
-async def _changes(address: str, hello: dict[str, str | None], mark: Mark) -> AsyncIterator[str]:
+async def _relay_changes(
+    address: str, hello: dict[str, str | None], extract_marker: ChangeMarker
+) -> AsyncIterator[str]:
     """A comment where there is no change, so that nobody on the way takes the connection for dead."""
     with suppress(websockets.WebSocketException, OSError):
         async with websockets.connect(address, proxy=None, max_size=None) as socket:
             await socket.send(json.dumps(hello))
             async for frame in socket:
-                found = mark(str(frame))
-                yield f"data: {found}\n\n" if found else ":\n\n"
+                marker = extract_marker(str(frame))
+                yield f"data: {marker}\n\n" if marker else ":\n\n"
 
 
-def _version(frame: str) -> object:
+def _frame_version(frame: str) -> object:
     return json.loads(frame).get("version")
 
 
-def _digest(frame: str) -> object:
+def _frame_digest(frame: str) -> object:
     return None if "ping" in json.loads(frame) else sha256(frame.encode()).hexdigest()[:12]
 
 
-PAGES: tuple[Address, ...] = (
-    ("/live", live_work, ()),
-    ("/cases/{application:uuid}/live", live_case, ()),
-    ("/sittings/{sitting:uuid}/live", live_sitting, ()),
+ROUTES: tuple[PageRoute, ...] = (
+    ("/live", stream_work_changes, ()),
+    ("/cases/{application:uuid}/live", stream_case_changes, ()),
+    ("/sittings/{sitting:uuid}/live", stream_sitting_changes, ()),
 )

@@ -8,59 +8,69 @@ import httpx
 from starlette.responses import Response
 
 from services.portal import eds, session
+from services.portal.api_client import INTAKE_API, ApiError
 from services.portal.command import show_form
-from services.portal.interface import INTAKE, Problem
-from services.portal.seal import Forged
+from services.portal.form_signing import ForgedForm
 from services.portal.visit import Visit
 
-WITHIN = re.compile(r"/(?![/\\])[^\s\\]*")
+LOCAL_PATH_PATTERN = re.compile(r"/(?![/\\])[^\s\\]*")
 """An address on this site: a browser takes a second slash, and a backslash, for the beginning of another's."""
 
 
 async def log_in(visit: Visit) -> Response:
     if visit.request.method != "POST":
-        return await session.ask(visit, to=visit.request.query_params.get("to", "/"))
+        return await session.render_login(visit, to=visit.request.query_params.get("to", "/"))
     form = await visit.request.form()
-    typed = {k.removeprefix("kept."): form.getlist(k) for k in form if k.startswith("kept.")}
-    given = {name: str(form.get(name, "")) for name in ("to", "number", "password", "text", "signature")}
-    to, number = given.pop("to") or "/", "".join(given["number"].split())
+    saved_input = {k.removeprefix("kept."): form.getlist(k) for k in form if k.startswith("kept.")}
+    credentials = {name: str(form.get(name, "")) for name in ("to", "number", "password", "text", "signature")}
+    to, number = credentials.pop("to") or "/", "".join(credentials["number"].split())
     if "text" in visit.request.query_params:
-        return await eds.of_log_in(visit, number)
+        return await eds.signing_request_for_login(visit, number)
     try:
-        answer = await _proved(visit, given | {"number": number})
-    except Problem as problem:
-        told = visit.told(problem)
-        return await session.ask(visit, problem.status, to=to, problem=told, number=number, kept=typed)
-    await session.begin(visit, answer.json())
-    return await _typed_before(visit, typed, to) or visit.to(to if WITHIN.fullmatch(to) else "/")
+        response = await _authenticate(visit, credentials | {"number": number})
+    except ApiError as problem:
+        details = visit.describe_error(problem)
+        return await session.render_login(
+            visit, problem.status, to=to, problem=details, number=number, kept=saved_input
+        )
+    await session.start_session(visit, response.json())
+    return await _restore_interrupted_form(visit, saved_input, to) or visit.redirect(
+        to if LOCAL_PATH_PATTERN.fullmatch(to) else "/"
+    )
 
 
-async def _proved(visit: Visit, given: Mapping[str, str]) -> httpx.Response:
+async def _authenticate(visit: Visit, credentials: Mapping[str, str]) -> httpx.Response:
     """By a signature, where there is one; else by the password."""
-    if not given["signature"]:
-        asked = {name: given[name] for name in ("number", "password")}
-        return await visit.interface.sent("POST", f"{INTAKE}/sessions", json=asked)
-    signed = {"text": given["text"], "signature": given["signature"], "number": given["number"] or None}
-    return await visit.interface.sent("POST", f"{INTAKE}/sessions/certificate", json=signed)
+    if not credentials["signature"]:
+        body = {name: credentials[name] for name in ("number", "password")}
+        return await visit.api.send("POST", f"{INTAKE_API}/sessions", json=body)
+    signed = {
+        "text": credentials["text"],
+        "signature": credentials["signature"],
+        "number": credentials["number"] or None,
+    }
+    return await visit.api.send("POST", f"{INTAKE_API}/sessions/certificate", json=signed)
 
 
-async def _typed_before(visit: Visit, typed: Mapping[str, list[Any]], back: str) -> Response | None:
+async def _restore_interrupted_form(visit: Visit, saved_input: Mapping[str, list[Any]], back: str) -> Response | None:
     """What was being typed when the session ended stands in its form again; somebody else's isn't shown."""
     try:
         return (
-            await show_form(visit, visit.seal.opened(visit.account, typed.get("command", [""])[0]), typed, back)
-            if typed
+            await show_form(
+                visit, visit.signer.verify(visit.account, saved_input.get("command", [""])[0]), saved_input, back
+            )
+            if saved_input
             else None
         )
-    except Forged:
+    except ForgedForm:
         return None
 
 
 async def log_out(visit: Visit) -> Response:
     try:
-        await visit.interface.sent("POST", f"{INTAKE}/sessions/current/end")
-    except Problem as problem:
+        await visit.api.send("POST", f"{INTAKE_API}/sessions/current/end")
+    except ApiError as problem:
         if problem.status != 401:
             raise
-    session.forget(visit)
-    return visit.to("/")
+    session.clear_session(visit)
+    return visit.redirect("/")

@@ -10,25 +10,32 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from services.portal import codes, draft, live
-from services.portal.account import account
-from services.portal.case import case, document, letters, paper, people, receipt
-from services.portal.catalogue import service, services
-from services.portal.command import command, empty_table, signed_paper
-from services.portal.demonstration import demonstration, find_out
+from services.portal.account import account_page
+from services.portal.api_client import ApiError
+from services.portal.case import (
+    beneficiaries_page,
+    case_page,
+    download_attachment,
+    download_beneficiary_letters,
+    download_case_document,
+    receipt_page,
+)
+from services.portal.catalogue import catalogue_page, service_page
+from services.portal.command import command_page, download_document_to_sign, download_table_template
+from services.portal.demonstration import demonstration_page, detect_demonstration
 from services.portal.evaluation import pages as evaluation
-from services.portal.finding import register
-from services.portal.interface import Problem
+from services.portal.form_signing import ForgedForm, FormSigner
+from services.portal.home import home_page
 from services.portal.login import log_in, log_out
 from services.portal.money import pages as money
 from services.portal.operator import pages as operator
-from services.portal.papers import check_paper, paper_by_code, paper_file
-from services.portal.seal import Forged, Seal
-from services.portal.session import renew
-from services.portal.sitting import protocol, sitting
-from services.portal.visit import BOTH, Address, Page, Visit
-from services.portal.work import home
+from services.portal.papers import document_by_code_page, download_document_by_code, verify_document_page
+from services.portal.search import register_page
+from services.portal.session import renew_session
+from services.portal.sitting import download_protocol, sitting_page
+from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, Visit
 
-WITH_COMMANDS = (
+PATHS_WITH_COMMANDS = (
     "/services/{act}/{procedure}",
     "/cases/{application:uuid}",
     "/drafts/{draft:uuid}",
@@ -43,109 +50,116 @@ WITH_COMMANDS = (
     "/evaluations/{evaluation:uuid}/organisations/{bin}",
     "/sittings/{sitting:uuid}",
 )
-PAGES: tuple[Address, ...] = (
-    *codes.PAGES,
-    *draft.PAGES,
-    *operator.PAGES,
-    *evaluation.PAGES,
-    *money.PAGES,
-    *live.PAGES,
-    ("/", home, ()),
-    ("/login", log_in, BOTH),
+ROUTES: tuple[PageRoute, ...] = (
+    *codes.ROUTES,
+    *draft.ROUTES,
+    *operator.ROUTES,
+    *evaluation.ROUTES,
+    *money.ROUTES,
+    *live.ROUTES,
+    ("/", home_page, ()),
+    ("/login", log_in, GET_AND_POST),
     ("/logout", log_out, ("POST",)),
-    ("/account", account, BOTH),
-    ("/papers", check_paper, BOTH),
-    ("/papers/{code}/file", paper_file, ()),
-    ("/papers/{code:path}", paper_by_code, ()),
-    ("/services", services, ()),
-    ("/services/{act}/{procedure}", service, ()),
-    ("/cases", register, BOTH),
-    ("/cases/{application:uuid}", case, ()),
-    ("/cases/{application:uuid}/receipt", receipt, ()),
-    ("/cases/{application:uuid}/people", people, ()),
-    ("/cases/{application:uuid}/people/paper", letters, ()),
-    ("/cases/{application:uuid}/papers/{paper:int}", paper, ()),
-    ("/cases/{application:uuid}/documents/{digest}", document, ()),
-    ("/sittings/{sitting:uuid}", sitting, ()),
-    ("/sittings/{sitting:uuid}/paper", protocol, ()),
-    ("/demonstration", demonstration, BOTH),
-    *((f"{place}/{{command}}", command, BOTH) for place in WITH_COMMANDS),
-    *((f"{place}/{{command}}/papers/{{paper:int}}", signed_paper, ()) for place in WITH_COMMANDS),
-    *((f"{place}/{{command}}/table.xlsx", empty_table, ()) for place in WITH_COMMANDS),
+    ("/account", account_page, GET_AND_POST),
+    ("/papers", verify_document_page, GET_AND_POST),
+    ("/papers/{code}/file", download_document_by_code, ()),
+    ("/papers/{code:path}", document_by_code_page, ()),
+    ("/services", catalogue_page, ()),
+    ("/services/{act}/{procedure}", service_page, ()),
+    ("/cases", register_page, GET_AND_POST),
+    ("/cases/{application:uuid}", case_page, ()),
+    ("/cases/{application:uuid}/receipt", receipt_page, ()),
+    ("/cases/{application:uuid}/people", beneficiaries_page, ()),
+    ("/cases/{application:uuid}/people/paper", download_beneficiary_letters, ()),
+    ("/cases/{application:uuid}/papers/{paper:int}", download_case_document, ()),
+    ("/cases/{application:uuid}/documents/{digest}", download_attachment, ()),
+    ("/sittings/{sitting:uuid}", sitting_page, ()),
+    ("/sittings/{sitting:uuid}/paper", download_protocol, ()),
+    ("/demonstration", demonstration_page, GET_AND_POST),
+    *((f"{page_path}/{{command}}", command_page, GET_AND_POST) for page_path in PATHS_WITH_COMMANDS),
+    *(
+        (f"{page_path}/{{command}}/papers/{{paper:int}}", download_document_to_sign, ())
+        for page_path in PATHS_WITH_COMMANDS
+    ),
+    *((f"{page_path}/{{command}}/table.xlsx", download_table_template, ()) for page_path in PATHS_WITH_COMMANDS),
 )
 """The first that an address fits answers it."""
-LARGEST = 100_000_000
+MAX_FORM_BYTES = 100_000_000
 """Bytes of a form with all its scans; each of them has a limit of its own behind the interface."""
-IDLE = 3.0
+KEEPALIVE_SECONDS = 3.0
 """Seconds; interfaces close a connection that was idle a little longer, and a request might meet that."""
 
 
-def client(interface: str = "") -> httpx.AsyncClient:
+def create_http_client(api_url: str = "") -> httpx.AsyncClient:
     """What asks the public interfaces at this address; without one, where the pages themselves are served."""
-    limits = httpx.Limits(keepalive_expiry=IDLE)
-    return httpx.AsyncClient(base_url=interface, timeout=30, trust_env=False, limits=limits)
+    limits = httpx.Limits(keepalive_expiry=KEEPALIVE_SECONDS)
+    return httpx.AsyncClient(base_url=api_url, timeout=30, trust_env=False, limits=limits)
 
 
-def app(http: httpx.AsyncClient, secret: bytes, encrypted: bool = False, trace_viewer: str | None = None) -> Starlette:
+def create_portal_app(
+    http: httpx.AsyncClient, secret: bytes, encrypted: bool = False, trace_viewer: str | None = None
+) -> Starlette:
     """The pages. `secret`: what seals forms, the same in all processes of the portal; `encrypted`: whether browsers reach them by
     https, however they come here; `trace_viewer`: the operator's own, with {trace} in its address."""
-    made = Starlette(
-        routes=[_route(*page) for page in (*PAGES, ("/{nowhere:path}", _nowhere, BOTH))],
-        exception_handlers={500: _failed},
+    portal = Starlette(
+        routes=[_build_route(*page) for page in (*ROUTES, ("/{nowhere:path}", _not_found_page, GET_AND_POST))],
+        exception_handlers={500: _server_error_page},
     )
-    made.state.http, made.state.seal, made.state.encrypted = http, Seal(secret), encrypted
-    made.state.trace_viewer = trace_viewer
-    return made
+    portal.state.http, portal.state.seal, portal.state.encrypted = http, FormSigner(secret), encrypted
+    portal.state.trace_viewer = trace_viewer
+    return portal
 
 
-def _route(path: str, page: Page, methods: tuple[str, ...]) -> Route:
-    return Route(path, _answered(page), methods=methods or ("GET",))
+def _build_route(path: str, page: PageHandler, methods: tuple[str, ...]) -> Route:
+    return Route(path, _wrap_page(page), methods=methods or ("GET",))
 
 
-def _answered(page: Page) -> Callable[[Request], Awaitable[Response]]:
-    async def answer(request: Request) -> Response:
-        visit = Visit.of(request)
+def _wrap_page(page: PageHandler) -> Callable[[Request], Awaitable[Response]]:
+    async def endpoint(request: Request) -> Response:
+        visit = Visit.from_request(request)
         try:
-            if request.method == "POST" and _of_another_site(request):
-                raise Forged
-            if _length(request) > LARGEST:
-                return visit.page("problem.html", 413, problem=visit.own("too-large"))
-            await renew(visit)
-            await find_out(visit)
-            found = await page(visit)
-        except Problem as problem:
+            if request.method == "POST" and _is_cross_site(request):
+                raise ForgedForm
+            if _content_length(request) > MAX_FORM_BYTES:
+                return visit.render_page("problem.html", 413, problem=visit.portal_problem("too-large"))
+            await renew_session(visit)
+            await detect_demonstration(visit)
+            response = await page(visit)
+        except ApiError as problem:
             query = request.url.query
             if problem.status == 401 and request.method != "POST":
-                found = visit.to("/login", to=request.url.path + (query and f"?{query}"))
+                response = visit.redirect("/login", to=request.url.path + (query and f"?{query}"))
             else:
-                found = visit.page("problem.html", problem.status, problem=visit.told(problem))
+                response = visit.render_page("problem.html", problem.status, problem=visit.describe_error(problem))
         except HTTPException as refused:
-            found = visit.page("problem.html", refused.status_code, problem=visit.own("not-read"))
-        except Forged:
-            found = visit.page("problem.html", 403, problem=visit.own("not-from-here"))
+            response = visit.render_page("problem.html", refused.status_code, problem=visit.portal_problem("not-read"))
+        except ForgedForm:
+            response = visit.render_page("problem.html", 403, problem=visit.portal_problem("not-from-here"))
         finally:
             await request.close()  # the files that came with a form
-        visit.remember(found)
-        return found
+        visit.apply_cookies(response)
+        return response
 
-    return answer
-
-
-async def _nowhere(visit: Visit) -> Response:
-    return visit.page("problem.html", 404, problem=visit.own("not-found"))
+    return endpoint
 
 
-async def _failed(request: Request, _: Exception) -> Response:
-    visit = Visit.of(request)
-    return visit.page("problem.html", 500, problem=visit.own("no-answer"))
+async def _not_found_page(visit: Visit) -> Response:
+    return visit.render_page("problem.html", 404, problem=visit.portal_problem("not-found"))
 
 
-def _length(request: Request) -> int:
+async def _server_error_page(request: Request, _: Exception) -> Response:
+    visit = Visit.from_request(request)
+    return visit.render_page("problem.html", 500, problem=visit.portal_problem("no-answer"))
+
+
+def _content_length(request: Request) -> int:
     """Browsers say it; a body without a length may have any."""
-    return LARGEST + 1 if "transfer-encoding" in request.headers else int(request.headers.get("content-length", 0))
+    return (
+        MAX_FORM_BYTES + 1 if "transfer-encoding" in request.headers else int(request.headers.get("content-length", 0))
+    )
 
 
-def _of_another_site(request: Request) -> bool:
+def _is_cross_site(request: Request) -> bool:
     """Browsers say where a form comes from; by one that doesn't, the session's cookie isn't sent with another site's."""
     if site := request.headers.get("sec-fetch-site"):
         return site not in ("same-origin", "none")

@@ -6,53 +6,53 @@ from urllib.parse import quote
 
 from starlette.responses import Response
 
-from services.portal.interface import INTAKE, Problem, claims_of, if_shown
+from services.portal.api_client import INTAKE_API, ApiError, none_if_hidden, read_token_claims
 from services.portal.visit import Visit
 
-SOON = 120
+RENEW_BEFORE_EXPIRY_SECONDS = 120
 """Seconds before a token's end in which it is renewed: a page may be built of several calls."""
-MONTH = 30 * 86_400
+MONTH_SECONDS = 30 * 86_400
 
 
-async def ask(visit: Visit, status: int = 200, **values: Any) -> Response:
+async def render_login(visit: Visit, status: int = 200, **values: Any) -> Response:
     """The page that asks who is there."""
-    ways = await if_shown(visit.interface.get(f"{INTAKE}/sessions/ways")) or ["password"]
-    return visit.page("login.html", status, ways=ways, **values)
+    login_methods = await none_if_hidden(visit.api.get(f"{INTAKE_API}/sessions/ways")) or ["password"]
+    return visit.render_page("login.html", status, ways=login_methods, **values)
 
 
-async def begin(visit: Visit, session: dict[str, Any]) -> None:
+async def start_session(visit: Visit, session: dict[str, Any]) -> None:
     """From here on the visitor is who this session is of."""
-    _keep(visit, session)
-    name = (await visit.interface.get(f"{INTAKE}/accounts/me"))["name"]
-    visit.cookies["name"] = (quote(name or ""), _lasts(visit))
+    _store_tokens(visit, session)
+    name = (await visit.api.get(f"{INTAKE_API}/accounts/me"))["name"]
+    visit.cookies["name"] = (quote(name or ""), _cookie_max_age(visit))
 
 
-async def renew(visit: Visit) -> None:
+async def renew_session(visit: Visit) -> None:
     """Where it is about to run out. One that is over is forgotten; the page then says whether it needs one."""
     renewal = visit.request.cookies.get("renewal")
-    if renewal is None or claims_of(visit.interface.token).get("exp", 0) > time.time() + SOON:
+    if renewal is None or read_token_claims(visit.api.token).get("exp", 0) > time.time() + RENEW_BEFORE_EXPIRY_SECONDS:
         return
     try:
-        answer = await visit.interface.sent("POST", f"{INTAKE}/sessions/renewals", json={"renewal": renewal})
-    except Problem as problem:
+        response = await visit.api.send("POST", f"{INTAKE_API}/sessions/renewals", json={"renewal": renewal})
+    except ApiError as problem:
         if problem.status != 401:
             raise
-        forget(visit)
+        clear_session(visit)
     else:
-        _keep(visit, answer.json())
+        _store_tokens(visit, response.json())
 
 
-def forget(visit: Visit) -> None:
-    visit.interface.token = None
+def clear_session(visit: Visit) -> None:
+    visit.api.token = None
     visit.cookies.update(dict.fromkeys(("session", "renewal", "name", "sought")))
 
 
-def _keep(visit: Visit, session: dict[str, Any]) -> None:
-    visit.interface.token = session["token"]
-    visit.cookies["session"] = (session["token"], _lasts(visit))
-    visit.cookies["renewal"] = (session["renewal"], _lasts(visit))
+def _store_tokens(visit: Visit, session: dict[str, Any]) -> None:
+    visit.api.token = session["token"]
+    visit.cookies["session"] = (session["token"], _cookie_max_age(visit))
+    visit.cookies["renewal"] = (session["renewal"], _cookie_max_age(visit))
 
 
-def _lasts(visit: Visit) -> int | None:
+def _cookie_max_age(visit: Visit) -> int | None:
     """An official's ends with the browser at the latest: others may sit down at that desk."""
-    return None if visit.official else MONTH
+    return None if visit.is_official else MONTH_SECONDS

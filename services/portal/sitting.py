@@ -5,32 +5,39 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.command import ready
+from services.portal.command import prepare_form
 from services.portal.visit import Visit
 
 
-async def sitting(visit: Visit) -> Response:
+async def sitting_page(visit: Visit) -> Response:
     """A sitting as it goes: the item at hand, what its visitor may do, who has voted."""
-    at = f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}"
-    found, commands = await asyncio.gather(visit.interface.get(at), visit.interface.get(f"{at}/commands"))
-    items = [i for i in found["items"] if not i["off"]]
-    now = next((i for i in items if not i["count"]), None)
-    here = [c for c in commands if c["item"] in (None, now and now["application"])]
-    vote = next((c for c in here if c["name"] == "vote" and not c["blocked"]), None)
-    form = await ready(visit, vote) if vote else {}
-    conclusions = await _conclusions(visit, at, now["application"]) if now else []
-    others = [c for c in here if c is not vote]
-    told = {"sitting": found, "items": items, "now": now, "conclusions": conclusions, "commands": others, "vote": vote}
-    return visit.page("sitting.html", **told, **form)
+    path = f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}"
+    details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
+    items = [i for i in details["items"] if not i["off"]]
+    current_item = next((i for i in items if not i["count"]), None)
+    current_commands = [c for c in commands if c["item"] in (None, current_item and current_item["application"])]
+    vote = next((c for c in current_commands if c["name"] == "vote" and not c["blocked"]), None)
+    form = await prepare_form(visit, vote) if vote else {}
+    conclusions = await _fetch_conclusions(visit, path, current_item["application"]) if current_item else []
+    others = [c for c in current_commands if c is not vote]
+    values = {
+        "sitting": details,
+        "items": items,
+        "now": current_item,
+        "conclusions": conclusions,
+        "commands": others,
+        "vote": vote,
+    }
+    return visit.render_page("sitting.html", **values, **form)
 
 
-async def protocol(visit: Visit) -> Response:
+async def download_protocol(visit: Visit) -> Response:
     """On paper."""
-    return await visit.file(f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}/protocol/paper")
+    return await visit.proxy_file(f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}/protocol/paper")
 
 
-async def _conclusions(visit: Visit, at: str, application: str) -> Any:
+async def _fetch_conclusions(visit: Visit, path: str, application: str) -> Any:
     """What the expertise says of an item. Each reading is recorded, so a page that only looks for changes does without."""
     if visit.request.headers.get("sec-fetch-dest") == "empty":
         return []
-    return await visit.interface.get(f"{at}/items/{application}/conclusions")
+    return await visit.api.get(f"{path}/items/{application}/conclusions")

@@ -13,62 +13,62 @@ from services.scoring.evaluation.domain import Evaluation
 from services.scoring.organisation import domain as organisations
 from services.scoring.organisation.domain import ManagedOrganisation
 from services.scoring.refusals import UnknownBody, UnknownEvaluation, UnknownOrganisation
-from shared.kernel.events import Aggregate, EventNames, envelope, replay
-from shared.kernel.log import Log, Row
-from shared.kernel.vault import Keys, Vault
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.aggregate import Aggregate, EventRegistry, build_envelope, replay_events
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow, EventStore
+from shared.kernel.store.vault import KeyRing, Vault
 
-NAMES = EventNames(bodies.STORED, editions.STORED, evaluations.STORED, organisations.STORED)
-NOBODYS = Keys({})
+EVENT_NAMES = EventRegistry(bodies.STORED, editions.STORED, evaluations.STORED, organisations.STORED)
+NO_PERSON_KEYS = KeyRing({})
 """Nothing here is personal."""
 A = TypeVar("A", bound=Aggregate)
 
 
-async def body_of(work: UnitOfWork, body: UUID) -> StateBody:
+async def load_body(work: UnitOfWork, body: UUID) -> StateBody:
     """Raises UnknownBody."""
-    found = await work.find(StateBody, StateBody.create_id(body))
-    if found is None:
+    aggregate = await work.find(StateBody, StateBody.create_id(body))
+    if aggregate is None:
         raise UnknownBody
-    return found
+    return aggregate
 
 
-async def evaluation_of(work: UnitOfWork, evaluation: UUID) -> Evaluation:
+async def load_evaluation(work: UnitOfWork, evaluation: UUID) -> Evaluation:
     """Raises UnknownEvaluation."""
-    found = await work.find(Evaluation, Evaluation.create_id(evaluation))
-    if found is None:
+    aggregate = await work.find(Evaluation, Evaluation.create_id(evaluation))
+    if aggregate is None:
         raise UnknownEvaluation
-    return found
+    return aggregate
 
 
-async def organisation_of(work: UnitOfWork, evaluation: UUID, bin: str) -> ManagedOrganisation:
+async def load_organisation(work: UnitOfWork, evaluation: UUID, bin: str) -> ManagedOrganisation:
     """Raises UnknownOrganisation."""
-    found = await work.find(ManagedOrganisation, ManagedOrganisation.create_id(evaluation, bin))
-    if found is None:
+    aggregate = await work.find(ManagedOrganisation, ManagedOrganisation.create_id(evaluation, bin))
+    if aggregate is None:
         raise UnknownOrganisation(organisation=bin)
-    return found
+    return aggregate
 
 
-def every_fact(_: Row) -> bool:
+def accept_every_event(_: EventRow) -> bool:
     """A read model that is folded from aggregates concerns all of their facts."""
     return True
 
 
-async def nothing_more(_: Log, __: Vault, ___: Sequence[Row]) -> None:
+async def load_no_context(_: EventStore, __: Vault, ___: Sequence[EventRow]) -> None:
     """Nor does its fold need anything beside them."""
 
 
-def replayed(cls: type[A], rows: list[Row]) -> A:
+def replay_aggregate(cls: type[A], rows: list[EventRow]) -> A:
     """The aggregate whose whole stream these rows are, for a read model."""
     events = (
-        NAMES.load(
+        EVENT_NAMES.load(
             row.type,
             json.loads(row.meta)["class_version"],
             row.data,
-            envelope(cls, row.stream, row.version, row.at),
-            NOBODYS,
+            build_envelope(cls, row.stream, row.version, row.at),
+            NO_PERSON_KEYS,
         )
         for row in rows
     )
-    aggregate = replay(cls, events)
+    aggregate = replay_events(cls, events)
     assert aggregate
     return aggregate

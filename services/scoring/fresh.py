@@ -6,24 +6,28 @@ from typing import Annotated
 
 from fastapi import Depends, Query, Request, Response
 
-from shared.web.after import BEHIND, LONGEST, NET
-from shared.web.performing import node_of
+from shared.web.command_execution import get_node
+from shared.web.read_your_writes import BEHIND_HEADER, MAX_WAIT_SECONDS, POLL_INTERVAL_SECONDS
 
-NEWEST = "select tx, position from events where subject is null order by tx desc, position desc limit 1"
-SEEN = "select count(*) = cardinality($1::text[]) from cursors where name = any($1) and (tx, position) >= ($2, $3)"
-Asked = Annotated[
+LATEST_POSITION_SQL = "select tx, position from events where subject is null order by tx desc, position desc limit 1"
+PROJECTIONS_CAUGHT_UP_SQL = (
+    "select count(*) = cardinality($1::text[]) from cursors where name = any($1) and (tx, position) >= ($2, $3)"
+)
+FreshQuery = Annotated[
     bool, Query(description="With all that was done before: waits 2 s at most, then says `Reglament-Behind: true`")
 ]
 
 
-async def _caught_up(request: Request, response: Response, fresh: Asked = False) -> None:
-    node, until = node_of(request), monotonic() + LONGEST
-    newest = await node.log.pool.fetchrow(NEWEST) if fresh else None
-    while newest and not await node.log.pool.fetchval(SEEN, [view.name for view in node.views], *newest.place):
-        if monotonic() > until:
-            response.headers[BEHIND] = "true"
+async def _wait_for_projections(request: Request, response: Response, fresh: FreshQuery = False) -> None:
+    node, deadline = get_node(request), monotonic() + MAX_WAIT_SECONDS
+    newest = await node.store.pool.fetchrow(LATEST_POSITION_SQL) if fresh else None
+    while newest and not await node.store.pool.fetchval(
+        PROJECTIONS_CAUGHT_UP_SQL, [view.name for view in node.projections], *newest.global_position
+    ):
+        if monotonic() > deadline:
+            response.headers[BEHIND_HEADER] = "true"
             return
-        await asyncio.sleep(NET)
+        await asyncio.sleep(POLL_INTERVAL_SECONDS)
 
 
-FRESH = Depends(_caught_up)
+WAIT_IF_FRESH = Depends(_wait_for_projections)

@@ -5,38 +5,38 @@ from typing import Any
 
 from services.scoring.evaluation.domain import Evaluation
 from services.scoring.evaluation.figures import SignedSheet
-from services.scoring.evaluation.objections import objecting
-from services.scoring.evaluation.review import Review
+from services.scoring.evaluation.objections import load_objection_rules
+from services.scoring.evaluation.review import ReviewPhase
 from shared.contracts.common import PublicFact
 from shared.contracts.scoring import CriterionScored, EvaluationApproved, Ground, Named, SheetSent
-from shared.kernel.events import DomainEvent
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.aggregate import DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, aggregate: Any, _: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     """Called when a private fact is saved."""
-    if isinstance(event, Review.SentForObjections):
-        yield str(aggregate.evaluation), sent(event, aggregate)
+    if isinstance(event, ReviewPhase.SentForObjections):
+        yield str(aggregate.evaluation), build_sheet_sent(event, aggregate)
     if isinstance(event, Evaluation.Approved):
-        yield str(aggregate.evaluation), approved(event, aggregate)
+        yield str(aggregate.evaluation), build_evaluation_approved(event, aggregate)
 
 
-def sent(event: Review.SentForObjections, evaluation: Evaluation) -> SheetSent:
-    said = evaluation.said
-    grounds = objecting().grounds.items()
+def build_sheet_sent(event: ReviewPhase.SentForObjections, evaluation: Evaluation) -> SheetSent:
+    sheet = evaluation.signed_sheet
+    grounds = load_objection_rules().grounds.items()
     return SheetSent(
-        **_of(said, evaluation),
+        **_build_common_fields(sheet, evaluation),
         happened_at=event.at,
-        digest=said.digest,
+        digest=sheet.digest,
         due=event.due,
         grounds=tuple(Ground(code=code, title=Named(**title.model_dump())) for code, title in grounds),
     )
 
 
-def approved(event: Evaluation.Approved, evaluation: Evaluation) -> EvaluationApproved:
-    said, figures = evaluation.said, evaluation.said.figures
+def build_evaluation_approved(event: Evaluation.Approved, evaluation: Evaluation) -> EvaluationApproved:
+    sheet, figures = evaluation.signed_sheet, evaluation.signed_sheet.figures
     return EvaluationApproved(
-        **_of(said, evaluation),
+        **_build_common_fields(sheet, evaluation),
         happened_at=event.at,
         organisations=figures.organisations,
         rows=tuple(CriterionScored.model_validate(row.model_dump(exclude={"named"})) for row in figures.rows),
@@ -44,19 +44,19 @@ def approved(event: Evaluation.Approved, evaluation: Evaluation) -> EvaluationAp
         max=figures.max,
         facts=figures.facts,
         digest=event.digest,
-        corrects=said.corrects,
-        reason=said.reason,
+        corrects=sheet.corrects,
+        reason=sheet.reason,
     )
 
 
-def _of(said: SignedSheet, evaluation: Evaluation) -> dict[str, Any]:
+def _build_common_fields(sheet: SignedSheet, evaluation: Evaluation) -> dict[str, Any]:
     """Whose sheet, for when."""
     return {
-        "number": said.number,
+        "number": sheet.number,
         "body": evaluation.body,
-        "bin": said.body,
-        "body_name": Named(**said.name.model_dump()),
-        "period": said.period,
-        "part": said.part,
-        "edition": said.edition,
+        "bin": sheet.body,
+        "body_name": Named(**sheet.name.model_dump()),
+        "period": sheet.period,
+        "part": sheet.part,
+        "edition": sheet.edition,
     }

@@ -6,7 +6,7 @@ from shared.refusal import Forbidden, NotFound, Refused
 class NotYourOrganisation(Forbidden):
     """A reporter sees and reports the organisations that the grant names."""
 
-    takes = ("organisation",)
+    param_names = ("organisation",)
 
 
 class CantBePrinted(Refused, ValueError):
@@ -20,7 +20,7 @@ class BodyThere(Refused):
 
     status = 422
     field = "/bin"
-    takes = ("name",)
+    param_names = ("name",)
 
 
 class UnknownBody(NotFound):
@@ -35,23 +35,24 @@ class UnknownRow(Refused):
     """The part of the sheet has no such scored row."""
 
     status = 422
-    takes = ("rows",)
+    param_names = ("rows",)
 
 
 class UnknownOrganisation(NotFound):
     """Nothing was reported of this organisation in this evaluation."""
 
-    takes = ("organisation",)
+    param_names = ("organisation",)
 
 
 class CantBeCounted(Refused):
     """What was reported of these organisations can't be counted, and never will by itself."""
 
-    takes = ("organisations",)
+    param_names = ("organisations",)
 
 
 class ViewBehind(Refused):
     """Facts were reported that the count doesn't have yet; it catches up by itself."""
 
-    takes = ("organisations",)
-    wait, waits = 1, True
+    param_names = ("organisations",)
+    default_retry_after = 1
+    is_temporary = True

@@ -7,12 +7,12 @@ from datetime import date, timedelta
 
 from holidays.countries.kazakhstan import Kazakhstan
 
-from shared.calendar.reason import Code, Reason
-from shared.calendar.rules import Rules
+from shared.calendar.reason import Reason, ReasonCode
+from shared.calendar.rules import CalendarRules
 
-YEARS = range(2000, 2100)
-MOVED = " (қайта белгіленген демалыс)"
-TRANSFERRED = re.compile(r"\((\d\d)\.(\d\d)\.(\d{4}) бастап ауыстырылды\)$")
+SUPPORTED_YEARS = range(2000, 2100)
+MOVED_HOLIDAY_SUFFIX = " (қайта белгіленген демалыс)"
+TRANSFERRED_DAY_PATTERN = re.compile(r"\((\d\d)\.(\d\d)\.(\d{4}) бастап ауыстырылды\)$")
 
 
 class UnknownYear(ValueError):
@@ -20,54 +20,60 @@ class UnknownYear(ValueError):
 
 
 @dataclass(frozen=True)
-class Year:
+class CalendarYear:
     """`off`: non-working days; `worked`: working days that would not be so without a transfer or a correction."""
 
-    off: dict[date, Reason]
-    worked: dict[date, Reason]
+    days_off: dict[date, Reason]
+    extra_working_days: dict[date, Reason]
 
 
-def read_year(year: int, rules: Rules) -> Year:
-    if year not in YEARS:
-        raise UnknownYear(f"the calendar knows the years {YEARS[0]} to {YEARS[-1]}, not {year}")
-    library = _library(year)
+def read_year(year: int, rules: CalendarRules) -> CalendarYear:
+    if year not in SUPPORTED_YEARS:
+        raise UnknownYear(f"the calendar knows the years {SUPPORTED_YEARS[0]} to {SUPPORTED_YEARS[-1]}, not {year}")
+    library = _load_holidays(year)
     worked = {day: Reason(code="worked-instead", params={"days": f"{day}"}) for day in library.weekend_workdays}
-    off = {day: _weekend(day) for day in days_of(year) if rules.working_time.is_weekend(day) and day not in worked}
-    off |= {day: _named(day, library.get_list(day), rules) for day in library}
-    _correct(off, worked, rules)
-    return Year(_within(year, off), _within(year, worked))
+    off = {
+        day: _weekend_reason(day)
+        for day in days_of_year(year)
+        if rules.working_time.is_weekend(day) and day not in worked
+    }
+    off |= {day: _holiday_reason(day, library.get_list(day), rules) for day in library}
+    _apply_corrections(off, worked, rules)
+    return CalendarYear(_filter_by_year(year, off), _filter_by_year(year, worked))
 
 
-def days_of(year: int) -> Iterator[date]:
+def days_of_year(year: int) -> Iterator[date]:
     first = date(year, 1, 1)
     return (first + timedelta(days=n) for n in range((date(year + 1, 1, 1) - first).days))
 
 
-def _library(year: int) -> Kazakhstan:
+def _load_holidays(year: int) -> Kazakhstan:
     """The year after is read too: its transfers may make a day of this year a working day. The language is named:
     without it the library follows the machine's."""
     return Kazakhstan(years=(year, year + 1), expand=False, islamic_show_estimated=False, language="kk")
 
 
-def _within(year: int, days: dict[date, Reason]) -> dict[date, Reason]:
+def _filter_by_year(year: int, days: dict[date, Reason]) -> dict[date, Reason]:
     return {day: reason for day, reason in days.items() if day.year == year}
 
 
-def _weekend(day: date) -> Reason:
+def _weekend_reason(day: date) -> Reason:
     return Reason(code="weekend", params={"days": f"{day}", "count": "1"})
 
 
-def _named(day: date, names: list[str], rules: Rules) -> Reason:
+def _holiday_reason(day: date, names: list[str], rules: CalendarRules) -> Reason:
     """A day may have several names; the holiday itself says more than a day off moved there."""
     name = min(names, key=lambda name: (name not in rules.holidays, name))
-    if found := TRANSFERRED.search(name):
-        worked = date(int(found[3]), int(found[2]), int(found[1]))
+    if match := TRANSFERRED_DAY_PATTERN.search(name):
+        worked = date(int(match[3]), int(match[2]), int(match[1]))
         return Reason(code="day-off-transferred", params={"days": f"{day}", "worked": f"{worked}"})
-    code: Code = "holiday-moved" if name.endswith(MOVED) else "holiday"
-    return Reason(code=code, params={"days": f"{day}", "holiday": rules.holidays[name.removesuffix(MOVED)]})
+    code: ReasonCode = "holiday-moved" if name.endswith(MOVED_HOLIDAY_SUFFIX) else "holiday"
+    return Reason(
+        code=code, params={"days": f"{day}", "holiday": rules.holidays[name.removesuffix(MOVED_HOLIDAY_SUFFIX)]}
+    )
 
 
-def _correct(off: dict[date, Reason], worked: dict[date, Reason], rules: Rules) -> None:
+def _apply_corrections(off: dict[date, Reason], worked: dict[date, Reason], rules: CalendarRules) -> None:
     for correction in rules.corrections:
         params = {"days": f"{correction.day}", "source": correction.source}
         off.pop(correction.day, None)

@@ -17,7 +17,7 @@ from shared.calendar import zones  # noqa: F401  # whoever tells or counts times
 from shared.texts.paragraphs import paragraph_text
 
 Locale = Literal["kk", "ru", "en"]
-Code = Literal[
+ReasonCode = Literal[
     "counted-from",
     "before-hours",
     "in-break",
@@ -53,7 +53,7 @@ Code = Literal[
     "days-off-and-holidays",
     "by-paragraph",
 ]
-TERRITORIES = {"kk": "kk_KZ", "ru": "ru_KZ", "en": "en_GB"}
+BABEL_LOCALES = {"kk": "kk_KZ", "ru": "ru_KZ", "en": "en_GB"}
 
 
 class Reason(BaseModel):
@@ -61,77 +61,77 @@ class Reason(BaseModel):
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
-    code: Code
+    code: ReasonCode
     params: dict[str, str] = {}
 
     def render(self, locale: Locale, zone: ZoneInfo) -> str:
         """The sentence, with instants in that zone's civil time. KeyError: a value is missing."""
-        return _said(self.code, tuple(self.params.items()), locale, zone)
+        return _render_reason(self.code, tuple(self.params.items()), locale, zone)
 
 
 @lru_cache(20_000)
-def _said(code: Code, params: tuple[tuple[str, str], ...], locale: Locale, zone: ZoneInfo) -> str:
+def _render_reason(code: ReasonCode, params: tuple[tuple[str, str], ...], locale: Locale, zone: ZoneInfo) -> str:
     """A case tells the same reason at several places, and again in each of its states."""
-    return _Sentence(locale, zone).format(texts()["sentences"][code][locale], **dict(params))
+    return _ReasonFormatter(locale, zone).format(load_reason_texts()["sentences"][code][locale], **dict(params))
 
 
 @lru_cache(10_000)
-def day(value: date, locale: Locale) -> str:
+def format_day(value: date, locale: Locale) -> str:
     """A date as it is written in this language."""
-    return format_date(value, "long", locale=TERRITORIES[locale])
+    return format_date(value, "long", locale=BABEL_LOCALES[locale])
 
 
 @cache
-def texts() -> dict[str, Any]:
+def load_reason_texts() -> dict[str, Any]:
     """The words of all reasons: sentences, units, holidays."""
     loaded: dict[str, Any] = yaml.safe_load(Path(__file__).with_name("reasons.yaml").read_text("utf-8"))
     return loaded
 
 
 @lru_cache(10_000)
-def counted(value: str, unit: str, locale: Locale) -> str:
+def format_quantity(value: str, unit: str, locale: Locale) -> str:
     """So many of a unit, in the form that this number takes."""
-    forms: dict[str, str] = texts()["units"][unit][locale]
-    form = Territory.parse(TERRITORIES[locale]).plural_form(int(value))
+    forms: dict[str, str] = load_reason_texts()["units"][unit][locale]
+    form = Territory.parse(BABEL_LOCALES[locale]).plural_form(int(value))
     return forms.get(form, forms["other"]).format(n=value)
 
 
-class _Sentence(Formatter):
+class _ReasonFormatter(Formatter):
     """Fills a sentence; what follows the colon in `{moment:instant}` says how the value is told."""
 
     def __init__(self, locale: Locale, zone: ZoneInfo) -> None:
         self.locale, self.zone = locale, zone
 
     def format_field(self, value: str, format_spec: str) -> str:
-        if format_spec in texts()["units"]:
-            return counted(value, format_spec, self.locale)
-        tellers: dict[str, Callable[[str], str]] = {
+        if format_spec in load_reason_texts()["units"]:
+            return format_quantity(value, format_spec, self.locale)
+        formatters: dict[str, Callable[[str], str]] = {
             "": str,
-            "instant": self.instant,
-            "days": self.days,
-            "hours": self.hours,
-            "holiday": self.holiday,
-            "holidays": self.holidays,
+            "instant": self.format_instant,
+            "days": self.format_days,
+            "hours": self.format_hours,
+            "holiday": self.format_holiday,
+            "holidays": self.format_holidays,
             "paragraph": lambda reference: paragraph_text(reference, self.locale),
         }
-        return tellers[format_spec](value)
+        return formatters[format_spec](value)
 
-    def instant(self, value: str) -> str:
+    def format_instant(self, value: str) -> str:
         local = datetime.fromisoformat(value).astimezone(self.zone)
         clock = "%H:%M:%S" if local.second else "%H:%M"
-        return f"{day(local.date(), self.locale)}, {local:{clock}}"
+        return f"{format_day(local.date(), self.locale)}, {local:{clock}}"
 
-    def days(self, value: str) -> str:
+    def format_days(self, value: str) -> str:
         first, _, last = value.partition("/")
         ends = [first] if last in ("", first) else [first, last]
-        return " – ".join(day(date.fromisoformat(end), self.locale) for end in ends)
+        return " – ".join(format_day(date.fromisoformat(end), self.locale) for end in ends)
 
-    def hours(self, value: str) -> str:
-        return value.replace("/", "–") or str(texts()["none"][self.locale])
+    def format_hours(self, value: str) -> str:
+        return value.replace("/", "–") or str(load_reason_texts()["none"][self.locale])
 
-    def holiday(self, value: str) -> str:
-        name: str = texts()["holidays"][value][self.locale]
+    def format_holiday(self, value: str) -> str:
+        name: str = load_reason_texts()["holidays"][value][self.locale]
         return name
 
-    def holidays(self, value: str) -> str:
-        return ", ".join(map(self.holiday, value.split("/")))
+    def format_holidays(self, value: str) -> str:
+        return ", ".join(map(self.format_holiday, value.split("/")))

@@ -23,10 +23,10 @@ from pydantic import (
     model_validator,
 )
 
-from shared.texts import yaml_places
-from shared.texts.sentences import say
+from shared.texts import strict_yaml
+from shared.texts.sentences import translate
 
-WEEK = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
+WEEKDAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
 
 
 class UnknownCalendar(ValueError):
@@ -37,45 +37,47 @@ class InvalidCalendar(ValueError):
     """The overlay can't be read, or doesn't fit the calendar that it changes: which file, and what is wrong."""
 
 
-class Data(BaseModel):
+class CalendarModel(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
-def _as_text(value: Any) -> Any:
+def _require_quoted_time(value: Any) -> Any:
     if not isinstance(value, str | time):  # YAML reads 18:00 without quotes as a number
-        raise ValueError(say('write the hour in quotes, such as "09:00"'))
+        raise ValueError(translate('write the hour in quotes, such as "09:00"'))
     return value
 
 
-def _without_offset(value: time) -> time:
+def _require_no_offset(value: time) -> time:
     if value.tzinfo is not None:
-        raise ValueError(say("write the local time of the calendar's zone, without an offset"))
+        raise ValueError(translate("write the local time of the calendar's zone, without an offset"))
     return value
 
 
-Hour = Annotated[time, BeforeValidator(_as_text), AfterValidator(_without_offset)]
+TimeOfDay = Annotated[time, BeforeValidator(_require_quoted_time), AfterValidator(_require_no_offset)]
 
 
-class WorkingTime(Data):
+class WorkingTime(CalendarModel):
     """Civil time of the calendar's zone; each pair is a half-open interval. `paragraph`: which states it; assumed: no text
     does."""
 
     paragraph: str | None = None
     assumed: bool = False
     week: tuple[Literal["mon", "tue", "wed", "thu", "fri", "sat", "sun"], ...] = Field(min_length=1)
-    hours: tuple[Hour, Hour]
-    pause: tuple[Hour, Hour] | None = Field(None, alias="break")
+    hours: tuple[TimeOfDay, TimeOfDay]
+    pause: tuple[TimeOfDay, TimeOfDay] | None = Field(None, alias="break")
 
     @model_validator(mode="after")
-    def break_is_within_the_hours(self) -> Self:
+    def check_break_is_within_hours(self) -> Self:
         if self.pause is None and self.hours[1] <= self.hours[0]:
-            raise ValueError(say("the hours must begin before they end"))
+            raise ValueError(translate("the hours must begin before they end"))
         if self.pause and not self.hours[0] < self.pause[0] < self.pause[1] < self.hours[1]:
-            raise ValueError(say("the break must be within the working hours, and each must begin before it ends"))
+            raise ValueError(
+                translate("the break must be within the working hours, and each must begin before it ends")
+            )
         return self
 
     def is_weekend(self, day: date) -> bool:
-        return WEEK[day.weekday()] not in self.week
+        return WEEKDAYS[day.weekday()] not in self.week
 
     @property
     def intervals(self) -> tuple[tuple[time, time], ...]:
@@ -84,14 +86,14 @@ class WorkingTime(Data):
         return (self.hours[0], self.pause[0]), (self.pause[1], self.hours[1])
 
 
-class Rule(Data):
+class CountingRule(CalendarModel):
     """A rule of counting, in words; the code that carries it is in due.py."""
 
     assumed: bool
     says: str
 
 
-class Confirmed(Data):
+class YearConfirmation(CalendarModel):
     """Until which day of its year the calendar was compared with the official one, with what, and since which revision
     of the data that is said."""
 
@@ -100,7 +102,7 @@ class Confirmed(Data):
     revision: int = 1
 
 
-class Correction(Data):
+class DayCorrection(CalendarModel):
     """A day on which the library is wrong, and the act that says so."""
 
     day: date
@@ -108,37 +110,40 @@ class Correction(Data):
     source: str
 
 
-class StatedDays(Data):
+class CalendarRevision(CalendarModel):
     """What is said of days, in one revision; of two corrections of a day the later stands."""
 
     revision: int
-    confirmed: dict[int, Confirmed] = Field(default_factory=dict)
-    corrections: tuple[Correction, ...] = ()
+    confirmed: dict[int, YearConfirmation] = Field(default_factory=dict)
+    corrections: tuple[DayCorrection, ...] = ()
 
     @model_validator(mode="after")
-    def confirms_days_of_each_year(self) -> Self:
-        for year, said in self.confirmed.items():
-            if said.until.year != year:
-                raise ValueError(f"confirmed: {year} is confirmed until a day of that year, not {said.until}")
+    def check_confirmations_match_years(self) -> Self:
+        for year, confirmation in self.confirmed.items():
+            if confirmation.until.year != year:
+                raise ValueError(f"confirmed: {year} is confirmed until a day of that year, not {confirmation.until}")
         return self
 
 
-class Rules(StatedDays):
+class CalendarRules(CalendarRevision):
     """One calendar as written; `holidays` maps the library's names to codes of reasons.yaml."""
 
-    confirmed: dict[int, Confirmed] = Field(min_length=1)
+    confirmed: dict[int, YearConfirmation] = Field(min_length=1)
     working_time: WorkingTime
-    rules: dict[str, Rule]
+    rules: dict[str, CountingRule]
     holidays: dict[str, str]
 
 
-class Overlay(StatedDays):
+class CalendarOverlay(CalendarRevision):
     """What an operator adds to a calendar; its revision is above the product's, and whatever it confirms is of it."""
 
-    def over(self, rules: Rules) -> Rules:
+    def apply_to(self, rules: CalendarRules) -> CalendarRules:
         if self.revision <= rules.revision:
             raise ValueError(f"revision: above {rules.revision}, the product's own")
-        added = {year: said.model_copy(update={"revision": self.revision}) for year, said in self.confirmed.items()}
+        added = {
+            year: confirmation.model_copy(update={"revision": self.revision})
+            for year, confirmation in self.confirmed.items()
+        }
         return rules.model_copy(
             update={
                 "revision": self.revision,
@@ -149,33 +154,35 @@ class Overlay(StatedDays):
 
 
 @cache
-def all_rules() -> dict[str, Rules]:
+def load_all_rules() -> dict[str, CalendarRules]:
     """Every calendar by its name, with the operator's overlay. Raises InvalidCalendar."""
-    own = TypeAdapter(dict[str, Rules]).validate_python(_read(Path(__file__).with_name("kz.yaml")))
-    named = os.environ.get("REGLAMENT_CALENDAR")
-    return overlaid(own, Path(named)) if named else own
+    built_in = TypeAdapter(dict[str, CalendarRules]).validate_python(_read_yaml(Path(__file__).with_name("kz.yaml")))
+    overlay_path = os.environ.get("REGLAMENT_CALENDAR")
+    return apply_overlay_file(built_in, Path(overlay_path)) if overlay_path else built_in
 
 
-def overlaid(own: dict[str, Rules], path: Path) -> dict[str, Rules]:
+def apply_overlay_file(built_in: dict[str, CalendarRules], path: Path) -> dict[str, CalendarRules]:
     """These calendars with what the file adds. Raises InvalidCalendar."""
     try:
-        overlays = TypeAdapter(dict[str, Overlay]).validate_python(_read(path))
-        if unknown := sorted(overlays.keys() - own.keys()):
-            raise ValueError(f"unknown calendar {', '.join(unknown)}; known: {', '.join(own)}")
-        return own | {name: overlay.over(own[name]) for name, overlay in overlays.items()}
+        overlays = TypeAdapter(dict[str, CalendarOverlay]).validate_python(_read_yaml(path))
+        if unknown := sorted(overlays.keys() - built_in.keys()):
+            raise ValueError(f"unknown calendar {', '.join(unknown)}; known: {', '.join(built_in)}")
+        return built_in | {name: overlay.apply_to(built_in[name]) for name, overlay in overlays.items()}
     except ValidationError as error:
-        wrong = "; ".join(f"{'.'.join(map(str, e['loc']))}: {e['msg']}" for e in error.errors())
-        raise InvalidCalendar(f"{path}: {wrong}") from None
+        problems = "; ".join(f"{'.'.join(map(str, e['loc']))}: {e['msg']}" for e in error.errors())
+        raise InvalidCalendar(f"{path}: {problems}") from None
     except (ValueError, OSError, yaml.YAMLError) as error:
         raise InvalidCalendar(f"{path}: {error}") from None
 
 
-def _read(path: Path) -> object:
-    return yaml_places.read(path.read_text("utf-8"))
+def _read_yaml(path: Path) -> object:
+    return strict_yaml.load_unique(path.read_text("utf-8"))
 
 
-def rules(name: str) -> Rules:
+def get_rules(name: str) -> CalendarRules:
     try:
-        return all_rules()[name]
+        return load_all_rules()[name]
     except KeyError:
-        raise UnknownCalendar(say("unknown calendar '{name}'; known: {known}", name=name, known=all_rules())) from None
+        raise UnknownCalendar(
+            translate("unknown calendar '{name}'; known: {known}", name=name, known=load_all_rules())
+        ) from None

@@ -4,7 +4,7 @@ from typing import Literal, Self
 
 from pydantic import BaseModel, ConfigDict, Field, model_serializer, model_validator
 
-from shared.texts.sentences import say
+from shared.texts.sentences import translate
 
 Unit = Literal["minutes", "hours", "working_days", "days", "months"]
 UNITS: tuple[Unit, ...] = ("minutes", "hours", "working_days", "days", "months")
@@ -22,14 +22,16 @@ class Term(BaseModel):
     months: int | None = Field(None, ge=1, le=120)
 
     @model_validator(mode="after")
-    def exactly_one_unit(self) -> Self:
+    def check_exactly_one_unit(self) -> Self:
         given = [unit for unit in UNITS if getattr(self, unit) is not None]
         if len(given) != 1:
-            raise ValueError(say("a time limit has exactly one of {units}; given: {given}", units=UNITS, given=given))
+            raise ValueError(
+                translate("a time limit has exactly one of {units}; given: {given}", units=UNITS, given=given)
+            )
         return self
 
     @model_serializer
-    def as_written(self) -> dict[str, int]:
+    def serialise(self) -> dict[str, int]:
         return {self.unit: self.count}
 
     @property

@@ -3,13 +3,13 @@
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
-ZONE = ZoneInfo("Asia/Almaty")
+DEFAULT_ZONE = ZoneInfo("Asia/Almaty")
 
 
-def day_at(now: datetime) -> date:
-    return now.astimezone(ZONE).date()
+def date_in_default_zone(now: datetime) -> date:
+    return now.astimezone(DEFAULT_ZONE).date()
 
 
 def end_of_day(now: datetime) -> datetime:
     """The first instant of the next one."""
-    return datetime.combine(day_at(now) + timedelta(days=1), time(), ZONE)
+    return datetime.combine(date_in_default_zone(now) + timedelta(days=1), time(), DEFAULT_ZONE)

@@ -4,4 +4,4 @@ from importlib.metadata import version
 from zoneinfo import reset_tzpath
 
 reset_tzpath(())
-RELEASE = f"tzdata.{version('tzdata')}"
+TZDATA_RELEASE = f"tzdata.{version('tzdata')}"

@@ -7,88 +7,99 @@ doesn't count; so is an end that it chose.
 
 from collections.abc import Mapping
 
-from shared.case.facts import Fact, Facts
+from shared.case.events import CaseEvent, CaseEventSet
 from shared.contracts.common import Decision
 from shared.procedure.basics import After
 from shared.procedure.format import Procedure, Step
 from shared.procedure.kinds import NOTIFICATION, custodian_of
 
 
-def successor(procedure: Procedure, facts: Facts, fact: Fact) -> str | None:
+def get_handover_target(procedure: Procedure, events: CaseEventSet, event: CaseEvent) -> str | None:
     """The service that this fact hands the case over to, if it does."""
-    done = fact.step
-    return None if done is None or done.undone else _next(procedure, facts, fact, done.step, done.outcome)
+    done = event.step
+    return (
+        None if done is None or done.undone else _find_next_custodian(procedure, events, event, done.step, done.outcome)
+    )
 
 
-def _next(procedure: Procedure, facts: Facts, fact: Fact, step: str, outcome: str | None) -> str | None:
+def _find_next_custodian(
+    procedure: Procedure, events: CaseEventSet, event: CaseEvent, step: str, outcome: str | None
+) -> str | None:
     """Who has the case after this step; what isn't this case's step is passed over. `outcome` None: so was this one."""
-    for awaited, service, beside, following in procedure.followers.get(step, ()):
-        if awaited not in (None, outcome) or not all(_done(procedure, facts, a, fact) for a in beside):
+    for awaited_outcome, service, other_prerequisites, next_step in procedure.next_custodians.get(step, ()):
+        if awaited_outcome not in (None, outcome) or not all(
+            _is_done_or_skipped(procedure, events, a, event) for a in other_prerequisites
+        ):
             continue
-        if _passed_over(facts, following, fact):
-            if found := _next(procedure, facts, fact, following.code, None):
-                return found
-        elif service != fact.source:
+        if _is_skipped(events, next_step, event):
+            if custodian := _find_next_custodian(procedure, events, event, next_step.code, None):
+                return custodian
+        elif service != event.source:
             return service
     return None
 
 
-def _done(procedure: Procedure, facts: Facts, after: After, fact: Fact) -> bool:
+def _is_done_or_skipped(procedure: Procedure, events: CaseEventSet, after: After, event: CaseEvent) -> bool:
     """Whether the same service had done that too when it wrote the fact, or had to pass it over."""
-    if _came(facts, after, fact, fact.source):
+    if _was_completed(events, after, event, event.source):
         return True
-    return after.outcome is None and _passed_over(facts, procedure.steps[after.step][1], fact)
+    return after.outcome is None and _is_skipped(events, procedure.steps[after.step][1], event)
 
 
-def _passed_over(facts: Facts, step: Step, fact: Fact) -> bool:
-    return any(not _came(facts, a, fact) for a in step.only)
+def _is_skipped(events: CaseEventSet, step: Step, event: CaseEvent) -> bool:
+    return any(not _was_completed(events, a, event) for a in step.only)
 
 
-def _came(facts: Facts, after: After, fact: Fact, source: str | None = None) -> bool:
+def _was_completed(events: CaseEventSet, after: After, event: CaseEvent, source: str | None = None) -> bool:
     """Whether that had been done, so far as whoever wrote the fact knew; `source`: by this service."""
-    theirs = (f for f in facts.of_step(after.step) if source in (None, f.source))
-    known = [f.step for f in theirs if f.source != fact.source or f.version <= fact.version]
-    newest = known[-1] if known else None
+    step_events = (f for f in events.get_for_step(after.step) if source in (None, f.source))
+    completions = [f.step for f in step_events if f.source != event.source or f.version <= event.version]
+    newest = completions[-1] if completions else None
     return newest is not None and not newest.undone and after.outcome in (None, newest.outcome)
 
 
-def handovers(procedure: Procedure, facts: Facts) -> dict[Fact, str]:
+def find_handovers(procedure: Procedure, events: CaseEventSet) -> dict[CaseEvent, str]:
     """The facts that hand the case over, each with the service that gets it."""
-    return {f: service for f in facts.ordered if (service := successor(procedure, facts, f))}
+    return {f: service for f in events.ordered if (service := get_handover_target(procedure, events, f))}
 
 
-def later(facts: Facts, given: Mapping[Fact, str]) -> frozenset[Fact]:
+def find_late_events(events: CaseEventSet, handovers: Mapping[CaseEvent, str]) -> frozenset[CaseEvent]:
     """Facts written after their service had handed the case over; notification writes beside custody."""
-    overtaken: set[Fact] = set()
-    for handover in given:
-        after = [f for f in facts.ordered if _decides(f) and _follows(f, handover)]
-        back = (
-            [g for g in facts.ordered if g.source != handover.source and facts.stands_on(g, handover)] if after else []
+    late_events: set[CaseEvent] = set()
+    for handover in handovers:
+        after = [f for f in events.ordered if _needs_custody(f) and _is_written_after(f, handover)]
+        replies = (
+            [g for g in events.ordered if g.source != handover.source and events.depends_on(g, handover)]
+            if after
+            else []
         )
-        overtaken.update(f for f in after if not any(facts.stands_on(f, g) for g in back))
-    return frozenset(overtaken)
+        late_events.update(f for f in after if not any(events.depends_on(f, g) for g in replies))
+    return frozenset(late_events)
 
 
-def custody(
-    procedure: Procedure, facts: Facts, given: Mapping[Fact, str], counting: frozenset[Fact]
-) -> tuple[str, Fact | None]:
+def find_custodian(
+    procedure: Procedure,
+    events: CaseEventSet,
+    handovers: Mapping[CaseEvent, str],
+    effective_events: frozenset[CaseEvent],
+) -> tuple[str, CaseEvent | None]:
     """The service that has the case now, and the hand-over that gave it the case; the first custodian has none."""
     first = procedure.actions[0].steps[0]
     holder = custodian_of(first.kind) or "intake"
-    passed: Fact | None = None
+    handover: CaseEvent | None = None
     while True:
-        own = [h for h in given if h in counting and h.source == holder]
-        own = [h for h in own if passed is None or facts.stands_on(h, passed)]
-        if not own:
-            return holder, passed
-        passed = max(own, key=lambda h: h.version)
-        holder = given[passed]
+        own_handovers = [h for h in handovers if h in effective_events and h.source == holder]
+        own_handovers = [h for h in own_handovers if handover is None or events.depends_on(h, handover)]
+        if not own_handovers:
+            return holder, handover
+        handover = max(own_handovers, key=lambda h: h.version)
+        holder = handovers[handover]
 
 
-def _decides(fact: Fact) -> bool:
-    said = fact.step is not None or fact.body.ends is not None or isinstance(fact.body, Decision)
-    return fact.source != NOTIFICATION and said
+def _needs_custody(event: CaseEvent) -> bool:
+    is_decisive = event.step is not None or event.body.ends is not None or isinstance(event.body, Decision)
+    return event.source != NOTIFICATION and is_decisive
 
 
-def _follows(fact: Fact, handover: Fact) -> bool:
-    return fact.source == handover.source and fact.version > handover.version
+def _is_written_after(event: CaseEvent, handover: CaseEvent) -> bool:
+    return event.source == handover.source and event.version > handover.version

@@ -3,17 +3,17 @@
 from datetime import date
 
 from shared.contracts.intake import FigureSet
-from shared.kernel.work import UnitOfWork
-from shared.procedure.figures import Entered, Figure
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.figures import EnteredFigures, Figure
 
 
 def figures_subject(act: str) -> str:
     return f"figures:{act}"
 
 
-async def entered_for(work: UnitOfWork, act: str) -> Entered:
-    found: dict[str, dict[date, Figure]] = {}
-    for row in sorted(await work.facts(figures_subject(act)), key=lambda row: row.version):
-        said = work.read(FigureSet, row)
-        found.setdefault(said.figure, {})[said.since] = Figure.model_validate(said, from_attributes=True)
-    return found
+async def load_entered_figures(work: UnitOfWork, act: str) -> EnteredFigures:
+    figures: dict[str, dict[date, Figure]] = {}
+    for row in sorted(await work.load_events(figures_subject(act)), key=lambda row: row.version):
+        entry = work.parse_event(FigureSet, row)
+        figures.setdefault(entry.figure, {})[entry.since] = Figure.model_validate(entry, from_attributes=True)
+    return figures

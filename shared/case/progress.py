@@ -10,31 +10,31 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from shared.calendar.due import Pause
-from shared.case.custody import custody, handovers, later
-from shared.case.facts import Fact, Facts, legal_order
-from shared.case.pauses import extensions, pauses
+from shared.calendar.deadline import Pause
+from shared.case.custody import find_custodian, find_handovers, find_late_events
+from shared.case.events import CaseEvent, CaseEventSet, legal_time_key
+from shared.case.pauses import find_extensions, find_pauses
 from shared.contracts.common import ExtendsTerm
 from shared.procedure.format import Action, After, Moment, Procedure, Step
 
-PASSED_OVER = "passed-over"
-READY = Moment(moment="ready")
+SKIPPED_OUTCOME = "passed-over"
+READY_MOMENT = Moment(moment="ready")
 
 
 @dataclass(frozen=True, slots=True)
-class Completion:
+class StepCompletion:
     """A step that is complete: by which facts (one, or one a part), with which outcome, since when. One that isn't this
     case's is `passed` over, with the facts that it waited for."""
 
     step: Step
     action: Action
-    facts: tuple[Fact, ...]
+    events: tuple[CaseEvent, ...]
     outcome: str
-    passed: bool = False
+    skipped: bool = False
 
     @property
     def at(self) -> datetime:
-        return max(f.at for f in self.facts)
+        return max(f.at for f in self.events)
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,25 +44,25 @@ class OpenStep:
 
     step: Step
     action: Action
-    missing: tuple[str, ...]
+    missing_parts: tuple[str, ...]
     since: datetime | None
-    rests_on: tuple[Fact, ...]
+    dependencies: tuple[CaseEvent, ...]
     until: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True)
-class Ended:
+class CaseEnd:
     outcome: str
-    by: Fact
+    ending_event: CaseEvent
 
     @property
     def at(self) -> datetime:
-        return self.by.at
+        return self.ending_event.at
 
     @property
     def status(self) -> str:
         """Its code among the names of statuses: a contract that was only issued isn't concluded."""
-        issued = self.outcome == "contract" and self.by.name == "ResultIssued"
+        issued = self.outcome == "contract" and self.ending_event.name == "ResultIssued"
         return "contract-issued" if issued else self.outcome
 
 
@@ -73,205 +73,214 @@ class Progress:
     facts that rest on facts which haven't come, with the ids of those. `pauses`: when no term ran; `extended`: by action, what
     gave it more time."""
 
-    done: tuple[Completion, ...]
-    passed: tuple[Completion, ...]
-    open: tuple[OpenStep, ...]
+    done: tuple[StepCompletion, ...]
+    skipped: tuple[StepCompletion, ...]
+    open_steps: tuple[OpenStep, ...]
     reopened: tuple[str, ...]
-    ended: Ended | None
+    ended: CaseEnd | None
     custodian: str
-    given: Fact | None
-    counting: frozenset[Fact]
-    later: frozenset[Fact]
-    waiting: dict[UUID, tuple[UUID, ...]]
+    handover: CaseEvent | None
+    effective_events: frozenset[CaseEvent]
+    late_events: frozenset[CaseEvent]
+    missing_dependencies: dict[UUID, tuple[UUID, ...]]
     pauses: tuple[Pause, ...]
-    extended: dict[str, ExtendsTerm]
+    extensions: dict[str, ExtendsTerm]
 
-    def completion(self, step: str) -> Completion | None:
+    def get_completion(self, step: str) -> StepCompletion | None:
         return next((c for c in self.done if c.step.code == step), None)
 
-    def behind(self, step: str) -> Completion | None:
+    def get_completion_or_skip(self, step: str) -> StepCompletion | None:
         """The same, or how the step was passed over."""
-        return self.completion(step) or next((c for c in self.passed if c.step.code == step), None)
+        return self.get_completion(step) or next((c for c in self.skipped if c.step.code == step), None)
 
-    def opened(self, step: str) -> OpenStep | None:
-        return next((o for o in self.open if o.step.code == step), None)
+    def get_open_step(self, step: str) -> OpenStep | None:
+        return next((o for o in self.open_steps if o.step.code == step), None)
 
 
-def progress(procedure: Procedure, facts: Iterable[Fact]) -> Progress:
+def calculate_progress(procedure: Procedure, events: Iterable[CaseEvent]) -> Progress:
     """Fold the facts of one application, in any order, doubled or not, under its edition's procedure."""
-    known = Facts(facts)
-    given = handovers(procedure, known)
-    overtaken = later(known, given)
-    counting = _counting(known, overtaken)
-    case = _Case(procedure, known, counting)
-    behind = [c for code in procedure.steps if (c := case.completion(code))]
-    ended = case.chosen_end(overtaken) or case.derived_end()
-    said = [f for f in known.ordered if f not in overtaken]
-    holder, passed = custody(procedure, known, given, counting)
-    opened = () if ended else tuple(o for code in procedure.steps if (o := case.opened(code)))
+    event_set = CaseEventSet(events)
+    handovers = find_handovers(procedure, event_set)
+    late_events = find_late_events(event_set, handovers)
+    effective_events = _find_effective_events(event_set, late_events)
+    evaluator = _StepEvaluator(procedure, event_set, effective_events)
+    completions = [c for code in procedure.steps if (c := evaluator.get_completion(code))]
+    ended = evaluator.find_explicit_end(late_events) or evaluator.find_derived_end()
+    timely_events = [f for f in event_set.ordered if f not in late_events]
+    custodian, handover = find_custodian(procedure, event_set, handovers, effective_events)
+    open_steps = () if ended else tuple(o for code in procedure.steps if (o := evaluator.get_open_step(code)))
     return Progress(
-        done=tuple(sorted((c for c in behind if not c.passed), key=lambda c: c.at)),
-        passed=tuple(c for c in behind if c.passed),
-        open=opened,
-        reopened=tuple(c for c in procedure.steps if known.of_step(c) and not case.completion(c) and case.rounds(c)),
+        done=tuple(sorted((c for c in completions if not c.skipped), key=lambda c: c.at)),
+        skipped=tuple(c for c in completions if c.skipped),
+        open_steps=open_steps,
+        reopened=tuple(
+            c
+            for c in procedure.steps
+            if event_set.get_for_step(c) and not evaluator.get_completion(c) and evaluator.list_completion_times(c)
+        ),
         ended=ended,
-        custodian=holder,
-        given=passed,
-        counting=counting,
-        later=overtaken,
-        waiting=known.waiting,
-        pauses=pauses(said),
-        extended=extensions(said),
+        custodian=custodian,
+        handover=handover,
+        effective_events=effective_events,
+        late_events=late_events,
+        missing_dependencies=event_set.missing_dependencies,
+        pauses=find_pauses(timely_events),
+        extensions=find_extensions(timely_events),
     )
 
 
-def _counting(facts: Facts, overtaken: frozenset[Fact]) -> frozenset[Fact]:
-    latest: dict[tuple[str, str | None], Fact] = {}
-    for fact in facts.ordered:
-        if fact.step and fact not in overtaken:
-            latest[fact.step.step, fact.step.part] = fact
-    newest = {f.id for f in latest.values()}.difference(facts.waiting)
+def _find_effective_events(events: CaseEventSet, late_events: frozenset[CaseEvent]) -> frozenset[CaseEvent]:
+    latest: dict[tuple[str, str | None], CaseEvent] = {}
+    for event in events.ordered:
+        if event.step and event not in late_events:
+            latest[event.step.step, event.step.part] = event
+    candidate_ids = {f.id for f in latest.values()}.difference(events.missing_dependencies)
     verdicts: dict[UUID, bool] = {}
-    return frozenset(f for f in facts.ordered if _counts(f, facts, newest, verdicts))
+    return frozenset(f for f in events.ordered if _is_effective(f, events, candidate_ids, verdicts))
 
 
-def _counts(fact: Fact, facts: Facts, newest: set[UUID], verdicts: dict[UUID, bool]) -> bool:
-    if fact.id not in verdicts:
-        verdicts[fact.id] = False  # facts that rest on each other count for nothing
-        verdicts[fact.id] = fact.step is None or (
-            fact.id in newest
-            and all(_counts(below, facts, newest, verdicts) and not _undoes(below) for below in facts.rests_on(fact))
+def _is_effective(event: CaseEvent, events: CaseEventSet, candidate_ids: set[UUID], verdicts: dict[UUID, bool]) -> bool:
+    if event.id not in verdicts:
+        verdicts[event.id] = False  # facts that rest on each other count for nothing
+        verdicts[event.id] = event.step is None or (
+            event.id in candidate_ids
+            and all(
+                _is_effective(dependency, events, candidate_ids, verdicts) and not _is_undo(dependency)
+                for dependency in events.get_direct_dependencies(event)
+            )
         )
-    return verdicts[fact.id]
+    return verdicts[event.id]
 
 
-def _undoes(fact: Fact) -> bool:
-    return fact.step is not None and fact.step.undone
+def _is_undo(event: CaseEvent) -> bool:
+    return event.step is not None and event.step.undone
 
 
-class _Case:
+class _StepEvaluator:
     """One evaluation: what the facts that count make of each step."""
 
-    def __init__(self, procedure: Procedure, facts: Facts, counting: frozenset[Fact]) -> None:
-        self.procedure, self.facts, self.counting = procedure, facts, counting
-        self._completions: dict[str, Completion | None] = {}
+    def __init__(self, procedure: Procedure, events: CaseEventSet, effective_events: frozenset[CaseEvent]) -> None:
+        self.procedure, self.events, self.effective_events = procedure, events, effective_events
+        self._completions: dict[str, StepCompletion | None] = {}
 
-    def standing(self, code: str) -> list[Fact]:
+    def get_effective_events(self, code: str) -> list[CaseEvent]:
         """The facts that count for this step, undoings left out."""
-        return [f for f in self.facts.of_step(code) if f in self.counting and not _undoes(f)]
+        return [f for f in self.events.get_for_step(code) if f in self.effective_events and not _is_undo(f)]
 
-    def parts(self, step: Step) -> tuple[str, ...] | None:
+    def get_parts(self, step: Step) -> tuple[str, ...] | None:
         """Who has to answer; None while the fact that lists them isn't there; empty for a step without parts."""
         if step.parts_from is None:
             return step.parts
-        opening = self.standing(step.parts_from)
+        opening = self.get_effective_events(step.parts_from)
         return opening[-1].step.parts.get(step.code) if opening and opening[-1].step else None
 
-    def completion(self, code: str) -> Completion | None:
+    def get_completion(self, code: str) -> StepCompletion | None:
         if code not in self._completions:
-            self._completions[code] = self._complete(code)
+            self._completions[code] = self._compute_completion(code)
         return self._completions[code]
 
-    def _complete(self, code: str) -> Completion | None:
+    def _compute_completion(self, code: str) -> StepCompletion | None:
         action, step = self.procedure.steps[code]
-        if not self.meant(step):
-            return self._passed_over(action, step)
-        facts, parts = self.standing(code), self.parts(step)
+        if not self.is_applicable(step):
+            return self._compute_skip(action, step)
+        events, parts = self.get_effective_events(code), self.get_parts(step)
         if parts is None:
             return None
         if parts or step.parts_from:
-            facts = [f for f in facts if f.step and f.step.part in parts]
-            if len(facts) < len(parts) or not self.met_all(step):
+            events = [f for f in events if f.step and f.step.part in parts]
+            if len(events) < len(parts) or not self.are_prerequisites_met(step):
                 return None
-            facts = facts or [f for a in step.after for f in self.standing(a.step)]
-        return Completion(step, action, tuple(facts), _outcome(facts)) if facts else None
+            events = events or [f for a in step.after for f in self.get_effective_events(a.step)]
+        return StepCompletion(step, action, tuple(events), _combine_outcomes(events)) if events else None
 
-    def _passed_over(self, action: Action, step: Step) -> Completion | None:
+    def _compute_skip(self, action: Action, step: Step) -> StepCompletion | None:
         """Once all has come that it would have waited for: what follows it goes on with that."""
-        if not self.met_all(step) or not all(self.completion(a.step) for a in step.only):
+        if not self.are_prerequisites_met(step) or not all(self.get_completion(a.step) for a in step.only):
             return None
-        facts = [f for a in step.after if (c := self.completion(a.step)) for f in c.facts]
-        return Completion(step, action, tuple(facts), PASSED_OVER, passed=True)
+        events = [f for a in step.after if (c := self.get_completion(a.step)) for f in c.events]
+        return StepCompletion(step, action, tuple(events), SKIPPED_OUTCOME, skipped=True)
 
-    def meant(self, step: Step) -> bool:
+    def is_applicable(self, step: Step) -> bool:
         """Whether it is a step of this case, as far as is known."""
-        return all(self.met(a) for a in step.only)
+        return all(self.is_met(a) for a in step.only)
 
-    def met(self, after: After) -> bool:
-        done = self.completion(after.step)
+    def is_met(self, after: After) -> bool:
+        done = self.get_completion(after.step)
         return done is not None and after.outcome in (None, done.outcome)
 
-    def met_all(self, step: Step) -> bool:
-        return all(self.met(a) for a in step.after)
+    def are_prerequisites_met(self, step: Step) -> bool:
+        return all(self.is_met(a) for a in step.after)
 
-    def opened(self, code: str) -> OpenStep | None:
+    def get_open_step(self, code: str) -> OpenStep | None:
         action, step = self.procedure.steps[code]
-        if self.completion(code) or not self.met_all(step) or not self.meant(step):
+        if self.get_completion(code) or not self.are_prerequisites_met(step) or not self.is_applicable(step):
             return None
-        answered = {f.step.part for f in self.standing(code) if f.step}
-        missing = tuple(p for p in self.parts(step) or () if p not in answered)
-        grounds = tuple(f for a in step.after if (c := self.completion(a.step)) for f in c.facts)
-        others = (o.runs_from for o in action.other_terms if o.runs_from and self.met(o.outcome))
-        runs_from = next(others, READY if action.until else action.runs_from)
-        since = self.moment(runs_from, code) if runs_from else None
-        until = self.moment(action.until, code) if action.until else None
-        return OpenStep(step, action, missing, since, grounds, until)
+        answered = {f.step.part for f in self.get_effective_events(code) if f.step}
+        missing = tuple(p for p in self.get_parts(step) or () if p not in answered)
+        dependencies = tuple(f for a in step.after if (c := self.get_completion(a.step)) for f in c.events)
+        other_starts = (o.runs_from for o in action.other_terms if o.runs_from and self.is_met(o.outcome))
+        runs_from = next(other_starts, READY_MOMENT if action.until else action.runs_from)
+        since = self.resolve_moment(runs_from, code) if runs_from else None
+        until = self.resolve_moment(action.until, code) if action.until else None
+        return OpenStep(step, action, missing, since, dependencies, until)
 
-    def moment(self, moment: Moment, code: str) -> datetime | None:
+    def resolve_moment(self, moment: Moment, code: str) -> datetime | None:
         """The instant that the term of a step runs from; None while no fact gives it."""
         if moment.moment == "ready":
-            return max(self.awaited(code), default=None)
+            return max(self.iter_prerequisite_times(code), default=None)
         if moment.moment:
-            stated = [f.body.moments[moment.moment] for f in self.facts.ordered if moment.moment in f.body.moments]
+            stated = [f.body.moments[moment.moment] for f in self.events.ordered if moment.moment in f.body.moments]
             return stated[-1] if stated else None
         if moment.latest:
-            done = self.completion(moment.latest)
+            done = self.get_completion(moment.latest)
             return done.at if done else None
-        rounds = self.rounds(moment.first or "")
+        rounds = self.list_completion_times(moment.first or "")
         return rounds[0] if rounds else None
 
-    def awaited(self, code: str) -> Iterator[datetime]:
+    def iter_prerequisite_times(self, code: str) -> Iterator[datetime]:
         """When each thing was complete that the step's action waited for to get so far."""
         action, step = self.procedure.steps[code]
         for after in step.after:
             if self.procedure.steps[after.step][0] is action:
-                yield from self.awaited(after.step)
-            elif done := self.completion(after.step):
+                yield from self.iter_prerequisite_times(after.step)
+            elif done := self.get_completion(after.step):
                 yield done.at
 
-    def rounds(self, code: str) -> list[datetime]:
+    def list_completion_times(self, code: str) -> list[datetime]:
         """When the step was completed, each time that it was, in order; also what has fallen since."""
         step = self.procedure.steps[code][1]
-        facts = [f for f in self.facts.of_step(code) if not _undoes(f) and self.facts.whole(f)]
+        events = [f for f in self.events.get_for_step(code) if not _is_undo(f) and self.events.has_all_dependencies(f)]
         if not (step.parts or step.parts_from):
-            return [f.at for f in facts]
+            return [f.at for f in events]
         completed, answered = [], dict[UUID, dict[str | None, datetime]]()
-        for fact in facts:
-            opening = next((b for b in self.facts.rests_on(fact) if b.step and b.step.step != code), None)
-            if opening is None or opening.step is None or fact.step is None:
+        for event in events:
+            opening = next(
+                (b for b in self.events.get_direct_dependencies(event) if b.step and b.step.step != code), None
+            )
+            if opening is None or opening.step is None or event.step is None:
                 continue
             answers = answered.setdefault(opening.id, {})
-            answers[fact.step.part] = fact.at
+            answers[event.step.part] = event.at
             if set(step.parts or opening.step.parts.get(code, ())) == set(answers):
                 completed.append(max(answers.values()))
         return completed
 
-    def chosen_end(self, overtaken: frozenset[Fact]) -> Ended | None:
+    def find_explicit_end(self, late_events: frozenset[CaseEvent]) -> CaseEnd | None:
         """The end that the custodian chose: withdrawn, declined, closed."""
-        ends = [f for f in self.facts.ordered if f.body.ends and f not in overtaken]
-        first = min(ends, key=legal_order, default=None)
-        return Ended(first.body.ends, first) if first and first.body.ends else None
+        ends = [f for f in self.events.ordered if f.body.ends and f not in late_events]
+        first = min(ends, key=legal_time_key, default=None)
+        return CaseEnd(first.body.ends, first) if first and first.body.ends else None
 
-    def derived_end(self) -> Ended | None:
+    def find_derived_end(self) -> CaseEnd | None:
         """The end that follows from what is complete."""
         for end in self.procedure.ends:
-            done = [self.completion(a.step) for a in end.after if self.met(a)]
-            facts = [f for c in done if c for f in c.facts]
+            done = [self.get_completion(a.step) for a in end.after if self.is_met(a)]
+            events = [f for c in done if c for f in c.events]
             if len(done) == len(end.after):
-                return Ended(end.outcome, max(facts, key=legal_order))
+                return CaseEnd(end.outcome, max(events, key=legal_time_key))
         return None
 
 
-def _outcome(facts: list[Fact]) -> str:
-    outcomes = {f.step.outcome for f in facts if f.step}
+def _combine_outcomes(events: list[CaseEvent]) -> str:
+    outcomes = {f.step.outcome for f in events if f.step}
     return outcomes.pop() if len(outcomes) == 1 else "done"

@@ -1,7 +1,7 @@
 """Which providers and offices there are, and which bodies decide for them: those that the published procedures name."""
 
-from shared.case.read_case import every_edition
-from shared.kernel.log import Log
+from shared.case.loading import load_edition_contents
+from shared.kernel.store.event_store import EventStore
 from shared.refusal import NotOpenYet, Refused
 
 
@@ -10,7 +10,7 @@ class UnknownProvider(Refused):
 
     status = 422
     field = "/provider"
-    takes = ("known",)
+    param_names = ("known",)
 
 
 class UnknownKindOfBody(Refused):
@@ -18,19 +18,22 @@ class UnknownKindOfBody(Refused):
 
     status = 422
     field = "/kind"
-    takes = ("known",)
+    param_names = ("known",)
 
 
-async def deciding_for(log: Log, provider: str) -> set[str]:
+async def load_body_kinds(store: EventStore, provider: str) -> set[str]:
     """The kinds of bodies in the provider's procedures, none for an office. Raises UnknownProvider, and NotOpenYet before any
     procedure has come."""
-    found = await every_edition(log)
-    procedures, offices = [e.procedure for e in found], {office for e in found for office in e.act.all_offices()}
+    editions = await load_edition_contents(store)
+    procedures, offices = (
+        [e.procedure for e in editions],
+        {office for e in editions for office in e.act.office_scopes()},
+    )
     if not procedures:
         raise NotOpenYet
-    of_theirs = [p for p in procedures if p.provider.code == provider]
-    if of_theirs:
-        return {p.body.kind for p in of_theirs if p.body}
+    provider_procedures = [p for p in procedures if p.provider.code == provider]
+    if provider_procedures:
+        return {p.body.kind for p in provider_procedures if p.body}
     if provider in offices:
         return set()
     raise UnknownProvider(known=sorted({p.provider.code for p in procedures} | offices))

@@ -6,45 +6,45 @@ from shared.refusal import NotFound, Refused
 class UnknownApplication(NotFound):
     """There is no application with this id here, or the facts about it are still on their way."""
 
-    wait = 1
+    default_retry_after = 1
 
 
 class CaseEnded(Refused):
     """The case has ended; nothing more can be done in it."""
 
-    takes = ("outcome", "ended_at")
+    param_names = ("outcome", "ended_at")
 
 
 class AlreadyDone(Refused):
     """The step is complete already."""
 
-    takes = ("step",)
+    param_names = ("step",)
 
 
 class NotInThisCase(Refused):
     """By how earlier steps ended, this case goes on without the step."""
 
-    takes = ("step",)
+    param_names = ("step",)
 
 
 class StepNotOpenYet(Refused):
     """Something must be done before, or facts about it are still on their way."""
 
-    takes = ("step", "awaited", "expected")
-    wait = 1
+    param_names = ("step", "awaited", "expected")
+    default_retry_after = 1
 
 
 class NotBegunYet(Refused):
     """The step is open, but its time comes later."""
 
-    takes = ("begins",)
-    waits = True
+    param_names = ("begins",)
+    is_temporary = True
 
 
 class NotInCustody(Refused):
     """Another service has the case now; it decides."""
 
-    takes = ("custodian",)
+    param_names = ("custodian",)
 
 
 class AssignedToAnother(Refused):
@@ -62,14 +62,14 @@ class InTheFuture(Refused):
 
     status = 422
     field = "/at"
-    takes = ("stated", "now")
+    param_names = ("stated", "now")
 
 
 class FarFromNow(Refused):
     """A stated day lies more than half a year away: a slip in the year."""
 
     status = 422
-    takes = ("stated", "now")
+    param_names = ("stated", "now")
 
 
 class BeforeItsGround(Refused):
@@ -77,27 +77,27 @@ class BeforeItsGround(Refused):
 
     status = 422
     field = "/at"
-    takes = ("stated", "ground")
+    param_names = ("stated", "ground")
 
 
 class NotProvidedFor(Refused):
     """The procedure's data don't allow this."""
 
-    takes = ("what",)
+    param_names = ("what",)
 
 
 class CorrectionsAwaited(Refused):
     """The applicant was asked to correct the package and hasn't answered; the clock stands until then."""
 
-    waits = True
+    is_temporary = True
 
-    takes = ("until",)
+    param_names = ("until",)
 
 
 class StandsAlready(Refused):
     """The case is suspended."""
 
-    takes = ("until",)
+    param_names = ("until",)
 
 
 class NotSuspended(Refused):
@@ -109,7 +109,7 @@ class EndsBeforeItBegins(Refused):
 
     status = 422
     field = "/until"
-    takes = ("begins", "until")
+    param_names = ("begins", "until")
 
 
 class NotLonger(Refused):
@@ -117,13 +117,13 @@ class NotLonger(Refused):
 
     status = 422
     field = "/term"
-    takes = ("most",)
+    param_names = ("most",)
 
 
 class TermOver(Refused):
     """The term is over; it can't be given more time any more."""
 
-    takes = ("due",)
+    param_names = ("due",)
 
 
 class UnknownGround(Refused):

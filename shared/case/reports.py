@@ -7,24 +7,24 @@ from shared.contracts.expertise import ReportCorrected, ReportFiled
 
 
 @dataclass(frozen=True, slots=True)
-class Reported:
+class ReportHistory:
     """`versions`: as it was filed, then each correction."""
 
     outcome: str
     versions: tuple[ReportFiled | ReportCorrected, ...]
 
     @property
-    def said(self) -> ReportFiled | ReportCorrected:
+    def latest(self) -> ReportFiled | ReportCorrected:
         return self.versions[-1]
 
 
-def reported(case: Case) -> dict[str, Reported]:
+def collect_reports(case: Case) -> dict[str, ReportHistory]:
     """By step, in the order in which they were filed."""
-    found: dict[str, Reported] = {}
-    about = (f for f in case.progress.counting if isinstance(f.body, ReportFiled | ReportCorrected))
-    for said in (fact.body for fact in sorted(about, key=lambda f: f.version)):
-        if isinstance(said, ReportFiled) and said.step:
-            found[said.step.step] = Reported(said.step.outcome, (said,))
-        elif isinstance(said, ReportCorrected) and said.report in found:
-            found[said.report] = Reported(said.outcome, (*found[said.report].versions, said))
-    return found
+    reports: dict[str, ReportHistory] = {}
+    report_events = (f for f in case.progress.effective_events if isinstance(f.body, ReportFiled | ReportCorrected))
+    for report in (event.body for event in sorted(report_events, key=lambda f: f.version)):
+        if isinstance(report, ReportFiled) and report.step:
+            reports[report.step.step] = ReportHistory(report.step.outcome, (report,))
+        elif isinstance(report, ReportCorrected) and report.report in reports:
+            reports[report.report] = ReportHistory(report.outcome, (*reports[report.report].versions, report))
+    return reports

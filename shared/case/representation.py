@@ -12,58 +12,62 @@ from shared.refusal import Forbidden
 class PowerOfAttorneyOver(Forbidden):
     """Whoever it named speaks for the applicant no more."""
 
-    takes = ("until",)
+    param_names = ("until",)
 
 
 class NotToBeSigned(Forbidden):
     """The power of attorney doesn't let its holder sign or decline the contract."""
 
 
-def ever_named(case: Case) -> list[Representative | None]:
+def list_representatives(case: Case) -> list[Representative | None]:
     """Who acted for the applicant, the last one last; None: nobody any more."""
-    facts = sorted(case.facts.values(), key=lambda f: f.version)
-    later = [f.body.representative for f in facts if isinstance(f.body, RepresentativeNamed)]
-    return [case.registered.representative, *later]
+    events = sorted(case.events.values(), key=lambda f: f.version)
+    replacements = [f.body.representative for f in events if isinstance(f.body, RepresentativeNamed)]
+    return [case.registered.representative, *replacements]
 
 
-def representative_of(case: Case) -> Representative | None:
-    return ever_named(case)[-1]
+def get_representative(case: Case) -> Representative | None:
+    return list_representatives(case)[-1]
 
 
-def called(case: Case, named: Representative) -> str | None:
+def get_representative_name(case: Case, representative: Representative) -> str | None:
     """By name; of the one who was registered as corrected since."""
-    first = named == case.registered.representative
-    return case.corrected.get("representative.name", named.name.text) if first else named.name.text
+    is_original = representative == case.registered.representative
+    return (
+        case.corrected_fields.get("representative.name", representative.name.text)
+        if is_original
+        else representative.name.text
+    )
 
 
-def filed_by_another(case: Case) -> bool:
+def is_filed_by_representative(case: Case) -> bool:
     """Whether the receipt went to somebody who acts for the applicant here: its first code would open the applicant's account."""
-    named = case.registered.representative
-    return bool(named and named.until)
+    representative = case.registered.representative
+    return bool(representative and representative.until)
 
 
-def end_of(case: Case, named: Representative) -> datetime | None:
+def get_representation_end(case: Case, representative: Representative) -> datetime | None:
     """The first instant at which they don't act any more; None: they act at the counter alone."""
-    if named.until is None:
+    if representative.until is None:
         return None
-    return datetime.combine(named.until + timedelta(days=1), time(), case.calendar.zone)
+    return datetime.combine(representative.until + timedelta(days=1), time(), case.calendar.zone)
 
 
-def speaks(case: Case, account: UUID, now: datetime) -> bool:
+def can_act_for_applicant(case: Case, account: UUID, now: datetime) -> bool:
     """Whether this account may see what the applicant sees, and do what they do."""
     if account == case.registered.applicant.account:
         return True
-    named = representative_of(case)
-    end = end_of(case, named) if named and named.account == account else None
+    representative = get_representative(case)
+    end = get_representation_end(case, representative) if representative and representative.account == account else None
     return end is not None and now < end
 
 
-def must_speak(case: Case, account: UUID, now: datetime, *, signing: bool = False) -> None:
+def require_can_act_for_applicant(case: Case, account: UUID, now: datetime, *, signing: bool = False) -> None:
     """Raises PowerOfAttorneyOver, UnknownApplication, and for `signing` NotToBeSigned."""
-    named = representative_of(case)
-    if not speaks(case, account, now):
-        if named and named.account == account and named.until:
-            raise PowerOfAttorneyOver(until=named.until)
+    representative = get_representative(case)
+    if not can_act_for_applicant(case, account, now):
+        if representative and representative.account == account and representative.until:
+            raise PowerOfAttorneyOver(until=representative.until)
         raise UnknownApplication
-    if signing and account != case.registered.applicant.account and not (named and named.signs):
+    if signing and account != case.registered.applicant.account and not (representative and representative.signs):
         raise NotToBeSigned

@@ -4,62 +4,62 @@ from collections.abc import Awaitable, Callable
 from datetime import datetime
 
 from shared.case.case import Case
-from shared.case.facts import Fact, legal_order
+from shared.case.events import CaseEvent, legal_time_key
 from shared.contracts.case import ApplicationWithdrawn, WithdrawalDeclined
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import WithdrawalRequested
 from shared.contracts.topics import TOPICS
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.kinds import NOTIFICATION
 
-Leave = Callable[[UnitOfWork, Case], Awaitable[None]]
+WithdrawalHook = Callable[[UnitOfWork, Case], Awaitable[None]]
 
 
-def comings(service: str) -> set[str]:
+def get_trigger_event_names(service: str) -> set[str]:
     """The events that may bring this service a case, or a request to withdraw it: which hand-over it is only the procedure
     can say, so that each fact of another custodian is looked at."""
-    others = [t.fact for t in TOPICS if t.owner not in (service, NOTIFICATION)]
-    return {fact.name() for fact in others if issubclass(fact, CaseFact)}
+    foreign_types = [t.fact for t in TOPICS if t.owner not in (service, NOTIFICATION)]
+    return {event.name() for event in foreign_types if issubclass(event, CaseFact)}
 
 
-async def answer_requests(work: UnitOfWork, case: Case, leave: Leave | None = None) -> None:
+async def answer_withdrawal_requests(work: UnitOfWork, case: Case, on_withdrawal: WithdrawalHook | None = None) -> None:
     """Only the custodian answers, also when the case has ended meanwhile in what shut withdrawal; a request that came
     before custody is answered when custody comes. `leave`: what a withdrawal means to the service beside its answer."""
-    for request in unanswered(case):
-        if case.mine and (shut_by(case) or not case.progress.ended):
-            said = answer(case, request, work.now)
-            if leave and isinstance(said, ApplicationWithdrawn):
-                await leave(work, case)
-            work.record(case.subject, said)
+    for request in list_unanswered_withdrawals(case):
+        if case.has_custody and (find_withdrawal_cutoff(case) or not case.progress.ended):
+            reply = decide_withdrawal(case, request, work.now)
+            if on_withdrawal and isinstance(reply, ApplicationWithdrawn):
+                await on_withdrawal(work, case)
+            work.record(case.subject, reply)
 
 
-def unanswered(case: Case) -> list[Fact]:
+def list_unanswered_withdrawals(case: Case) -> list[CaseEvent]:
     """The requests that no answer names, oldest first."""
-    answers = [f.body for f in case.facts.values() if isinstance(f.body, ApplicationWithdrawn | WithdrawalDeclined)]
+    answers = [f.body for f in case.events.values() if isinstance(f.body, ApplicationWithdrawn | WithdrawalDeclined)]
     answered = {a.request for a in answers if isinstance(a, ApplicationWithdrawn | WithdrawalDeclined)}
-    asked = [f for f in case.facts.values() if isinstance(f.body, WithdrawalRequested) and f.id not in answered]
-    return sorted(asked, key=lambda f: f.version)
+    requests = [f for f in case.events.values() if isinstance(f.body, WithdrawalRequested) and f.id not in answered]
+    return sorted(requests, key=lambda f: f.version)
 
 
-def shut_by(case: Case) -> Fact | None:
+def find_withdrawal_cutoff(case: Case) -> CaseEvent | None:
     """The first fact that counts and shut withdrawal, if any has."""
-    shut = [
-        fact
+    cutoffs = [
+        event
         for after in case.procedure.withdrawal.until
-        if (done := case.progress.completion(after.step)) and after.outcome in (None, done.outcome)
-        for fact in done.facts
+        if (done := case.progress.get_completion(after.step)) and after.outcome in (None, done.outcome)
+        for event in done.events
     ]
-    return min(shut, key=legal_order, default=None)
+    return min(cutoffs, key=legal_time_key, default=None)
 
 
-def answer(case: Case, request: Fact, now: datetime) -> ApplicationWithdrawn | WithdrawalDeclined:
+def decide_withdrawal(case: Case, request: CaseEvent, now: datetime) -> ApplicationWithdrawn | WithdrawalDeclined:
     """What the custodian says to this request; the order in its own log counts, and it is asked at its turn."""
-    shut = shut_by(case)
-    if shut is None:
+    cutoff = find_withdrawal_cutoff(case)
+    if cutoff is None:
         return ApplicationWithdrawn(
             happened_at=max(now, request.at),
             ends="withdrawn",
-            rests_on=case.rests_on_custody,
+            rests_on=case.custody_dependencies,
             request=request.id,
             asked_at=request.at,
         )
@@ -67,13 +67,13 @@ def answer(case: Case, request: Fact, now: datetime) -> ApplicationWithdrawn | W
         happened_at=max(now, request.at),
         request=request.id,
         asked_at=request.at,
-        shut_at=shut.at,
-        shut_by=shut.step.step if shut.step else "",
-        contract_can_be_declined=request.at <= shut.at and _leads_to_contract(case, shut),
+        shut_at=cutoff.at,
+        shut_by=cutoff.step.step if cutoff.step else "",
+        contract_can_be_declined=request.at <= cutoff.at and _leads_to_contract(case, cutoff),
     )
 
 
-def _leads_to_contract(case: Case, shut: Fact) -> bool:
+def _leads_to_contract(case: Case, cutoff: CaseEvent) -> bool:
     """Whether there is, or can be, a contract to decline after what shut withdrawal."""
-    refused = shut.step is not None and shut.step.outcome == "refused"
-    return not refused and not case.progress.ended and bool(case.steps_of_kind("sign-contract"))
+    refused = cutoff.step is not None and cutoff.step.outcome == "refused"
+    return not refused and not case.progress.ended and bool(case.get_steps_of_kind("sign-contract"))

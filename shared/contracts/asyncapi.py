@@ -33,7 +33,9 @@ HEADERS = {
 
 def asyncapi() -> dict[str, Any]:
     """One channel, message and operation per topic of a fact or of a watermark."""
-    messages = {t.name: _fact(t) for t in TOPICS} | {name: _watermark() for name in WATERMARKS}
+    messages = {t.name: _build_event_message(t) for t in TOPICS} | {
+        name: _build_watermark_message() for name in WATERMARKS
+    }
     owners = {t.name: t.owner for t in TOPICS} | WATERMARKS
     required = sorted(HEADERS.keys() - {"traceparent", "ce_reglamentorder"})
     return {
@@ -45,8 +47,8 @@ def asyncapi() -> dict[str, Any]:
             "sorted by owner and version they say all. Personal fields are sealed.",
         },
         "defaultContentType": "application/json",
-        "channels": {topic: _channel(topic, messages[topic]["name"], owner) for topic, owner in owners.items()},
-        "operations": {f"publish.{topic}": _operation(topic, owner) for topic, owner in owners.items()},
+        "channels": {topic: _build_channel(topic, messages[topic]["name"], owner) for topic, owner in owners.items()},
+        "operations": {f"publish.{topic}": _build_operation(topic, owner) for topic, owner in owners.items()},
         "components": {
             "messages": messages,
             "schemas": {"Headers": {"type": "object", "required": required, "properties": HEADERS}},
@@ -54,34 +56,34 @@ def asyncapi() -> dict[str, Any]:
     }
 
 
-def _channel(topic: str, message: str, owner: str) -> dict[str, Any]:
+def _build_channel(topic: str, message: str, owner: str) -> dict[str, Any]:
     messages = {message: {"$ref": f"#/components/messages/{topic}"}}
     return {"address": topic, "messages": messages, "tags": [{"name": owner}]}
 
 
-def _operation(topic: str, owner: str) -> dict[str, Any]:
+def _build_operation(topic: str, owner: str) -> dict[str, Any]:
     return {"action": "send", "channel": {"$ref": f"#/channels/{topic}"}, "summary": f"Published by {owner}."}
 
 
-def _fact(topic: Topic) -> dict[str, Any]:
-    own = {"ce_source": {**TEXT, "const": topic.owner}, "ce_type": {**TEXT, "const": topic.ce_type}}
+def _build_event_message(topic: Topic) -> dict[str, Any]:
+    topic_headers = {"ce_source": {**TEXT, "const": topic.owner}, "ce_type": {**TEXT, "const": topic.ce_type}}
     return {
         "name": topic.fact.name(),
-        "summary": _summary(topic.fact),
+        "summary": _summary_from_docstring(topic.fact),
         "headers": {
             "allOf": [
                 {"$ref": "#/components/schemas/Headers"},
-                {"type": "object", "required": sorted(own), "properties": own},
+                {"type": "object", "required": sorted(topic_headers), "properties": topic_headers},
             ]
         },
         "payload": {"schemaFormat": SCHEMA_FORMAT, "schema": {"$ref": f"schemas/{file_name(topic.fact)}"}},
     }
 
 
-def _watermark() -> dict[str, Any]:
+def _build_watermark_message() -> dict[str, Any]:
     payload = {"schemaFormat": SCHEMA_FORMAT, "schema": Watermark.model_json_schema(mode="validation")}
-    return {"name": Watermark.__name__, "summary": _summary(Watermark), "payload": payload}
+    return {"name": Watermark.__name__, "summary": _summary_from_docstring(Watermark), "payload": payload}
 
 
-def _summary(contract: type[Contract]) -> str:
+def _summary_from_docstring(contract: type[Contract]) -> str:
     return " ".join((contract.__doc__ or "").split())

@@ -41,7 +41,7 @@ class Personal(BaseModel):
 
     @model_validator(mode="wrap")
     @classmethod
-    def _open(cls, value: Any, handler: ModelWrapValidatorHandler["Personal"], info: ValidationInfo) -> "Personal":
+    def _decrypt(cls, value: Any, handler: ModelWrapValidatorHandler["Personal"], info: ValidationInfo) -> "Personal":
         if not isinstance(value, dict) or "sealed" not in value:
             if info.mode == "json":
                 raise ValueError("a personal value travels sealed")
@@ -50,7 +50,7 @@ class Personal(BaseModel):
         return handler({"person": person, "text": keys.open(person, value["sealed"]) if keys else None})
 
     @model_serializer
-    def _seal(self, info: SerializationInfo) -> dict[str, str]:
+    def _encrypt(self, info: SerializationInfo) -> dict[str, str]:
         if info.context is None:
             raise NoKeys("personal data is written only under its person's key")
         if self.text is None:

@@ -7,7 +7,8 @@ from shared.contracts.common import PublicFact
 from shared.contracts.topics import TOPICS
 
 HERE = Path(__file__).parent
-SCHEMAS, EXAMPLES = HERE / "schemas", HERE / "examples"
+SCHEMAS = HERE / "schemas"
+EXAMPLES = HERE / "examples"
 DIALECT = "https://json-schema.org/draft/2020-12/schema"
 FACTS: tuple[type[PublicFact], ...] = tuple(dict.fromkeys(topic.fact for topic in TOPICS))
 

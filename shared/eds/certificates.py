@@ -16,29 +16,29 @@ from cryptography.hazmat.primitives.serialization import load_der_public_key
 
 from shared.eds import gost
 
-DER = b"\x30"
+DER_FIRST_BYTE = b"\x30"
 """How its bytes begin; in base 64 that is an M."""
-GOST = "1.2.398.3.10.1.1.2.2"
+GOST_KEY_OID = "1.2.398.3.10.1.1.2.2"
 """The kind of key, 34.10-2015 with 512 bits; also as the beginning of longer names."""
-SPEAKS_FOR_ALL = ("1.2.398.3.3.4.1.2.1", "1.2.398.3.3.4.1.2.2")
+ORGANISATION_SIGNER_OIDS = ("1.2.398.3.3.4.1.2.1", "1.2.398.3.3.4.1.2.2")
 """The organisation's first head, and whoever has the right to sign for it."""
 HASHES: dict[str, type[hashes.HashAlgorithm]] = {
     "sha256": hashes.SHA256,
     "sha384": hashes.SHA384,
     "sha512": hashes.SHA512,
 }
-UNREADABLE = (ValueError, TypeError, KeyError, IndexError, AttributeError, OverflowError, UnsupportedAlgorithm)
+PARSE_ERRORS = (ValueError, TypeError, KeyError, IndexError, AttributeError, OverflowError, UnsupportedAlgorithm)
 """What reading raises where bytes aren't of the kind that is expected."""
 
 
-class Holder(NamedTuple):
+class CertificateHolder(NamedTuple):
     """Whose a certificate is. `bin`: of the organisation for which it was given; `decides`: whether they sign for all of it."""
 
     name: str
     iin: str | None
     bin: str | None
     organisation: str | None
-    decides: bool
+    signs_for_organisation: bool
 
 
 @dataclass(frozen=True)
@@ -48,104 +48,106 @@ class Certificate:
     der: bytes
 
     @classmethod
-    def of_file(cls, content: bytes) -> list["Certificate"]:
+    def parse_all(cls, content: bytes) -> list["Certificate"]:
         """All that it has. Raises ValueError."""
         try:
-            found = [cls(der) for der in unpacked(content)]
-            _ = [(one.holder, one.term) for one in found]
-        except UNREADABLE:
+            certificates = [cls(der) for der in decode_to_der(content)]
+            _ = [(certificate.holder, certificate.validity_period) for certificate in certificates]
+        except PARSE_ERRORS:
             raise ValueError("this is no certificate") from None
-        return found
+        return certificates
 
     def __reduce__(self) -> tuple[type["Certificate"], tuple[bytes]]:
         """What was read of it stays in the process that read it."""
         return Certificate, (self.der,)
 
     @cached_property
-    def said(self) -> Any:
+    def asn1(self) -> Any:
         return x509.Certificate.load(self.der, strict=True)
 
     @property
-    def term(self) -> tuple[datetime, datetime]:
-        return self.said.not_valid_before, self.said.not_valid_after
+    def validity_period(self) -> tuple[datetime, datetime]:
+        return self.asn1.not_valid_before, self.asn1.not_valid_after
 
-    def in_term(self, at: datetime) -> bool:
-        since, until = self.term
+    def is_valid_at(self, at: datetime) -> bool:
+        since, until = self.validity_period
         return since <= at <= until
 
     @property
-    def key(self) -> bytes:
+    def public_key_bytes(self) -> bytes:
         """The public one, as its kind writes it."""
-        return bytes(self._info[1].contents[1:])
+        return bytes(self._key_info[1].contents[1:])
 
     @property
     def serial(self) -> int:
-        return int(self.said.serial_number)
+        return int(self.asn1.serial_number)
 
     @property
-    def signs(self) -> bool:
+    def allows_signing(self) -> bool:
         """Whether its key is for signatures that can't be denied later, and not for log-in alone."""
-        usage = self.said.key_usage_value
+        usage = self.asn1.key_usage_value
         return usage is not None and "non_repudiation" in usage.native
 
-    def has(self, extension: str) -> bool:
-        return any(each["extn_id"].dotted == extension for each in self.said["tbs_certificate"]["extensions"])
+    def has_extension(self, extension: str) -> bool:
+        return any(entry["extn_id"].dotted == extension for entry in self.asn1["tbs_certificate"]["extensions"])
 
     @property
-    def answers(self) -> bool:
+    def is_ocsp_responder(self) -> bool:
         """Whether it was given to answer whether others were revoked."""
         return "ocsp_signing" in self._purposes
 
     @cached_property
-    def holder(self) -> Holder:
-        subject = self.said.subject.native
+    def holder(self) -> CertificateHolder:
+        subject = self.asn1.subject.native
         units = subject.get("organizational_unit_name", [])
         numbers = [subject.get("serial_number", ""), *([units] if isinstance(units, str) else units)]
-        return Holder(
+        return CertificateHolder(
             name=subject.get("common_name") or subject.get("organization_name") or "",
-            iin=_number("IIN", numbers),
-            bin=_number("BIN", numbers),
+            iin=_find_number("IIN", numbers),
+            bin=_find_number("BIN", numbers),
             organisation=subject.get("organization_name"),
-            decides=any(purpose in SPEAKS_FOR_ALL for purpose in self._purposes),
+            signs_for_organisation=any(purpose in ORGANISATION_SIGNER_OIDS for purpose in self._purposes),
         )
 
-    def signed(self, content: bytes, signature: bytes, digest: str) -> bool:
+    def verify_signature(self, content: bytes, signature: bytes, hash_name: str) -> bool:
         """Whether its key signed this. `digest`: by which hash, where the key itself doesn't say it."""
         if self.is_gost:
-            return gost.verify(core.OctetString.load(self.key).native, content, signature)
-        key = load_der_public_key(self._info.dump())
+            return gost.verify(core.OctetString.load(self.public_key_bytes).native, content, signature)
+        key = load_der_public_key(self._key_info.dump())
         if not isinstance(key, rsa.RSAPublicKey):
             return False
         try:
-            key.verify(signature, content, padding.PKCS1v15(), HASHES[digest]())
+            key.verify(signature, content, padding.PKCS1v15(), HASHES[hash_name]())
         except InvalidSignature:
             return False
         return True
 
-    def issued(self, other: "Certificate") -> bool:
+    def is_issuer_of(self, other: "Certificate") -> bool:
         """Whether its holder vouches for the other."""
-        body, algorithm = other.said["tbs_certificate"], other.said["signature_algorithm"]
-        named = self.said.subject == other.said.issuer
-        return named and self.signed(body.dump(), other.said["signature_value"].native, hash_of(algorithm))
+        body, algorithm = other.asn1["tbs_certificate"], other.asn1["signature_algorithm"]
+        names_match = self.asn1.subject == other.asn1.issuer
+        return names_match and self.verify_signature(
+            body.dump(), other.asn1["signature_value"].native, hash_name_of(algorithm)
+        )
 
     @property
     def is_gost(self) -> bool:
-        return bool(core.Sequence.load(self._info[0].dump())[0].dotted.startswith(GOST))
+        return bool(core.Sequence.load(self._key_info[0].dump())[0].dotted.startswith(GOST_KEY_OID))
 
     @cached_property
-    def _info(self) -> Any:
+    def _key_info(self) -> Any:
         """The key with its kind, not opened further: the library does that for the kinds alone that it knows."""
-        return core.Sequence.load(self.said["tbs_certificate"]["subject_public_key_info"].dump())
+        return core.Sequence.load(self.asn1["tbs_certificate"]["subject_public_key_info"].dump())
 
     @property
     def _purposes(self) -> list[str]:
-        usage = self.said.extended_key_usage_value
+        usage = self.asn1.extended_key_usage_value
         return list(usage.native) if usage is not None else []
 
 
-def unpacked(content: bytes) -> list[bytes]:
+def decode_to_der(content: bytes) -> list[bytes]:
     """From DER, PEM or base 64 alone, also as Notepad saves them; never none. Raises ValueError."""
-    if content.startswith(DER):
+    if content.startswith(DER_FIRST_BYTE):
         return [content]
     text = content.removeprefix(BOM_UTF8)
     if pem.detect(text):
@@ -153,13 +155,13 @@ def unpacked(content: bytes) -> list[bytes]:
     return [b64decode(b"".join(text.split()), validate=True)]
 
 
-def hash_of(algorithm: Any, otherwise: str = "") -> str:
+def hash_name_of(algorithm: Any, default: str = "") -> str:
     """The hash that the algorithm of a signature names."""
     try:
         return str(algorithm.hash_algo)
     except ValueError:
-        return otherwise
+        return default
 
 
-def _number(kind: str, among: list[str]) -> str | None:
-    return next((found[1] for text in among if (found := re.fullmatch(rf"{kind}(\d{{12}})", text, re.ASCII))), None)
+def _find_number(kind: str, values: list[str]) -> str | None:
+    return next((match[1] for text in values if (match := re.fullmatch(rf"{kind}(\d{{12}})", text, re.ASCII))), None)

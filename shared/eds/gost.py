@@ -7,9 +7,9 @@ from typing import NamedTuple
 
 from shared.eds.streebog import streebog
 
-FIELD = 2**512 - 569
-ORDER = int("F" * 62 + "FF27E69532F48D89116FF22B8D4E0560609B4B38ABFAD2B85DCACDB1411F10B275", 16)
-SIZE = 64
+FIELD_PRIME = 2**512 - 569
+GROUP_ORDER = int("F" * 62 + "FF27E69532F48D89116FF22B8D4E0560609B4B38ABFAD2B85DCACDB1411F10B275", 16)
+NUMBER_BYTES = 64
 """Bytes of a number."""
 
 
@@ -21,14 +21,14 @@ class Point(NamedTuple):
     z: int = 1
 
     @property
-    def flat(self) -> "Point":
+    def affine(self) -> "Point":
         """The same with `z` 1."""
-        inverse = pow(self.z, -1, FIELD)
-        return Point(self.x * inverse**2 % FIELD, self.y * inverse**3 % FIELD)
+        inverse = pow(self.z, -1, FIELD_PRIME)
+        return Point(self.x * inverse**2 % FIELD_PRIME, self.y * inverse**3 % FIELD_PRIME)
 
 
-NOWHERE = Point(0, 1, 0)
-BASE = Point(
+POINT_AT_INFINITY = Point(0, 1, 0)
+BASE_POINT = Point(
     3,
     int(
         "7503CFE87A836AE3A61B8816E25450E6CE5E1C93ACF1ABC1778064FDCBEFA921"
@@ -36,59 +36,59 @@ BASE = Point(
         16,
     ),
 )
-SHIFT = (BASE.y**2 - BASE.x**3 + 3 * BASE.x) % FIELD
+CURVE_B = (BASE_POINT.y**2 - BASE_POINT.x**3 + 3 * BASE_POINT.x) % FIELD_PRIME
 """The curve's b; its a is -3."""
 
 
 def verify(key: bytes, content: bytes, signature: bytes) -> bool:
     """Whether the holder of the public key, two numbers, signed this."""
-    if not len(key) == len(signature) == 2 * SIZE:
+    if not len(key) == len(signature) == 2 * NUMBER_BYTES:
         return False
-    (x, y), (r, s) = numbers(key), numbers(signature)
-    on_curve = x < FIELD and y < FIELD and (y * y - x**3 + 3 * x - SHIFT) % FIELD == 0
-    if not (on_curve and 0 < r < ORDER and 0 < s < ORDER):
+    (x, y), (r, s) = decode_number_pair(key), decode_number_pair(signature)
+    on_curve = x < FIELD_PRIME and y < FIELD_PRIME and (y * y - x**3 + 3 * x - CURVE_B) % FIELD_PRIME == 0
+    if not (on_curve and 0 < r < GROUP_ORDER and 0 < s < GROUP_ORDER):
         return False
-    inverse = pow(hashed(content), -1, ORDER)
-    found = total(s * inverse % ORDER, BASE, -r * inverse % ORDER, Point(x, y))
-    return found.z != 0 and found.flat.x % ORDER == r
+    inverse = pow(digest_to_scalar(content), -1, GROUP_ORDER)
+    result = multiply_and_add(s * inverse % GROUP_ORDER, BASE_POINT, -r * inverse % GROUP_ORDER, Point(x, y))
+    return result.z != 0 and result.affine.x % GROUP_ORDER == r
 
 
-def numbers(pair: bytes) -> tuple[int, int]:
-    return int.from_bytes(pair[:SIZE], "little"), int.from_bytes(pair[SIZE:], "little")
+def decode_number_pair(pair: bytes) -> tuple[int, int]:
+    return int.from_bytes(pair[:NUMBER_BYTES], "little"), int.from_bytes(pair[NUMBER_BYTES:], "little")
 
 
-def hashed(content: bytes) -> int:
+def digest_to_scalar(content: bytes) -> int:
     """The number that is signed."""
-    return int.from_bytes(streebog(content), "little") % ORDER or 1
+    return int.from_bytes(streebog(content), "little") % GROUP_ORDER or 1
 
 
-def total(times: int, one: Point, others: int = 0, other: Point = NOWHERE) -> Point:
+def multiply_and_add(scalar: int, point: Point, other_scalar: int = 0, other_point: Point = POINT_AT_INFINITY) -> Point:
     """Of so many times the one point and so many times the other, both counted at once from the highest bit on."""
-    chosen, found = (NOWHERE, one, other, _sum(one, other)), NOWHERE
-    for bit in reversed(range(max(times.bit_length(), others.bit_length()))):
-        found = _sum(_double(found), chosen[(times >> bit & 1) + 2 * (others >> bit & 1)])
-    return found
+    addends, result = (POINT_AT_INFINITY, point, other_point, _add_points(point, other_point)), POINT_AT_INFINITY
+    for bit in reversed(range(max(scalar.bit_length(), other_scalar.bit_length()))):
+        result = _add_points(_double_point(result), addends[(scalar >> bit & 1) + 2 * (other_scalar >> bit & 1)])
+    return result
 
 
-def _double(point: Point) -> Point:
+def _double_point(point: Point) -> Point:
     x, y, z = point
     if not y * z:
-        return NOWHERE
-    square = y * y % FIELD
-    place, slope = 4 * x * square, 3 * (x - z * z) * (x + z * z)
-    new = (slope * slope - 2 * place) % FIELD
-    return Point(new, (slope * (place - new) - 8 * square * square) % FIELD, 2 * y * z % FIELD)
+        return POINT_AT_INFINITY
+    square = y * y % FIELD_PRIME
+    scaled_x, slope = 4 * x * square, 3 * (x - z * z) * (x + z * z)
+    new_x = (slope * slope - 2 * scaled_x) % FIELD_PRIME
+    return Point(new_x, (slope * (scaled_x - new_x) - 8 * square * square) % FIELD_PRIME, 2 * y * z % FIELD_PRIME)
 
 
-def _sum(one: Point, other: Point) -> Point:
-    if not (one.z and other.z):
-        return one if one.z else other
-    square, other_square = one.z**2 % FIELD, other.z**2 % FIELD
-    x, y = one.x * other_square % FIELD, one.y * other.z * other_square % FIELD
-    run, rise = (other.x * square - x) % FIELD, (other.y * one.z * square - y) % FIELD
+def _add_points(point: Point, other: Point) -> Point:
+    if not (point.z and other.z):
+        return point if point.z else other
+    square, other_square = point.z**2 % FIELD_PRIME, other.z**2 % FIELD_PRIME
+    x, y = point.x * other_square % FIELD_PRIME, point.y * other.z * other_square % FIELD_PRIME
+    run, rise = (other.x * square - x) % FIELD_PRIME, (other.y * point.z * square - y) % FIELD_PRIME
     if not run:
-        return NOWHERE if rise else _double(one)
-    run_square = run * run % FIELD
-    cube, place = run * run_square % FIELD, x * run_square
-    new = (rise * rise - cube - 2 * place) % FIELD
-    return Point(new, (rise * (place - new) - y * cube) % FIELD, one.z * other.z * run % FIELD)
+        return POINT_AT_INFINITY if rise else _double_point(point)
+    run_square = run * run % FIELD_PRIME
+    cube, scaled_x = run * run_square % FIELD_PRIME, x * run_square
+    new_x = (rise * rise - cube - 2 * scaled_x) % FIELD_PRIME
+    return Point(new_x, (rise * (scaled_x - new_x) - y * cube) % FIELD_PRIME, point.z * other.z * run % FIELD_PRIME)

@@ -14,68 +14,74 @@ from datetime import datetime
 from functools import cache
 from typing import TypeVar
 
-from shared.eds.check import Signed, must_stand, read, unwrapped
 from shared.eds.evidence import Evidence
 from shared.eds.refusals import RevocationUnknown, SignatureBroken, SignatureNotTaken
-from shared.eds.trust import Trust
-from shared.kernel.folding import helpers
+from shared.eds.trust import TrustConfig
+from shared.eds.verification import VerifiedSignature, decode_signature, require_not_revoked, verify_cms_signature
+from shared.kernel.projections.fold import start_fold_workers
 from shared.refusal import Refused
 
 T = TypeVar("T")
-LONGEST = 5
+MAX_VERIFY_CPU_SECONDS = 5
 """Seconds of CPU for a check: no signature that somebody made takes so long."""
 
 
 @cache
-def _helper() -> ProcessPoolExecutor:
+def _shared_pool() -> ProcessPoolExecutor:
     """One for all of this process, started by the first signature."""
-    return helpers(1)
+    return start_fold_workers(1)
 
 
 @dataclass(frozen=True)
-class Notary:
-    trust: Trust
+class SignatureVerifier:
+    trust: TrustConfig
 
-    async def read(self, text: str | bytes, signature: str | bytes, at: datetime) -> Signed:
+    async def verify(self, text: str | bytes, signature: str | bytes, at: datetime) -> VerifiedSignature:
         """Whose signature of this text it is, as of this instant. Raises SignatureNotTaken, and what `read` refuses with."""
-        self.must_take_any()
+        self.require_trusted_issuers()
         content = text.encode() if isinstance(text, str) else text
-        return await _apart(SignatureBroken, read, content, unwrapped(signature), self.trust.issuers, at)
+        return await _run_in_worker(
+            SignatureBroken, verify_cms_signature, content, decode_signature(signature), self.trust.issuers, at
+        )
 
-    def must_take_any(self) -> None:
+    def require_trusted_issuers(self) -> None:
         """Raises SignatureNotTaken."""
         if not self.trust.issuers:
             raise SignatureNotTaken
 
-    async def prove(self, signed: Signed, now: datetime) -> Evidence:
+    async def collect_evidence(self, signed: VerifiedSignature, now: datetime) -> Evidence:
         """What is kept of it, once the authority says that the certificate stands. Raises what `must_stand` refuses with."""
-        answer = await self.trust.ask(signed.question)
-        await _apart(RevocationUnknown, must_stand, signed.certificate, signed.issuer, answer, now)
-        signature, issuer, said = (b64encode(part).decode() for part in (signed.signature, signed.issuer.der, answer))
-        return Evidence(signature=signature, issuer=issuer, answer=said)
+        ocsp_response = await self.trust.query_ocsp(signed.ocsp_request)
+        await _run_in_worker(
+            RevocationUnknown, require_not_revoked, signed.certificate, signed.issuer, ocsp_response, now
+        )
+        signature, issuer, encoded_response = (
+            b64encode(part).decode() for part in (signed.signature, signed.issuer.der, ocsp_response)
+        )
+        return Evidence(signature=signature, issuer=issuer, answer=encoded_response)
 
 
-async def _apart(endless: type[Refused], check: Callable[..., T], *given: object) -> T:
+async def _run_in_worker(crash_refusal: type[Refused], check: Callable[..., T], *args: object) -> T:
     """In the process that helps. That may have been killed, or ended by somebody else's check, so it is tried once more in one
     of its own. Raises `endless` where that ends too."""
     loop = asyncio.get_running_loop()
     try:
-        return await loop.run_in_executor(_helper(), _bounded, LONGEST, check, *given)
+        return await loop.run_in_executor(_shared_pool(), _run_with_cpu_limit, MAX_VERIFY_CPU_SECONDS, check, *args)
     except BrokenProcessPool:
-        _helper.cache_clear()
-    alone = helpers(1)
+        _shared_pool.cache_clear()
+    retry_pool = start_fold_workers(1)
     try:
-        return await loop.run_in_executor(alone, _bounded, LONGEST, check, *given)
+        return await loop.run_in_executor(retry_pool, _run_with_cpu_limit, MAX_VERIFY_CPU_SECONDS, check, *args)
     except BrokenProcessPool as error:
-        raise endless from error
+        raise crash_refusal from error
     finally:
-        alone.shutdown(wait=False)
+        retry_pool.shutdown(wait=False)
 
 
-def _bounded(seconds: float, check: Callable[..., T], *given: object) -> T:
+def _run_with_cpu_limit(seconds: float, check: Callable[..., T], *args: object) -> T:
     """The timer ends the process; waiting for a busy machine doesn't count."""
     signal.setitimer(signal.ITIMER_PROF, seconds)
     try:
-        return check(*given)
+        return check(*args)
     finally:
         signal.setitimer(signal.ITIMER_PROF, 0)

@@ -10,11 +10,11 @@ from pydantic import BaseModel, ConfigDict
 from shared.contracts.personal import Personal
 from shared.eds.evidence import Evidence
 from shared.identity.roles import Role
-from shared.kernel.events import Aggregate, DomainEvent
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-class Proof(BaseModel):
+class SignatureProof(BaseModel):
     """Who signed, in which role, and when it came. `by`: nobody, where the system took it from the applicant."""
 
     model_config = ConfigDict(frozen=True)
@@ -35,36 +35,36 @@ class SignedText(Aggregate):
 
     class FirstSigned(Aggregate.Created):
         digest: str
-        proof: Proof
+        proof: SignatureProof
 
-    class SignedToo(Aggregate.Event):
-        proof: Proof
+    class SignatureAdded(Aggregate.Event):
+        proof: SignatureProof
 
     @staticmethod
     def create_id(digest: str) -> str:
         return f"signed-text:{digest}"
 
     @event(FirstSigned)
-    def __init__(self, digest: str, proof: Proof) -> None:
+    def __init__(self, digest: str, proof: SignatureProof) -> None:
         self.digest, self.proofs = digest, [proof]
 
-    @event(SignedToo)
-    def add(self, proof: Proof) -> None:
+    @event(SignatureAdded)
+    def add(self, proof: SignatureProof) -> None:
         self.proofs.append(proof)
 
 
 STORED: dict[str, type[DomainEvent]] = {
     "signed-text.first-signed": SignedText.FirstSigned,
-    "signed-text.signed-too": SignedText.SignedToo,
+    "signed-text.signed-too": SignedText.SignatureAdded,
 }
 
 
-async def keep_proof(work: UnitOfWork, digest: str, proof: Proof) -> None:
+async def store_proof(work: UnitOfWork, digest: str, proof: SignatureProof) -> None:
     if signed := await work.find(SignedText, SignedText.create_id(digest)):
         signed.add(proof)
     work.save(signed or SignedText(digest, proof))
 
 
-async def proofs_of(work: UnitOfWork, digest: str) -> list[Proof]:
+async def load_proofs(work: UnitOfWork, digest: str) -> list[SignatureProof]:
     signed = await work.find(SignedText, SignedText.create_id(digest))
     return signed.proofs if signed else []

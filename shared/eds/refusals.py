@@ -24,7 +24,7 @@ class CertificateExpired(Refused):
 
     status = 422
     field = "/signature"
-    takes = ("until",)
+    param_names = ("until",)
 
 
 class CertificateNotYetValid(Refused):
@@ -32,7 +32,7 @@ class CertificateNotYetValid(Refused):
 
     status = 422
     field = "/signature"
-    takes = ("since",)
+    param_names = ("since",)
 
 
 class CertificateRevoked(Refused):
@@ -46,7 +46,7 @@ class RevocationUnknown(Refused):
     """The authority doesn't say whether the certificate was revoked; nobody is refused for that, it is asked again."""
 
     status = 503
-    wait = 10
+    default_retry_after = 10
 
 
 class CertificateNotForSigning(Refused):
@@ -68,7 +68,7 @@ class OtherBin(Refused):
 
     status = 422
     field = "/signature"
-    takes = ("bin",)
+    param_names = ("bin",)
 
 
 class SignatureNeeded(Refused):
@@ -76,9 +76,9 @@ class SignatureNeeded(Refused):
 
     field = "/signature"
 
-    def of(self, text: str, organisation: str | None) -> Self:
+    def with_text(self, text: str, organisation: str | None) -> Self:
         """The text may name people, so it is no parameter."""
-        self.to_sign, self.signs_for = text, organisation
+        self.text_to_sign, self.signer_bin = text, organisation
         return self
 
 

@@ -7,7 +7,7 @@ place by substitution, transposition and matrix, is looked up.
 from functools import cache, lru_cache, reduce
 from operator import getitem, xor
 
-BLOCK = 64
+BLOCK_BYTES = 64
 SUBSTITUTION = bytes.fromhex(
     "fceedd11cf6e3116fbc4fada23c5044de977f0db932e99ba1736f1bb14cd5fc1f918655ae25cef21811c3c428b018e4f058402aee36a8fa0"
     "060bed987fd4d31feb342c51eac848abf22a68a2fd3aceccb5700e56080c7612bf7213479cb75d8715a19629107b9ac7f391786f9d9eb2b1"
@@ -27,7 +27,7 @@ MATRIX = bytes.fromhex(
     "70a6a56e2440598e3853dc371220a2471ca76e95091051ad0edd37c48a08a6d807e095624504536c8d70c431ac02a736c83862965601dd1b"
     "641c314b2b8ee083"
 )
-ROUNDS = tuple(
+ROUND_CONSTANTS = tuple(
     int(each, 16)
     for each in (
         "b1085bda1ecadae9ebcb2f81c0657c1f2f6a76432e45d016714eb88d7585c4fc4b7ce09192676901a2422a08a460d31505767436cc744d23dd806559f2a64507",
@@ -51,39 +51,44 @@ ROUNDS = tuple(
 def streebog(content: bytes) -> bytes:
     """Its digest. Takes milliseconds for each kilobyte: for texts, not for files."""
     state = length = total = 0
-    blocks = [int.from_bytes(content[at : at + BLOCK], "little") for at in range(0, len(content) + 1, BLOCK)]
+    blocks = [
+        int.from_bytes(content[offset : offset + BLOCK_BYTES], "little")
+        for offset in range(0, len(content) + 1, BLOCK_BYTES)
+    ]
     for block in blocks[:-1]:
-        state = _compressed(length, state, block)
-        length, total = length + 8 * BLOCK, _sum(total, block)
-    rest = 8 * (len(content) % BLOCK)
+        state = _compress(length, state, block)
+        length, total = length + 8 * BLOCK_BYTES, _add_blocks(total, block)
+    rest = 8 * (len(content) % BLOCK_BYTES)
     last = blocks[-1] | 1 << rest
-    state = _compressed(length, state, last)
-    state = _compressed(0, state, length + rest)
-    return _compressed(0, state, _sum(total, last)).to_bytes(BLOCK, "little")
+    state = _compress(length, state, last)
+    state = _compress(0, state, length + rest)
+    return _compress(0, state, _add_blocks(total, last)).to_bytes(BLOCK_BYTES, "little")
 
 
-def _sum(one: int, other: int) -> int:
-    return (one + other) % (1 << 8 * BLOCK)
+def _add_blocks(block: int, other: int) -> int:
+    return (block + other) % (1 << 8 * BLOCK_BYTES)
 
 
-def _compressed(length: int, state: int, block: int) -> int:
-    key, mixed = _mixed(state ^ length), block
-    for constant in ROUNDS:
-        mixed, key = _mixed(mixed ^ key), _mixed(key ^ constant)
+def _compress(length: int, state: int, block: int) -> int:
+    key, mixed = _lps_transform(state ^ length), block
+    for constant in ROUND_CONSTANTS:
+        mixed, key = _lps_transform(mixed ^ key), _lps_transform(key ^ constant)
     return mixed ^ key ^ state ^ block
 
 
-def _mixed(number: int) -> int:
-    return reduce(xor, map(getitem, _table(), number.to_bytes(BLOCK, "big")))
+def _lps_transform(number: int) -> int:
+    return reduce(xor, map(getitem, _lps_table(), number.to_bytes(BLOCK_BYTES, "big")))
 
 
 @cache
-def _table() -> tuple[tuple[int, ...], ...]:
+def _lps_table() -> tuple[tuple[int, ...], ...]:
     """What each byte becomes at each place of a block."""
-    rows = [int.from_bytes(MATRIX[at : at + 8], "big") for at in range(0, len(MATRIX), 8)]
-    by_row = [[_product(rows[8 * row : 8 * row + 8], byte) for byte in SUBSTITUTION] for row in range(8)]
-    return tuple(tuple(word << 64 * (7 - place % 8) for word in by_row[place // 8]) for place in range(BLOCK))
+    rows = [int.from_bytes(MATRIX[offset : offset + 8], "big") for offset in range(0, len(MATRIX), 8)]
+    by_row = [[_multiply_by_matrix(rows[8 * row : 8 * row + 8], byte) for byte in SUBSTITUTION] for row in range(8)]
+    return tuple(
+        tuple(word << 64 * (7 - position % 8) for word in by_row[position // 8]) for position in range(BLOCK_BYTES)
+    )
 
 
-def _product(rows: list[int], byte: int) -> int:
+def _multiply_by_matrix(rows: list[int], byte: int) -> int:
     return reduce(xor, (row for bit, row in enumerate(rows) if byte >> (7 - bit) & 1), 0)

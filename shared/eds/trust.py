@@ -20,22 +20,22 @@ from typing import Annotated, Literal
 import httpx
 from pydantic import AfterValidator, BeforeValidator, Field, HttpUrl
 
-from shared.eds.certificates import UNREADABLE, Certificate
+from shared.eds.certificates import PARSE_ERRORS, Certificate
 from shared.eds.refusals import RevocationUnknown
-from shared.procedure.basics import Data
+from shared.procedure.basics import RegulationModel
 from shared.procedure.editions import FileFault, InvalidRegulation, read_file
 from shared.tls import allow_home_made_ca
 
-Signatures = Literal["recorded", "either", "eds"]
+SignaturePolicy = Literal["recorded", "either", "eds"]
 """How steps are signed: by whoever is logged in, as the log records; with a certificate; or as they like."""
-Ask = Callable[[bytes], Awaitable[bytes]]
+OcspClient = Callable[[bytes], Awaitable[bytes]]
 """Asks an authority whether a certificate was revoked. Raises RevocationUnknown."""
-DEMONSTRATION = "2.25.166314705202637987793591768852030435089"
+DEMO_EXTENSION_OID = "2.25.166314705202637987793591768852030435089"
 """An extension of the certificates that demonstrations issue, by which a real installation knows them."""
-PATIENCE = 10.0
+OCSP_TIMEOUT_SECONDS = 10.0
 
 
-def _an_address(text: str) -> str:
+def _validate_url(text: str) -> str:
     """Raises ValueError."""
     try:
         HttpUrl(text)
@@ -44,98 +44,98 @@ def _an_address(text: str) -> str:
     return text
 
 
-Files = Annotated[
-    tuple[str, ...], BeforeValidator(lambda said: [said] if isinstance(said, str) else said), Field(min_length=1)
+FileNames = Annotated[
+    tuple[str, ...], BeforeValidator(lambda value: [value] if isinstance(value, str) else value), Field(min_length=1)
 ]
 
 
-class EdsFile(Data):
-    signatures: Signatures
-    roots: Files
-    issuers: Files
-    ocsp: Annotated[str, AfterValidator(_an_address)]
+class EdsFile(RegulationModel):
+    signatures: SignaturePolicy
+    roots: FileNames
+    issuers: FileNames
+    ocsp: Annotated[str, AfterValidator(_validate_url)]
 
 
 @dataclass(frozen=True)
-class Trust:
+class TrustConfig:
     """`issuers`: whose certificates count; `roots`: who vouches for those."""
 
-    signatures: Signatures
+    signatures: SignaturePolicy
     issuers: tuple[Certificate, ...]
-    ask: Ask
+    query_ocsp: OcspClient
     roots: tuple[Certificate, ...] = ()
 
 
-async def nobody_answers(_: bytes) -> bytes:
+async def ocsp_unavailable(_: bytes) -> bytes:
     raise RevocationUnknown
 
 
-NOBODY = Trust("recorded", (), nobody_answers)
+NO_TRUST = TrustConfig("recorded", (), ocsp_unavailable)
 
 
-def trusted() -> Trust:
+def load_trust_config() -> TrustConfig:
     """By the operator's file. Raises InvalidRegulation, with what is wrong there."""
     path = os.environ.get("REGLAMENT_EDS", "")
-    return read_trust(Path(path)) if path else NOBODY
+    return read_trust(Path(path)) if path else NO_TRUST
 
 
-def read_trust(path: Path) -> Trust:
+def read_trust(path: Path) -> TrustConfig:
     """Raises InvalidRegulation."""
-    said = read_file(path, EdsFile)
+    config = read_file(path, EdsFile)
     roots, issuers = (
-        tuple(one for name in names for one in _certificates(path.parent / name))
-        for names in (said.roots, said.issuers)
+        tuple(certificate for name in names for certificate in _read_certificates(path.parent / name))
+        for names in (config.roots, config.issuers)
     )
-    if wrong := [*_against(path, roots, issuers)]:
-        raise InvalidRegulation(wrong)
-    return Trust(said.signatures, issuers, partial(_asked, said.ocsp), roots)
+    if faults := [*_find_trust_faults(path, roots, issuers)]:
+        raise InvalidRegulation(faults)
+    return TrustConfig(config.signatures, issuers, partial(_post_ocsp_request, config.ocsp), roots)
 
 
-def _certificates(path: Path) -> list[Certificate]:
+def _read_certificates(path: Path) -> list[Certificate]:
     """Raises InvalidRegulation."""
     try:
-        return Certificate.of_file(path.read_bytes())
+        return Certificate.parse_all(path.read_bytes())
     except OSError as error:
         raise InvalidRegulation([FileFault(path, None, "", f"can't be read: {error.strerror}")]) from None
     except ValueError as error:
         raise InvalidRegulation([FileFault(path, None, "", str(error))]) from None
 
 
-def _against(path: Path, roots: Iterable[Certificate], issuers: Iterable[Certificate]) -> Iterator[FileFault]:
-    for one in dict.fromkeys((*roots, *issuers)):
-        if one.has(DEMONSTRATION):
-            what = f"{one.holder.name} belongs to a demonstration, where anybody can sign as anybody"
-            yield FileFault(path, None, "issuers", what)
+def _find_trust_faults(path: Path, roots: Iterable[Certificate], issuers: Iterable[Certificate]) -> Iterator[FileFault]:
+    for certificate in dict.fromkeys((*roots, *issuers)):
+        if certificate.has_extension(DEMO_EXTENSION_OID):
+            message = f"{certificate.holder.name} belongs to a demonstration, where anybody can sign as anybody"
+            yield FileFault(path, None, "issuers", message)
     for issuer in issuers:
-        if not issuer.said.ca:
+        if not issuer.asn1.ca:
             yield FileFault(path, None, "issuers", f"{issuer.holder.name} is no authority: it can't issue certificates")
-        if not any(_issued(root, issuer) for root in roots):
+        if not any(_is_issued_by_root(root, issuer) for root in roots):
             yield FileFault(path, None, "issuers", f"none of the roots vouches for {issuer.holder.name}")
 
 
-def _issued(root: Certificate, issuer: Certificate) -> bool:
+def _is_issued_by_root(root: Certificate, issuer: Certificate) -> bool:
     try:
-        return root.issued(issuer)
-    except UNREADABLE:
+        return root.is_issuer_of(issuer)
+    except PARSE_ERRORS:
         return False
 
 
-async def _asked(address: str, question: bytes) -> bytes:
+async def _post_ocsp_request(address: str, ocsp_request: bytes) -> bytes:
     """Raises RevocationUnknown."""
-    said = {"Content-Type": "application/ocsp-request"}
+    headers = {"Content-Type": "application/ocsp-request"}
     try:
         # By the office's proxy where there is one: what comes back is signed, and the question names nobody.
         async with (
-            asyncio.timeout(PATIENCE),
-            httpx.AsyncClient(verify=_context(), timeout=PATIENCE, trust_env=True) as http,
+            asyncio.timeout(OCSP_TIMEOUT_SECONDS),
+            httpx.AsyncClient(verify=_ssl_context(), timeout=OCSP_TIMEOUT_SECONDS, trust_env=True) as http,
         ):
-            answer = await http.post(address, content=question, headers=said)
-            return answer.raise_for_status().content
+            response = await http.post(address, content=ocsp_request, headers=headers)
+            return response.raise_for_status().content
     except (httpx.HTTPError, httpx.InvalidURL, TimeoutError) as error:
         raise RevocationUnknown from error
 
 
 @cache
-def _context() -> SSLContext:
+def _ssl_context() -> SSLContext:
     """Made once: it takes longer than what is asked."""
     return allow_home_made_ca(httpx.create_ssl_context())

@@ -3,23 +3,23 @@
 import re
 import unicodedata
 
-_BLANKS = re.compile(r"[\s().\u2010-\u2015-]+")
-_AT_HOME = re.compile(r"(?:8|7|\+7)?(7[0-9]{9})")
+_SEPARATORS_PATTERN = re.compile(r"[\s().\u2010-\u2015-]+")
+_KAZAKHSTAN_NUMBER_PATTERN = re.compile(r"(?:8|7|\+7)?(7[0-9]{9})")
 """Kazakhstan's numbers begin with 7, and are dialled with 8 before them within the country."""
 
 
-def phone(written: object) -> object:
+def normalize_phone(value: object) -> object:
     """`8 701 555 01 23` as `+77015550123`; what is no text stays for the field to refuse."""
-    if not isinstance(written, str):
-        return written
-    digits = re.sub(r"^00", "+", _BLANKS.sub("", written))
-    at_home = _AT_HOME.fullmatch(digits)
-    return f"+7{at_home[1]}" if at_home else digits
+    if not isinstance(value, str):
+        return value
+    digits = re.sub(r"^00", "+", _SEPARATORS_PATTERN.sub("", value))
+    domestic_match = _KAZAKHSTAN_NUMBER_PATTERN.fullmatch(digits)
+    return f"+7{domestic_match[1]}" if domestic_match else digits
 
 
-def trimmed(written: object) -> object:
+def strip_invisible(value: object) -> object:
     """Without blanks at its ends, and without those that have no width."""
-    if not isinstance(written, str):
-        return written
-    seen = [unicodedata.category(letter) not in ("Cc", "Cf", "Zs", "Zl", "Zp") for letter in written]
-    return written[seen.index(True) : len(seen) - seen[::-1].index(True)] if any(seen) else ""
+    if not isinstance(value, str):
+        return value
+    is_visible = [unicodedata.category(letter) not in ("Cc", "Cf", "Zs", "Zl", "Zp") for letter in value]
+    return value[is_visible.index(True) : len(is_visible) - is_visible[::-1].index(True)] if any(is_visible) else ""

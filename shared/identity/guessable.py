@@ -6,7 +6,7 @@ from string import ascii_lowercase
 
 from shared.refusal import Refused
 
-RUNS = (
+CHARACTER_SEQUENCES = (
     "01234567890",
     ascii_lowercase,
     "qwertyuiopasdfghjklzxcvbnm",
@@ -16,15 +16,15 @@ RUNS = (
     "йцукенгшщзхъфывапролджэячсмитьбю",
 )
 """Alphabets, and the ways of a finger over a keyboard."""
-NEXT = {pair for run in RUNS for way in (run, run[::-1]) for pair in pairwise(way)}
-KNOWN = re.compile(
+ADJACENT_PAIRS = {pair for run in CHARACTER_SEQUENCES for way in (run, run[::-1]) for pair in pairwise(way)}
+COMMON_WORD_PATTERN = re.compile(
     r"p[a@]ssw[o0]rd|пароль|құпиясөз|reglament|регламент|admin(istrator)?|operator|оператор|welcome|iloveyou"
     r"|kazakhstan|qazaqstan|казахстан|қазақстан|astana|almaty|(19|20)\d\d"
 )
-REPEATED = re.compile(r"(.+?)\1+")
-NUMBER = re.compile(r"[\d\s+().-]+")
+REPETITION_PATTERN = re.compile(r"(.+?)\1+")
+NUMBER_ONLY_PATTERN = re.compile(r"[\d\s+().-]+")
 """An IIN, a phone or a birthday, which others know."""
-FEWEST = 5
+MIN_INDEPENDENT_PARTS = 5
 """Things to guess: a run, a known word, a year, and whatever is repeated count as one each."""
 
 
@@ -36,11 +36,14 @@ class PasswordGuessable(Refused):
 
 
 def is_guessable(password: str) -> bool:
-    short = REPEATED.sub(r"\1", KNOWN.sub("*", password.casefold()))
-    return bool(NUMBER.fullmatch(password)) or 1 + sum(pair not in NEXT for pair in pairwise(short)) < FEWEST
+    reduced = REPETITION_PATTERN.sub(r"\1", COMMON_WORD_PATTERN.sub("*", password.casefold()))
+    return (
+        bool(NUMBER_ONLY_PATTERN.fullmatch(password))
+        or 1 + sum(pair not in ADJACENT_PAIRS for pair in pairwise(reduced)) < MIN_INDEPENDENT_PARTS
+    )
 
 
-def must_not_be_guessable(password: str, field: str = "/password") -> None:
+def reject_guessable_password(password: str, field: str = "/password") -> None:
     """Raises PasswordGuessable."""
     if is_guessable(password):
-        raise PasswordGuessable().about(field)
+        raise PasswordGuessable().for_field(field)

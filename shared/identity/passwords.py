@@ -16,7 +16,7 @@ from argon2.exceptions import InvalidHashError, VerificationError
 _HASHER = PasswordHasher(time_cost=1, memory_cost=47_104, parallelism=1)
 _THREADS = ThreadPoolExecutor(max_workers=2, thread_name_prefix="argon2")
 # The hash of a random password that nobody kept, so that an unknown account costs as long as a wrong password.
-_NOBODY = "$argon2id$v=19$m=47104,t=1,p=1$J+lVc8f8vtZ9rJIACyuDfQ$ITF0+FG14iTVV4s9gwoaaRwQiZsA1snl2IE3gB1Y7DM"
+_DUMMY_HASH = "$argon2id$v=19$m=47104,t=1,p=1$J+lVc8f8vtZ9rJIACyuDfQ$ITF0+FG14iTVV4s9gwoaaRwQiZsA1snl2IE3gB1Y7DM"
 
 
 async def hash_password(password: str) -> str:
@@ -26,7 +26,7 @@ async def hash_password(password: str) -> str:
 
 async def verify_password(hashed: str | None, password: str) -> bool:
     """Whether the password is the hashed one; None (no such account) is never, and takes as long."""
-    matches = await asyncio.get_running_loop().run_in_executor(_THREADS, _matches, hashed or _NOBODY, password)
+    matches = await asyncio.get_running_loop().run_in_executor(_THREADS, _matches, hashed or _DUMMY_HASH, password)
     return matches and hashed is not None
 
 

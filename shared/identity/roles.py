@@ -31,7 +31,7 @@ class Role(StrEnum):
     SYSTEM = "system"
 
 
-OFFICIALS = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
+OFFICIAL_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
 """Whoever acts in a case for its provider; the procedure's step says which of them."""
 
 

@@ -24,35 +24,39 @@ from shared.texts.languages import Language
 _ALGORITHM = "EdDSA"
 _ISSUER = "reglament"
 # The moment of issue isn't checked: the clocks of two machines differ by more than nothing. That of expiry is, each time.
-_CHECKS: Options = {"require": ["iss", "sub", "exp", "lang", "grants"], "verify_iat": False, "verify_exp": False}
+_DECODE_OPTIONS: Options = {
+    "require": ["iss", "sub", "exp", "lang", "grants"],
+    "verify_iat": False,
+    "verify_exp": False,
+}
 
 
-REFUSED = {"WWW-Authenticate": 'Bearer error="invalid_token"'}
+INVALID_TOKEN_HEADERS = {"WWW-Authenticate": 'Bearer error="invalid_token"'}
 """RFC 6750, 3.1."""
 
 
 class TokenExpired(Unauthenticated):
     """The token's time is over; log in again."""
 
-    headers = REFUSED
+    headers = INVALID_TOKEN_HEADERS
 
 
 class TokenInvalid(Unauthenticated):
     """This is no token of this installation."""
 
-    headers = REFUSED
+    headers = INVALID_TOKEN_HEADERS
 
 
 class NotYourProvider(Forbidden):
     """The caller doesn't hold this role for the provider of the case."""
 
-    takes = ("role",)
+    param_names = ("role",)
 
 
 class NotYourBody(Forbidden):
     """The caller doesn't hold this role in the body that the case is before."""
 
-    takes = ("role",)
+    param_names = ("role",)
 
 
 class Caller(BaseModel):
@@ -68,25 +72,25 @@ class Caller(BaseModel):
     session: UUID | None = None
     holder: str | None = None
 
-    def holds(self, role: Role, provider: str | None = None, body: UUID | None = None) -> bool:
+    def has_role(self, role: Role, provider: str | None = None, body: UUID | None = None) -> bool:
         """Whether one grant gives this role, for this provider and in this body where they are named."""
         return any(
             grant.role == role and provider in (None, grant.provider) and body in (None, grant.body)
             for grant in self.grants
         )
 
-    def must(self, role: Role, *, provider: str) -> None:
+    def require_provider_role(self, role: Role, *, provider: str) -> None:
         """Refuses with NotYourProvider unless the caller holds the role for this provider."""
-        if not self.holds(role, provider=provider):
+        if not self.has_role(role, provider=provider):
             raise NotYourProvider(role=role)
 
-    def must_in(self, role: Role, *, body: UUID) -> None:
+    def require_body_role(self, role: Role, *, body: UUID) -> None:
         """Refuses with NotYourBody unless the caller holds the role in this body."""
-        if not self.holds(role, body=body):
+        if not self.has_role(role, body=body):
             raise NotYourBody(role=role)
 
 
-def issue(
+def issue_token(
     key: Ed25519PrivateKey,
     *,
     account: UUID,
@@ -111,24 +115,24 @@ def issue(
     return jwt.encode(claims, key, algorithm=_ALGORITHM)
 
 
-def verify(public_key: Ed25519PublicKey, text: str) -> Caller:
+def verify_token(public_key: Ed25519PublicKey, token: str) -> Caller:
     """The caller that a token names; raises TokenExpired, or TokenInvalid for anything else that is wrong with it."""
-    caller = _signed(public_key.public_bytes_raw(), text)
+    caller = _decode_signed_token(public_key.public_bytes_raw(), token)
     if caller.expires_at <= datetime.now(UTC):
         raise TokenExpired
     return caller
 
 
 @lru_cache(maxsize=10_000)
-def _signed(public_key: bytes, text: str) -> Caller:
+def _decode_signed_token(public_key: bytes, token: str) -> Caller:
     """Whom the owner of the key signed this for, until whenever: the same for the same text, so it is checked once."""
     try:
         claims = jwt.decode(
-            text,
+            token,
             Ed25519PublicKey.from_public_bytes(public_key),
             algorithms=[_ALGORITHM],
             issuer=_ISSUER,
-            options=_CHECKS,
+            options=_DECODE_OPTIONS,
         )
         return Caller.model_validate(
             {

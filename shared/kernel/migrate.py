@@ -11,21 +11,21 @@ from pathlib import Path
 
 import asyncpg
 
-from shared.kernel.pool import DbConnection
-from shared.kernel.sessions import UNHURRIED
-from shared.kernel.sorting import sort_by_code_point
+from shared.kernel.postgres.collation import enforce_code_point_collation
+from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
+from shared.kernel.postgres.pool import DbConnection
 
-KERNEL = Path(__file__).parent / "migrations"
-LOCK = "select pg_try_advisory_lock(7162001)"
-TABLE = (
+KERNEL_MIGRATIONS_DIR = Path(__file__).parent / "migrations"
+TRY_LOCK_SQL = "select pg_try_advisory_lock(7162001)"
+CREATE_MIGRATIONS_TABLE_SQL = (
     "create table if not exists migrations("
     "name text primary key, digest text not null, at timestamptz not null default now())"
 )
-DONE = "select name, digest from migrations"
-ROLE = re.compile(r"(?<!:):service\b")
-NOTE = "insert into migrations(name, digest) values($1, $2)"
-SINGLY = "-- statement by statement\n"
-BUILD_ANEW = "delete from views"
+SELECT_APPLIED_SQL = "select name, digest from migrations"
+ROLE_PLACEHOLDER_PATTERN = re.compile(r"(?<!:):service\b")
+RECORD_MIGRATION_SQL = "insert into migrations(name, digest) values($1, $2)"
+NO_TRANSACTION_MARKER = "-- statement by statement\n"
+INVALIDATE_READ_MODELS_SQL = "delete from views"
 """Read models that were built, and perhaps missed something, while texts were sorted otherwise."""
 
 
@@ -37,38 +37,38 @@ async def migrate(dsn: str, service: str, *folders: Path) -> list[str]:
     """Apply what hasn't run yet, as the database's owner; returns the names applied. Two at once: one waits."""
     connection = await asyncpg.connect(dsn)
     try:
-        await connection.execute(UNHURRIED)
-        while not await connection.fetchval(LOCK):  # noqa: ASYNC110 - a waiting statement would hold up an index that is being made
+        await connection.execute(DISABLE_TIMEOUTS_SQL)
+        while not await connection.fetchval(TRY_LOCK_SQL):  # noqa: ASYNC110 - a waiting statement would hold up an index that is being made
             await asyncio.sleep(0.05)
-        await connection.execute(TABLE)
-        done = {r["name"]: r["digest"] for r in await connection.fetch(DONE)}
+        await connection.execute(CREATE_MIGRATIONS_TABLE_SQL)
+        applied_digests = {r["name"]: r["digest"] for r in await connection.fetch(SELECT_APPLIED_SQL)}
         applied = []
-        for name, text in _files(KERNEL, *folders):
-            digest = hashlib.sha256(text.encode()).hexdigest()
-            if done.get(name, digest) != digest:
+        for name, sql in _read_migrations(KERNEL_MIGRATIONS_DIR, *folders):
+            digest = hashlib.sha256(sql.encode()).hexdigest()
+            if applied_digests.get(name, digest) != digest:
                 raise MigrationChanged(name)
-            if name not in done:
-                await _apply(connection, ROLE.sub(f'"{service}"', text), name, digest)
+            if name not in applied_digests:
+                await _apply_migration(connection, ROLE_PLACEHOLDER_PATTERN.sub(f'"{service}"', sql), name, digest)
                 applied.append(name)
         async with connection.transaction():
-            if await sort_by_code_point(connection, "public"):
-                await connection.execute(BUILD_ANEW)
+            if await enforce_code_point_collation(connection, "public"):
+                await connection.execute(INVALIDATE_READ_MODELS_SQL)
         return applied
     finally:
         await connection.close()
 
 
-async def _apply(connection: DbConnection, text: str, name: str, digest: str) -> None:
-    if text.startswith(SINGLY):
-        for statement in filter(str.strip, text.removeprefix(SINGLY).split(";\n")):
+async def _apply_migration(connection: DbConnection, sql: str, name: str, digest: str) -> None:
+    if sql.startswith(NO_TRANSACTION_MARKER):
+        for statement in filter(str.strip, sql.removeprefix(NO_TRANSACTION_MARKER).split(";\n")):
             await connection.execute(statement)
-        await connection.execute(NOTE, name, digest)
+        await connection.execute(RECORD_MIGRATION_SQL, name, digest)
         return
     async with connection.transaction():
-        await connection.execute(text)
-        await connection.execute(NOTE, name, digest)
+        await connection.execute(sql)
+        await connection.execute(RECORD_MIGRATION_SQL, name, digest)
 
 
-def _files(*folders: Path) -> list[tuple[str, str]]:
+def _read_migrations(*folders: Path) -> list[tuple[str, str]]:
     files = [p for folder in folders for p in sorted(folder.glob("*.sql"))]
     return [(f"{p.parent.parent.name}/{p.name}", p.read_text()) for p in files]

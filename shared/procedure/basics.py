@@ -8,31 +8,31 @@ from typing import Annotated, Any, Literal, Self
 
 from pydantic import BaseModel, ConfigDict, GetJsonSchemaHandler, StringConstraints, model_validator
 
-from shared.texts.sentences import say
+from shared.texts.sentences import translate
 
-DAY_OF_A_YEAR = r"^(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$"
-CODE = r"^[a-z0-9]+(-[a-z0-9]+)*$"
-PARAGRAPH = r"^(annex \d+ )?§\d+(-\d+)?(\.\d+)*$"
-Code = Annotated[str, StringConstraints(pattern=CODE, max_length=64)]
-Paragraph = Annotated[str, StringConstraints(pattern=PARAGRAPH)]
+MONTH_DAY_PATTERN = r"^(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$"
+CODE_PATTERN = r"^[a-z0-9]+(-[a-z0-9]+)*$"
+PARAGRAPH_PATTERN = r"^(annex \d+ )?§\d+(-\d+)?(\.\d+)*$"
+Code = Annotated[str, StringConstraints(pattern=CODE_PATTERN, max_length=64)]
+Paragraph = Annotated[str, StringConstraints(pattern=PARAGRAPH_PATTERN)]
 
-WRITTEN = r"^[a-z0-9]+(-[a-z0-9]+)*(\.[a-z0-9]+(-[a-z0-9]+)*)?$"
+STEP_OUTCOME_PATTERN = r"^[a-z0-9]+(-[a-z0-9]+)*(\.[a-z0-9]+(-[a-z0-9]+)*)?$"
 """A code, and after a point how it ended."""
 
 
-class Data(BaseModel):
+class RegulationModel(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
-Said = Annotated[str, StringConstraints(min_length=1)]
+NonEmptyText = Annotated[str, StringConstraints(min_length=1)]
 
 
-class Names(Data):
+class Names(RegulationModel):
     """The same name in the three languages; kk is official."""
 
-    kk: Said
-    ru: Said
-    en: Said
+    kk: NonEmptyText
+    ru: NonEmptyText
+    en: NonEmptyText
 
     @cached_property
     def by_language(self) -> dict[str, str]:
@@ -40,20 +40,20 @@ class Names(Data):
         return self.model_dump()
 
 
-class Sourced(Data):
+class Sourced(RegulationModel):
     """Something the text says at a paragraph, or that no text says and is assumed."""
 
     paragraph: Paragraph | None = None
     assumed: bool = False
 
     @model_validator(mode="after")
-    def has_its_source(self) -> Self:
+    def check_has_source(self) -> Self:
         if self.paragraph is None and not self.assumed:
-            raise ValueError(say("name the paragraph, or mark it assumed: true"))
+            raise ValueError(translate("name the paragraph, or mark it assumed: true"))
         return self
 
 
-class After(Data):
+class After(RegulationModel):
     """A step that must be complete, with any outcome or a certain one; written `check` or `check.admitted`."""
 
     step: Code
@@ -69,13 +69,13 @@ class After(Data):
 
     @classmethod
     def __get_pydantic_json_schema__(cls, core: Any, handler: GetJsonSchemaHandler) -> dict[str, Any]:
-        return {"type": "string", "pattern": WRITTEN, "description": cls.__doc__ or ""}
+        return {"type": "string", "pattern": STEP_OUTCOME_PATTERN, "description": cls.__doc__ or ""}
 
     def __str__(self) -> str:
         return f"{self.step}.{self.outcome}" if self.outcome else self.step
 
 
-class Moment(Data):
+class Moment(RegulationModel):
     """What a term runs from: a moment that a fact states (receipt, call-close, the day of a list), the last of all that the
     action waits for (ready), the first completion of a step (the previous action), or the latest one (last sitting, approval).
     Exactly one."""
@@ -85,7 +85,7 @@ class Moment(Data):
     latest: Code | None = None
 
     @model_validator(mode="after")
-    def exactly_one(self) -> Self:
+    def check_exactly_one_field(self) -> Self:
         if len([v for v in (self.moment, self.first, self.latest) if v]) != 1:
-            raise ValueError(say("give exactly one of moment, first, latest"))
+            raise ValueError(translate("give exactly one of moment, first, latest"))
         return self

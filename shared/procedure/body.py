@@ -5,10 +5,10 @@ from typing import Any, Literal
 
 from pydantic import Field, model_validator
 
-from shared.procedure.basics import Data, Names, Sourced
+from shared.procedure.basics import Names, RegulationModel, Sourced
 
 
-class Quorum(Data):
+class Quorum(RegulationModel):
     """A sitting has a quorum when those present are more than this share of the members of that day."""
 
     more_than: Decimal = Field(ge=0, lt=1)
@@ -32,15 +32,19 @@ class Signers(Sourced):
 
     @model_validator(mode="before")
     @classmethod
-    def from_the_reading_in_use(cls, value: Any) -> Any:
+    def convert_legacy_readings(cls, value: Any) -> Any:
         """Editions published earlier say it as two readings, one of them in use."""
         if not (isinstance(value, dict) and "in_use" in value):
             return value
-        said = next(r for r in value["readings"] if r["value"] == value["in_use"])
-        return {"who": said["value"], "paragraph": said.get("paragraph"), "assumed": said.get("assumed", False)}
+        reading = next(r for r in value["readings"] if r["value"] == value["in_use"])
+        return {
+            "who": reading["value"],
+            "paragraph": reading.get("paragraph"),
+            "assumed": reading.get("assumed", False),
+        }
 
 
-class Body(Data):
+class Body(RegulationModel):
     """The body that decides: its kind, names, rules, and who signs its protocol.
 
     `secretary_signs`: where the secretary signs it too. Where no step approves it, all sign and nobody approves.

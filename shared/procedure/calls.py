@@ -6,11 +6,11 @@ from zoneinfo import ZoneInfo
 
 from pydantic import field_validator, model_validator
 
-from shared.procedure.basics import Code, Data, Sourced
-from shared.texts.sentences import say
+from shared.procedure.basics import Code, RegulationModel, Sourced
+from shared.texts.sentences import translate
 
 
-class Call(Data):
+class Call(RegulationModel):
     """One call, from its opening until just before its close; local time of the act's zone, without an offset."""
 
     code: Code
@@ -19,15 +19,15 @@ class Call(Data):
 
     @field_validator("opens", "closes")
     @classmethod
-    def is_local(cls, value: datetime) -> datetime:
+    def check_is_local_time(cls, value: datetime) -> datetime:
         if value.tzinfo is not None:
-            raise ValueError(say("write the local time of the act's zone, without an offset"))
+            raise ValueError(translate("write the local time of the act's zone, without an offset"))
         return value
 
     @model_validator(mode="after")
-    def closes_after_it_opens(self) -> Self:
+    def check_closes_after_opening(self) -> Self:
         if self.closes <= self.opens:
-            raise ValueError(say("a call must close after it opens"))
+            raise ValueError(translate("a call must close after it opens"))
         return self
 
 
@@ -37,31 +37,31 @@ class Calls(Sourced):
     announced: tuple[Call, ...]
 
     @model_validator(mode="after")
-    def come_one_after_another(self) -> Self:
+    def check_ordered_without_overlap(self) -> Self:
         if any(
             later.opens < earlier.closes for earlier, later in zip(self.announced, self.announced[1:], strict=False)
         ):
-            raise ValueError(say("calls must be in chronological order and must not overlap"))
+            raise ValueError(translate("calls must be in chronological order and must not overlap"))
         return self
 
-    def at(self, moment: datetime, zone: str) -> Call | None:
+    def find_open(self, moment: datetime, zone: str) -> Call | None:
         """The call that is open at this instant."""
-        return self.open_at(_local(moment, zone))
+        return self.find_open_at_local_time(_to_local_time(moment, zone))
 
-    def open_at(self, local: datetime) -> Call | None:
+    def find_open_at_local_time(self, local: datetime) -> Call | None:
         """The call that is open at this local time of the act's zone."""
         return next((c for c in self.announced if c.opens <= local < c.closes), None)
 
-    def after(self, moment: datetime, zone: str) -> Call | None:
+    def find_next(self, moment: datetime, zone: str) -> Call | None:
         """The next call to open after this instant."""
-        local = _local(moment, zone)
+        local = _to_local_time(moment, zone)
         return next((c for c in self.announced if c.opens > local), None)
 
 
-def instant(local: datetime, zone: str) -> datetime:
+def local_time_to_instant(local: datetime, zone: str) -> datetime:
     """A call's opening or close as an instant."""
     return local.replace(tzinfo=ZoneInfo(zone))
 
 
-def _local(moment: datetime, zone: str) -> datetime:
+def _to_local_time(moment: datetime, zone: str) -> datetime:
     return moment.astimezone(ZoneInfo(zone)).replace(tzinfo=None)

@@ -4,8 +4,8 @@ from typing import Self
 
 from pydantic import Field, model_validator
 
-from shared.procedure.basics import Code, Data, Names, Sourced
-from shared.texts.sentences import say
+from shared.procedure.basics import Code, Names, RegulationModel, Sourced
+from shared.texts.sentences import translate
 
 
 class Reading(Sourced):
@@ -15,7 +15,7 @@ class Reading(Sourced):
     says: Names
 
 
-class Contradiction(Data):
+class Contradiction(RegulationModel):
     """Where the text contradicts itself: every reading, the one in use and why. `shows`: the findings of `reglament lint`
     that it explains, as `rule:subject` or, where numbers are compared, `rule:subject=numbers`; without any it is by reading
     alone."""
@@ -28,10 +28,10 @@ class Contradiction(Data):
     why: Names
 
     @model_validator(mode="after")
-    def reading_in_use_is_one_of_them(self) -> Self:
+    def check_reading_in_use_exists(self) -> Self:
         if self.in_use not in {r.value for r in self.readings}:
             raise ValueError(
-                say(
+                translate(
                     "{in_use} is none of the readings; name one of: {known}",
                     in_use=self.in_use,
                     known=[r.value for r in self.readings],

@@ -13,29 +13,29 @@ from typing import Annotated
 
 from pydantic import BeforeValidator, Field, TypeAdapter, ValidationError
 
-from shared.procedure.basics import Data, Names
+from shared.procedure.basics import Names, RegulationModel
 from shared.refusal import Refused
-from shared.texts import yaml_places
+from shared.texts import strict_yaml
 from shared.texts.languages import LANGUAGES
 
-OWN = Path(__file__).parents[1] / "regulations/figures.yaml"
+BUILT_IN_FIGURES_FILE = Path(__file__).parents[1] / "regulations/figures.yaml"
 TIYN = Decimal("0.01")
 
 
-def _in_each(said: object) -> object:
+def _expand_to_all_languages(value: object) -> object:
     """An operator may write it in one language."""
-    return dict.fromkeys(LANGUAGES, said) if isinstance(said, str) else said
+    return dict.fromkeys(LANGUAGES, value) if isinstance(value, str) else value
 
 
-class Figure(Data):
+class Figure(RegulationModel):
     """In tenge, with what says so."""
 
     tenge: Decimal = Field(gt=0, decimal_places=2)
-    source: Annotated[Names, BeforeValidator(_in_each)]
+    source: Annotated[Names, BeforeValidator(_expand_to_all_languages)]
     assumed: bool = False
 
 
-class Figures(Data):
+class FigureHistory(RegulationModel):
     """One figure as it was set, by the first day of each. `yearly`: none holds beyond its year. `elsewhere`: of one region's,
     which stands for it where another takes an act over."""
 
@@ -45,67 +45,70 @@ class Figures(Data):
     elsewhere: str | None = None
 
 
-Entered = Mapping[str, Mapping[date, Figure]]
+EnteredFigures = Mapping[str, Mapping[date, Figure]]
 """What the operator has entered for an act, by code and first day."""
 
 
 class MissingFigure(Refused):
     """Nobody has said yet how much that is at that time."""
 
-    waits = True
-    takes = ("figure", "day")
+    is_temporary = True
+    param_names = ("figure", "day")
 
 
 class InvalidFigures(ValueError):
     """The operator's file can't be read; says which and what is wrong."""
 
 
-def figure(code: str, day: date, entered: Entered | None = None) -> Figure:
+def get_figure(code: str, day: date, entered: EnteredFigures | None = None) -> Figure:
     """As it was on that day. Raises MissingFigure."""
-    if (known := figures().get(code)) is None:
+    if (history := load_figures().get(code)) is None:
         raise MissingFigure(figure=code, day=day)
-    said = {**known.since, **(entered or {}).get(code, {})}
-    since = max((first for first in said if first <= day), default=None)
-    if since is None or (known.yearly and since.year < day.year):
-        raise MissingFigure(figure=known.title, day=day)
-    return said[since]
+    values = {**history.since, **(entered or {}).get(code, {})}
+    since = max((first for first in values if first <= day), default=None)
+    if since is None or (history.yearly and since.year < day.year):
+        raise MissingFigure(figure=history.title, day=day)
+    return values[since]
 
 
-def title_of(code: str) -> Names:
+def figure_title(code: str) -> Names:
     """Its code, where the operator's file that had it is gone."""
-    return figures()[code].title if code in figures() else Names(kk=code, ru=code, en=code)
+    return load_figures()[code].title if code in load_figures() else Names(kk=code, ru=code, en=code)
 
 
-def source_of(code: str, said: str) -> Names:
+def translate_figure_source(code: str, english_source: str) -> Names:
     """What a fact keeps of a source, which is its English name, as people read it."""
-    known = figures()[code].since.values() if code in figures() else ()
-    return next((one.source for one in known if one.source.en == said), Names(kk=said, ru=said, en=said))
+    values = load_figures()[code].since.values() if code in load_figures() else ()
+    return next(
+        (value.source for value in values if value.source.en == english_source),
+        Names(kk=english_source, ru=english_source, en=english_source),
+    )
 
 
-def figures() -> dict[str, Figures]:
+def load_figures() -> dict[str, FigureHistory]:
     """All of them by code, with the operator's. Raises InvalidFigures."""
-    return _figures(os.environ.get("REGLAMENT_FIGURES", ""))
+    return _load_merged_figures(os.environ.get("REGLAMENT_FIGURES", ""))
 
 
 @cache
-def _figures(own: str) -> dict[str, Figures]:
-    found = _read(OWN)
-    for code, said in (_read(Path(own)) if own else {}).items():
-        known = found.get(code, said)
-        found[code] = known.model_copy(update={"title": said.title, "since": known.since | said.since})
-    return found
+def _load_merged_figures(operator_file: str) -> dict[str, FigureHistory]:
+    merged = _read_figures_file(BUILT_IN_FIGURES_FILE)
+    for code, override in (_read_figures_file(Path(operator_file)) if operator_file else {}).items():
+        base = merged.get(code, override)
+        merged[code] = base.model_copy(update={"title": override.title, "since": base.since | override.since})
+    return merged
 
 
-def _read(path: Path) -> dict[str, Figures]:
+def _read_figures_file(path: Path) -> dict[str, FigureHistory]:
     try:
-        return TypeAdapter(dict[str, Figures]).validate_python(yaml_places.read(path.read_text("utf-8")))
+        return TypeAdapter(dict[str, FigureHistory]).validate_python(strict_yaml.load_unique(path.read_text("utf-8")))
     except ValidationError as error:
-        wrong = "; ".join(f"{'.'.join(map(str, e['loc']))}: {e['msg']}" for e in error.errors())
-        raise InvalidFigures(f"{path}: {wrong}") from None
+        problems = "; ".join(f"{'.'.join(map(str, e['loc']))}: {e['msg']}" for e in error.errors())
+        raise InvalidFigures(f"{path}: {problems}") from None
     except (ValueError, OSError) as error:
         raise InvalidFigures(f"{path}: {error}") from None
 
 
-def to_the_tiyn(sum_: Decimal) -> Decimal:
+def round_to_tiyn(amount: Decimal) -> Decimal:
     """Half a tiyn counts as one."""
-    return sum_.quantize(TIYN, ROUND_HALF_UP)
+    return amount.quantize(TIYN, ROUND_HALF_UP)

@@ -5,11 +5,11 @@ A kind is implemented once, by one service; procedures only combine kinds.
 
 from dataclasses import dataclass
 
-from shared.identity.roles import OFFICIALS, Role
+from shared.identity.roles import OFFICIAL_ROLES, Role
 
 
 @dataclass(frozen=True, slots=True)
-class Kind:
+class StepKind:
     """A kind of step: the service that carries it, the roles that may do it, and the outcomes that its facts may have."""
 
     service: str
@@ -18,7 +18,7 @@ class Kind:
 
 
 NOTIFICATION = "notification"
-DECISIONS = ("granted", "refused")
+DECISION_OUTCOMES = ("granted", "refused")
 APPLICANT = "applicant"
 PARTY_ROLES: dict[str, Role] = {
     "provider": Role.HEAD,
@@ -28,40 +28,42 @@ PARTY_ROLES: dict[str, Role] = {
 }
 """In which role one signs a contract for each party."""
 
-SECRETARY = (Role.SECRETARY,)
+SECRETARY_ONLY = (Role.SECRETARY,)
 
-KINDS: dict[str, Kind] = {
-    "register": Kind("intake", OFFICIALS),
-    "assign": Kind("intake", OFFICIALS),
-    "check": Kind("intake", OFFICIALS, ("admitted", "refused")),
-    "send": Kind("intake", OFFICIALS),
-    "bring": Kind("intake", (Role.APPLICANT,), ("done", "missed")),
-    "examine": Kind("expertise", (Role.INSTITUTE_EXPERT,)),
-    "pass-on": Kind("expertise", OFFICIALS),
-    "inquire": Kind("expertise", OFFICIALS, ("complete", "asked")),
-    "report": Kind("expertise", OFFICIALS, ("positive", "negative")),
-    "compute-income": Kind("expertise", OFFICIALS, ("positive", "negative")),
-    "convene": Kind("commission", OFFICIALS),
-    "sit": Kind("commission", SECRETARY),
-    "decide": Kind("commission", SECRETARY, DECISIONS),
-    "draw-protocol": Kind("commission", SECRETARY, DECISIONS),
-    "sign-protocol": Kind("commission", (Role.MEMBER,), ("done", "signed", "not-signed")),
-    "approve-protocol": Kind("commission", (Role.CHAIR,), DECISIONS),
-    "determine": Kind("commission", OFFICIALS, DECISIONS),
-    "pay": Kind("commission", OFFICIALS),
-    "prepare-result": Kind("commission", OFFICIALS, DECISIONS),
-    "sign-result": Kind("commission", OFFICIALS, DECISIONS),
-    "register-result": Kind("commission", OFFICIALS, DECISIONS),
-    "issue": Kind("commission", OFFICIALS, DECISIONS),
-    "sign-contract": Kind("commission", (Role.HEAD,)),
-    "notify": Kind(NOTIFICATION, (*OFFICIALS, Role.SYSTEM), ("admitted", *DECISIONS)),
+STEP_KINDS: dict[str, StepKind] = {
+    "register": StepKind("intake", OFFICIAL_ROLES),
+    "assign": StepKind("intake", OFFICIAL_ROLES),
+    "check": StepKind("intake", OFFICIAL_ROLES, ("admitted", "refused")),
+    "send": StepKind("intake", OFFICIAL_ROLES),
+    "bring": StepKind("intake", (Role.APPLICANT,), ("done", "missed")),
+    "examine": StepKind("expertise", (Role.INSTITUTE_EXPERT,)),
+    "pass-on": StepKind("expertise", OFFICIAL_ROLES),
+    "inquire": StepKind("expertise", OFFICIAL_ROLES, ("complete", "asked")),
+    "report": StepKind("expertise", OFFICIAL_ROLES, ("positive", "negative")),
+    "compute-income": StepKind("expertise", OFFICIAL_ROLES, ("positive", "negative")),
+    "convene": StepKind("commission", OFFICIAL_ROLES),
+    "sit": StepKind("commission", SECRETARY_ONLY),
+    "decide": StepKind("commission", SECRETARY_ONLY, DECISION_OUTCOMES),
+    "draw-protocol": StepKind("commission", SECRETARY_ONLY, DECISION_OUTCOMES),
+    "sign-protocol": StepKind("commission", (Role.MEMBER,), ("done", "signed", "not-signed")),
+    "approve-protocol": StepKind("commission", (Role.CHAIR,), DECISION_OUTCOMES),
+    "determine": StepKind("commission", OFFICIAL_ROLES, DECISION_OUTCOMES),
+    "pay": StepKind("commission", OFFICIAL_ROLES),
+    "prepare-result": StepKind("commission", OFFICIAL_ROLES, DECISION_OUTCOMES),
+    "sign-result": StepKind("commission", OFFICIAL_ROLES, DECISION_OUTCOMES),
+    "register-result": StepKind("commission", OFFICIAL_ROLES, DECISION_OUTCOMES),
+    "issue": StepKind("commission", OFFICIAL_ROLES, DECISION_OUTCOMES),
+    "sign-contract": StepKind("commission", (Role.HEAD,)),
+    "notify": StepKind(NOTIFICATION, (*OFFICIAL_ROLES, Role.SYSTEM), ("admitted", *DECISION_OUTCOMES)),
 }
 
-PARTICIPANTS = tuple(dict.fromkeys((*(role for kind in KINDS.values() for role in kind.roles), *PARTY_ROLES.values())))
+PARTICIPANT_ROLES = tuple(
+    dict.fromkeys((*(role for kind in STEP_KINDS.values() for role in kind.roles), *PARTY_ROLES.values()))
+)
 """Every role that somebody has in a procedure."""
 
 
 def custodian_of(kind: str) -> str | None:
     """The service that has custody while a step of this kind is next; notification never has it."""
-    service = KINDS[kind].service
+    service = STEP_KINDS[kind].service
     return None if service == NOTIFICATION else service

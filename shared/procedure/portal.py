@@ -4,13 +4,13 @@ from typing import Any, Literal, Self
 
 from pydantic import GetJsonSchemaHandler, model_validator
 
-from shared.procedure.basics import WRITTEN, Code, Data, Names, Paragraph
-from shared.texts.sentences import say
+from shared.procedure.basics import STEP_OUTCOME_PATTERN, Code, Names, Paragraph, RegulationModel
+from shared.texts.sentences import translate
 
-Where = Literal["applicant", "portal", "payment-gateway", "state-database", "gateway", "provider"]
+PortalSystem = Literal["applicant", "portal", "payment-gateway", "state-database", "gateway", "provider"]
 
 
-class Way(Data):
+class Way(RegulationModel):
     """Where a step is reached from; from a condition by its answer; written `p1`, `c1.yes` or `c1.no`."""
 
     step: Code
@@ -26,13 +26,13 @@ class Way(Data):
 
     @classmethod
     def __get_pydantic_json_schema__(cls, core: Any, handler: GetJsonSchemaHandler) -> dict[str, Any]:
-        return {"type": "string", "pattern": WRITTEN, "description": cls.__doc__ or ""}
+        return {"type": "string", "pattern": STEP_OUTCOME_PATTERN, "description": cls.__doc__ or ""}
 
     def __str__(self) -> str:
         return f"{self.step}.{self.answer}" if self.answer else self.step
 
 
-class PortalStep(Data):
+class PortalStep(RegulationModel):
     """One step on the portal; its code follows the text's number (P1: `p1`, C1: `c1`). `ends`: nothing comes after it.
 
     `optional`: only for those who need it (opening an account).
@@ -41,14 +41,14 @@ class PortalStep(Data):
     code: Code
     paragraph: Paragraph
     kind: Literal["process", "condition"] = "process"
-    where: Where
+    where: PortalSystem
     title: Names
     after: tuple[Way, ...] = ()
     optional: bool = False
     ends: Literal["refusal", "result"] | None = None
 
     @model_validator(mode="after")
-    def a_condition_does_not_end(self) -> Self:
+    def check_condition_is_not_final(self) -> Self:
         if self.kind == "condition" and self.ends:
-            raise ValueError(say("a condition needs answers and cannot end the path"))
+            raise ValueError(translate("a condition needs answers and cannot end the path"))
         return self

@@ -6,32 +6,32 @@ from typing import Any
 from pydantic import BaseModel
 
 from shared.procedure.basics import After
-from shared.texts.sentences import say
-from shared.texts.yaml_places import Loc
+from shared.texts.sentences import translate
+from shared.texts.strict_yaml import KeyPath
 
 
-def astray(said: BaseModel, steps: Mapping[str, tuple[str, ...]]) -> Iterator[tuple[Loc, str]]:
+def find_broken_references(model: BaseModel, steps: Mapping[str, tuple[str, ...]]) -> Iterator[tuple[KeyPath, str]]:
     """Each name of a step that there isn't, or of an outcome that it never has, with its place; `steps`: how each that there is
     can end, by code."""
-    for loc, value in _places(said, ()):
+    for loc, value in _walk_values(model, ()):
         if isinstance(value, After) and value.step in steps:
             outcomes = steps[value.step]
             if value.outcome and value.outcome not in outcomes:
-                what = "{written}: a step of this kind never ends {outcome}; write one of: {known}"
-                yield loc, say(what, written=str(value), outcome=value.outcome, known=outcomes)
+                message = "{written}: a step of this kind never ends {outcome}; write one of: {known}"
+                yield loc, translate(message, written=str(value), outcome=value.outcome, known=outcomes)
         elif isinstance(value, After):
-            what = "{written}: there is no step {step}; available: {known}"
-            yield loc, say(what, written=str(value), step=value.step, known=steps)
+            message = "{written}: there is no step {step}; available: {known}"
+            yield loc, translate(message, written=str(value), step=value.step, known=steps)
         elif value and loc[-1:] in (("first",), ("latest",), ("parts_from",)) and value not in steps:
-            yield loc, say("there is no step {step}; available: {known}", step=value, known=steps)
+            yield loc, translate("there is no step {step}; available: {known}", step=value, known=steps)
 
 
-def _places(value: Any, loc: tuple[str | int, ...]) -> Iterator[tuple[tuple[str | int, ...], Any]]:
+def _walk_values(value: Any, loc: tuple[str | int, ...]) -> Iterator[tuple[tuple[str | int, ...], Any]]:
     """Everything within, by its keys as they are written."""
     yield loc, value
     if isinstance(value, BaseModel) and not isinstance(value, After):
         for name, field in type(value).model_fields.items():
-            yield from _places(getattr(value, name), (*loc, field.alias or name))
+            yield from _walk_values(getattr(value, name), (*loc, field.alias or name))
     elif isinstance(value, tuple):
         for i, item in enumerate(value):
-            yield from _places(item, (*loc, i))
+            yield from _walk_values(item, (*loc, i))

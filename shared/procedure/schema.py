@@ -5,17 +5,19 @@ from pathlib import Path
 from typing import Any
 
 from shared.procedure.act import Act
-from shared.procedure.editions import ACTS
+from shared.procedure.editions import BUILT_IN_ACTS_DIR
 from shared.procedure.format import Procedure
 
 DIALECT = "https://json-schema.org/draft/2020-12/schema"
 
 
-def schemas() -> dict[Path, str]:
+def render_schema_files() -> dict[Path, str]:
     """Each published file with the text that it has to have."""
     return {
-        ACTS / "act.schema.json": _text(Act.model_json_schema(mode="validation")),
-        ACTS / "procedure.schema.json": _text(_with_optional_codes(Procedure.model_json_schema(mode="validation"))),
+        BUILT_IN_ACTS_DIR / "act.schema.json": _dump_schema(Act.model_json_schema(mode="validation")),
+        BUILT_IN_ACTS_DIR / "procedure.schema.json": _dump_schema(
+            _with_optional_codes(Procedure.model_json_schema(mode="validation"))
+        ),
     }
 
 
@@ -25,5 +27,5 @@ def _with_optional_codes(schema: dict[str, Any]) -> dict[str, Any]:
     return schema
 
 
-def _text(schema: dict[str, Any]) -> str:
+def _dump_schema(schema: dict[str, Any]) -> str:
     return json.dumps({"$schema": DIALECT, **schema}, ensure_ascii=False, indent=2) + "\n"

@@ -9,24 +9,31 @@ from xml.parsers.expat import ExpatError, ParserCreate
 from zipfile import ZipFile, ZipInfo
 
 from shared.tables.refusals import BrokenTable, NoTable, StrictWorkbook, Unimportable, UnsafeWorkbook
-from shared.tables.sheets import MOST_PROBLEMS, MOST_ROWS
+from shared.tables.sheets import MAX_PROBLEMS, MAX_ROWS
 
 MEGABYTE = 1_000_000
-MOST_UNPACKED, MOST_IN_MEMORY, MOST_PARTS = 600 * MEGABYTE, 80 * MEGABYTE, 500
-"""All parts together; each part that isn't a sheet, since those are read into memory; how many parts."""
-MOST_TAGS = 100_000
+# All parts together; each part that isn't a sheet, since those are read into memory; how many parts.
+MAX_UNPACKED_BYTES = 600 * MEGABYTE
+MAX_IN_MEMORY_PART_BYTES = 80 * MEGABYTE
+MAX_PARTS = 500
+MAX_TAGS_PER_TREE = 100_000
 """In a part that is read as a tree, such as styles: ten times what a workbook with thousands of formats has."""
-LONGEST_TAG = 1 << 20
+MAX_TAG_BYTES = 1 << 20
 """Bytes of a tag or comment. A parser that is given a part piece by piece begins a longer one anew with each piece."""
-_SHEET = re.compile(r"xl/worksheets/[^/]+\.xml")
-_STRICT = b"http://purl.oclc.org/ooxml/spreadsheetml/main"
-_CHUNK, _OVERLAP = 1 << 20, 200
-_ROW = re.compile(rb"<(?:\w{1,20}:)?row[ >/]")
-_MERGED = re.compile(rb"<(?:\w{1,20}:)?mergeCell [^<>]{0,150}?ref=\"([A-Z]{1,3}[0-9]{1,7}(?::[A-Z]{1,3}[0-9]{1,7})?)\"")
-_HIDDEN = re.compile(rb"<(?:\w{1,20}:)?row(?=[^<>]{0,170}? hidden=\"(?:1|true)\")[^<>]{0,170}? r=\"([0-9]{1,7})\"")
+_SHEET_PATH_PATTERN = re.compile(r"xl/worksheets/[^/]+\.xml")
+_STRICT_OOXML_NAMESPACE = b"http://purl.oclc.org/ooxml/spreadsheetml/main"
+_CHUNK_BYTES = 1 << 20
+_OVERLAP_BYTES = 200
+_ROW_TAG_PATTERN = re.compile(rb"<(?:\w{1,20}:)?row[ >/]")
+_MERGED_RANGE_PATTERN = re.compile(
+    rb"<(?:\w{1,20}:)?mergeCell [^<>]{0,150}?ref=\"([A-Z]{1,3}[0-9]{1,7}(?::[A-Z]{1,3}[0-9]{1,7})?)\""
+)
+_HIDDEN_ROW_PATTERN = re.compile(
+    rb"<(?:\w{1,20}:)?row(?=[^<>]{0,170}? hidden=\"(?:1|true)\")[^<>]{0,170}? r=\"([0-9]{1,7})\""
+)
 
 
-class SheetContent(NamedTuple):
+class SheetLayout(NamedTuple):
     """What a sheet's text holds: how many rows, and which ranges are merged, MOST_PROBLEMS at most. `hidden`: the
     numbers of rows that are, by hand or by a filter."""
 
@@ -36,88 +43,92 @@ class SheetContent(NamedTuple):
 
 
 @contextmanager
-def from_anywhere() -> Iterator[None]:
+def untrusted_file_errors() -> Iterator[None]:
     """Within it a file is read that may be broken in any way: whatever stumbles over it, the file is told to be so."""
     try:
         yield
     except (Unimportable, MemoryError):
         raise
-    except Exception as broken:
-        raise BrokenTable from broken
+    except Exception as error:
+        raise BrokenTable from error
 
 
-def weigh(file: Path) -> None:
+def validate_workbook_archive(file: Path) -> None:
     """Refuse an archive that is no workbook, or unpacks to too much.
 
     Raises NoTable, UnsafeWorkbook, StrictWorkbook, BrokenTable.
     """
-    with from_anywhere(), ZipFile(file) as archive:
+    with untrusted_file_errors(), ZipFile(file) as archive:
         parts = archive.infolist()
         if "xl/workbook.xml" not in archive.namelist():
             raise NoTable
-        if _too_heavy(parts):
-            raise _unsafe()
-        if _STRICT in archive.open("xl/workbook.xml").read(_CHUNK):
+        if _exceeds_size_limits(parts):
+            raise _unsafe_workbook_error()
+        if _STRICT_OOXML_NAMESPACE in archive.open("xl/workbook.xml").read(_CHUNK_BYTES):
             raise StrictWorkbook
         for part in parts:
-            _look_through(archive, part)
+            _reject_unsafe_xml(archive, part)
 
 
-def survey(file: Path, part: str) -> SheetContent:
+def scan_sheet_layout(file: Path, part: str) -> SheetLayout:
     """Count a sheet's rows and find its merged ranges without reading its cells. Raises BrokenTable."""
     rows, merged, hidden = 0, set[str](), set[int]()
-    with from_anywhere():
-        for text in _chunks(file, part):
-            rows += len(_ROW.findall(text[:-_OVERLAP]))
-            if len(merged) < MOST_PROBLEMS:
-                merged |= {found.decode() for found in _MERGED.findall(text)}
-            if len(hidden) < MOST_ROWS and b" hidden=" in text:
-                hidden.update(map(int, _HIDDEN.findall(text)))
-    return SheetContent(rows, tuple(sorted(merged)[:MOST_PROBLEMS]), frozenset(hidden))
+    with untrusted_file_errors():
+        for text in _iter_overlapping_chunks(file, part):
+            rows += len(_ROW_TAG_PATTERN.findall(text[:-_OVERLAP_BYTES]))
+            if len(merged) < MAX_PROBLEMS:
+                merged |= {cell_range.decode() for cell_range in _MERGED_RANGE_PATTERN.findall(text)}
+            if len(hidden) < MAX_ROWS and b" hidden=" in text:
+                hidden.update(map(int, _HIDDEN_ROW_PATTERN.findall(text)))
+    return SheetLayout(rows, tuple(sorted(merged)[:MAX_PROBLEMS]), frozenset(hidden))
 
 
-def _too_heavy(parts: list[ZipInfo]) -> bool:
+def _exceeds_size_limits(parts: list[ZipInfo]) -> bool:
     """By the sizes that the archive states; no more than those is ever unpacked."""
-    others = [part.file_size for part in parts if not _SHEET.fullmatch(part.filename)]
+    others = [part.file_size for part in parts if not _SHEET_PATH_PATTERN.fullmatch(part.filename)]
     return (
-        len(parts) > MOST_PARTS
-        or sum(p.file_size for p in parts) > MOST_UNPACKED
-        or max(others, default=0) > MOST_IN_MEMORY
+        len(parts) > MAX_PARTS
+        or sum(p.file_size for p in parts) > MAX_UNPACKED_BYTES
+        or max(others, default=0) > MAX_IN_MEMORY_PART_BYTES
     )
 
 
-def _look_through(archive: ZipFile, part: ZipInfo) -> None:
+def _reject_unsafe_xml(archive: ZipFile, part: ZipInfo) -> None:
     """Refuse what would take a parser without end, and a document type: it may define entities, which grow without end,
     and no workbook has one. A parser as the one that reads workbooks is asked, so that nothing hides it."""
     parser = ParserCreate()
-    parser.StartDoctypeDeclHandler = _refuse
-    most_tags = MOST_TAGS if _is_tree(part.filename) else part.file_size
-    fed = tags = 0
-    with archive.open(part) as opened, suppress(ExpatError):  # a picture isn't XML
-        while text := opened.read(_CHUNK):
+    parser.StartDoctypeDeclHandler = _reject_doctype
+    max_tags = MAX_TAGS_PER_TREE if _is_parsed_as_tree(part.filename) else part.file_size
+    bytes_fed = tags = 0
+    with archive.open(part) as stream, suppress(ExpatError):  # a picture isn't XML
+        while text := stream.read(_CHUNK_BYTES):
             parser.Parse(text)
-            fed, tags = fed + len(text), tags + text.count(b"<")
-            if tags > most_tags or fed - parser.CurrentByteIndex >= LONGEST_TAG:
-                raise _unsafe()
+            bytes_fed, tags = bytes_fed + len(text), tags + text.count(b"<")
+            if tags > max_tags or bytes_fed - parser.CurrentByteIndex >= MAX_TAG_BYTES:
+                raise _unsafe_workbook_error()
 
 
-def _is_tree(name: str) -> bool:
-    return name.endswith((".xml", ".rels")) and not _SHEET.fullmatch(name) and name.casefold() != "xl/sharedstrings.xml"
+def _is_parsed_as_tree(name: str) -> bool:
+    return (
+        name.endswith((".xml", ".rels"))
+        and not _SHEET_PATH_PATTERN.fullmatch(name)
+        and name.casefold() != "xl/sharedstrings.xml"
+    )
 
 
-def _refuse(*_doctype: object) -> None:
-    raise _unsafe()
+def _reject_doctype(*_doctype: object) -> None:
+    raise _unsafe_workbook_error()
 
 
-def _unsafe() -> UnsafeWorkbook:
-    return UnsafeWorkbook(megabytes=MOST_UNPACKED // MEGABYTE)
+def _unsafe_workbook_error() -> UnsafeWorkbook:
+    return UnsafeWorkbook(megabytes=MAX_UNPACKED_BYTES // MEGABYTE)
 
 
-def _chunks(file: Path, part: str) -> Iterator[bytes]:
+def _iter_overlapping_chunks(file: Path, part: str) -> Iterator[bytes]:
     """The part's bytes piece by piece, each with what is needed of the next so that nothing is cut in two."""
-    with ZipFile(file) as archive, archive.open(part) as opened:
-        held = b""
-        while chunk := opened.read(_CHUNK):
-            yield (text := held + chunk)
-            held = text[-_OVERLAP:]
-        yield held + b" " * _OVERLAP
+    with ZipFile(file) as archive, archive.open(part) as stream:
+        overlap = b""
+        while chunk := stream.read(_CHUNK_BYTES):
+            yield (text := overlap + chunk)
+            overlap = text[-_OVERLAP_BYTES:]
+        yield overlap + b" " * _OVERLAP_BYTES

@@ -12,15 +12,15 @@ from pydantic import BaseModel
 
 from shared.tables import delimited, refusals, workbook
 from shared.tables.columns import Table
-from shared.tables.headings import NEAR_THE_TOP, SheetHeadings, explains, recognised
-from shared.tables.rows import Row, WrongCell
-from shared.tables.sheets import MOST_PROBLEMS, MOST_ROWS, TableRow, TableSheet, is_archive
+from shared.tables.headings import HEADER_SEARCH_ROWS, SheetHeadings, is_help_row, match_headings
+from shared.tables.rows import CellError, Row
+from shared.tables.sheets import MAX_PROBLEMS, MAX_ROWS, TableRow, TableSheet, is_zip_file
 from shared.texts.languages import Language
-from shared.texts.texts import field_text, problem_text, problems
+from shared.texts.texts import field_error_text, load_problem_texts, problem_text
 
-STEP = 500
-Made = TypeVar("Made", bound=BaseModel)
-Progress = Callable[[int, int], None]
+PROGRESS_INTERVAL_ROWS = 500
+RowModel = TypeVar("RowModel", bound=BaseModel)
+ProgressCallback = Callable[[int, int], None]
 """Told now and then how many rows are checked and about how many there are."""
 
 
@@ -34,13 +34,13 @@ class TableProblem(NamedTuple):
     params: Mapping[str, object]
     heading: str | None = None
 
-    def told(self, language: Language) -> dict[str, str | None]:
+    def localize(self, language: Language) -> dict[str, str | None]:
         """In the caller's language: sheet, cell, what is wrong, how to mend it, and the code."""
-        if self.code in problems():
-            said = problem_text(self.code, language, self.params)
-            what, how = said.title, said.fix
+        if self.code in load_problem_texts():
+            message = problem_text(self.code, language, self.params)
+            what, how = message.title, message.fix
         else:
-            what, how = field_text(self.code, language, self.params)
+            what, how = field_error_text(self.code, language, self.params)
         return {"sheet": self.sheet, "cell": self.cell, "what": what, "how": how, "code": self.code}
 
 
@@ -61,12 +61,16 @@ class WrongTable(Exception):
         self.checked = checked
 
 
-def silent(_done: int, _of: int) -> None:
+def ignore_progress(_done: int, _total: int) -> None:
     """No progress is told."""
 
 
-def check(
-    file: Path, table: Table, make: Callable[[Row], Made | None], into: Path, progress: Progress = silent
+def check_table(
+    file: Path,
+    table: Table,
+    parse_row: Callable[[Row], RowModel | None],
+    output_path: Path,
+    progress: ProgressCallback = ignore_progress,
 ) -> CheckedTable:
     """Check an XLSX or CSV file, of whose rows `make` makes something, or refuses cells; where it does neither the row counts
     for nothing. Never raises for anything in the file.
@@ -74,103 +78,108 @@ def check(
     What is made of good rows is kept in the file `into`, for `kept`; when anything is wrong it isn't left there. It is
     packed, since where temporary files lie may be memory.
     """
-    checking = _Checking(table, make, progress)
-    with warnings.catch_warnings(), gzip.open(into, "wt", 1, encoding="utf-8") as written:
+    checker = _TableChecker(table, parse_row, progress)
+    with warnings.catch_warnings(), gzip.open(output_path, "wt", 1, encoding="utf-8") as output:
         warnings.simplefilter("ignore")  # openpyxl warns of what it doesn't need
         try:
-            sheets = workbook.sheets_of(file) if is_archive(file) else delimited.sheets_of(file, table)
-            for made in checking.good(sheets):
-                written.write(made.model_dump_json() + "\n")
+            sheets = workbook.read_sheets(file) if is_zip_file(file) else delimited.read_sheets(file, table)
+            for parsed in checker.iter_valid_rows(sheets):
+                output.write(parsed.model_dump_json() + "\n")
         except refusals.Unimportable as refused:
-            checking.problems.append(TableProblem(checking.sheet, None, refused.code(), refused.params))
-    if checking.problems:
-        into.unlink()
-    return CheckedTable(checking.rows, tuple(checking.problems))
+            checker.problems.append(TableProblem(checker.sheet, None, refused.code(), refused.params))
+    if checker.problems:
+        output_path.unlink()
+    return CheckedTable(checker.rows, tuple(checker.problems))
 
 
-def kept(written: Path, model: type[Made]) -> Iterator[Made]:
+def read_checked_rows(path: Path, model: type[RowModel]) -> Iterator[RowModel]:
     """What `check` kept, a row each in the file's order, one at a time."""
-    with gzip.open(written, "rt", encoding="utf-8") as opened:
-        for line in opened:
+    with gzip.open(path, "rt", encoding="utf-8") as stream:
+        for line in stream:
             yield model.model_validate_json(line)
 
 
-def in_parts(every: Iterator[Made], size: int) -> Iterator[list[Made]]:
+def iter_batches(rows: Iterator[RowModel], size: int) -> Iterator[list[RowModel]]:
     """So many rows at a time: each part is a command of its own."""
-    while part := list(islice(every, size)):
+    while part := list(islice(rows, size)):
         yield part
 
 
-class _Checking(Generic[Made]):
-    def __init__(self, table: Table, make: Callable[[Row], Made | None], progress: Progress) -> None:
-        self.table, self.make, self.progress = table, make, progress
+class _TableChecker(Generic[RowModel]):
+    def __init__(self, table: Table, parse_row: Callable[[Row], RowModel | None], progress: ProgressCallback) -> None:
+        self.table, self.parse_row, self.progress = table, parse_row, progress
         self.problems: list[TableProblem] = []
         self.sheet: str | None = None
-        self.rows = self.seen = self.expected = 0
+        self.rows = self.rows_seen = self.rows_expected = 0
 
-    def good(self, sheets: Iterator[TableSheet]) -> Iterator[Made]:
+    def iter_valid_rows(self, sheets: Iterator[TableSheet]) -> Iterator[RowModel]:
         """What is made of the good rows of all sheets, each of which has headings if it has anything."""
-        headed = False
+        has_headings = False
         for sheet in sheets:
-            self.sheet, self.expected = sheet.name, self.seen + sheet.length
-            found = self._headings(sheet)
-            headed = headed or found is not None
-            if found and not found.missing():
-                yield from self._rows(sheet, found)
-        self.progress(self.seen, self.seen)
+            self.sheet, self.rows_expected = sheet.name, self.rows_seen + sheet.length
+            sheet_headings = self._find_headings(sheet)
+            has_headings = has_headings or sheet_headings is not None
+            if sheet_headings and not sheet_headings.missing_columns():
+                yield from self._parse_rows(sheet, sheet_headings)
+        self.progress(self.rows_seen, self.rows_seen)
         if not self.problems and not self.rows:
-            self._refuse(None, None, self.table.no_rows() if headed else self.table.no_headings())
+            self._add_refusal(None, None, self.table.no_rows() if has_headings else self.table.no_headings())
 
-    def _headings(self, sheet: TableSheet) -> SheetHeadings | None:
+    def _find_headings(self, sheet: TableSheet) -> SheetHeadings | None:
         """Where they are; what stands in a sheet without any would be lost, unless it is the template's help."""
-        anything = False
+        has_content = False
         for row in sheet.rows:
-            self._count()
-            if row.is_blank or explains(row, self.table):
+            self._count_row()
+            if row.is_blank or is_help_row(row, self.table):
                 continue
-            if row.number <= NEAR_THE_TOP and (columns := recognised(row, self.table)):
-                found = SheetHeadings(self.table, row, columns)
-                for cell, refused in found.wrong():
-                    self._refuse(sheet.name, cell, refused)
+            if row.number <= HEADER_SEARCH_ROWS and (columns := match_headings(row, self.table)):
+                sheet_headings = SheetHeadings(self.table, row, columns)
+                for cell, refused in sheet_headings.iter_errors():
+                    self._add_refusal(sheet.name, cell, refused)
                 for merged in sheet.merged:
-                    if _reaches_below(merged, row) or len(sheet.merged) == MOST_PROBLEMS:  # the rest isn't known
-                        self._refuse(sheet.name, merged, refusals.MergedCells())
-                return found
-            anything = True
-            if row.number >= NEAR_THE_TOP:
+                    if _extends_below_row(merged, row) or len(sheet.merged) == MAX_PROBLEMS:  # the rest isn't known
+                        self._add_refusal(sheet.name, merged, refusals.MergedCells())
+                return sheet_headings
+            has_content = True
+            if row.number >= HEADER_SEARCH_ROWS:
                 break
-        if anything:
-            self._refuse(sheet.name, None, self.table.no_headings())
+        if has_content:
+            self._add_refusal(sheet.name, None, self.table.no_headings())
         return None
 
-    def _rows(self, sheet: TableSheet, found: SheetHeadings) -> Iterator[Made]:
+    def _parse_rows(self, sheet: TableSheet, sheet_headings: SheetHeadings) -> Iterator[RowModel]:
         for line in sheet.rows:
-            self._count()
+            self._count_row()
             if line.is_blank:
                 continue
-            row = Row(sheet.name, line, found)
-            made = self.make(row)
-            self.rows += made is not None or bool(row.wrong)
-            self._list(sheet.name, row.wrong, found)
-            if made is not None and not self.problems:
-                yield made
+            row = Row(sheet.name, line, sheet_headings)
+            parsed = self.parse_row(row)
+            self.rows += parsed is not None or bool(row.errors)
+            self._add_problems(sheet.name, row.errors, sheet_headings)
+            if parsed is not None and not self.problems:
+                yield parsed
 
-    def _refuse(self, sheet: str | None, cell: str | None, refused: refusals.Unimportable) -> None:
+    def _add_refusal(self, sheet: str | None, cell: str | None, refused: refusals.Unimportable) -> None:
         """Raises TooManyProblems."""
-        self._list(sheet, (WrongCell.of(cell, refused),))
+        self._add_problems(sheet, (CellError.from_refusal(cell, refused),))
 
-    def _list(self, sheet: str | None, bad: tuple[WrongCell, ...], found: SheetHeadings | None = None) -> None:
-        self.problems += (TableProblem(sheet, *wrong, found.above(wrong.cell) if found else None) for wrong in bad)
-        if len(self.problems) >= MOST_PROBLEMS:
+    def _add_problems(
+        self, sheet: str | None, cell_errors: tuple[CellError, ...], sheet_headings: SheetHeadings | None = None
+    ) -> None:
+        self.problems += (
+            TableProblem(sheet, *cell_error, sheet_headings.heading_above(cell_error.cell) if sheet_headings else None)
+            for cell_error in cell_errors
+        )
+        if len(self.problems) >= MAX_PROBLEMS:
             raise refusals.TooManyProblems(problems=len(self.problems))
 
-    def _count(self) -> None:
-        self.seen += 1
-        if self.seen > MOST_ROWS:
-            raise refusals.TooManyRows(rows=MOST_ROWS)
-        if self.seen % STEP == 0:
-            self.progress(self.seen, max(self.expected, self.seen))
+    def _count_row(self) -> None:
+        self.rows_seen += 1
+        if self.rows_seen > MAX_ROWS:
+            raise refusals.TooManyRows(rows=MAX_ROWS)
+        if self.rows_seen % PROGRESS_INTERVAL_ROWS == 0:
+            self.progress(self.rows_seen, max(self.rows_expected, self.rows_seen))
 
 
-def _reaches_below(merged: str, row: TableRow) -> bool:
+def _extends_below_row(merged: str, row: TableRow) -> bool:
     return (range_boundaries(merged)[3] or 0) > row.number

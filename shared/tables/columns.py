@@ -6,16 +6,16 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from shared.procedure.basics import Code, Data, Names
+from shared.procedure.basics import Code, Names, RegulationModel
 from shared.tables.cells import Cell
 from shared.tables.refusals import Unimportable
 
-_ALIKE = str.maketrans("ёәөіасеорухкмтнвһ", "eəɵiaceopyxkmthbh")
+_CYRILLIC_TO_LATIN = str.maketrans("ёәөіасеорухкмтнвһ", "eəɵiaceopyxkmthbh")
 """Cyrillic letters and the Latin ones that look like them, small or large: older Kazakh texts have many, and nobody sees it."""
-_BETWEEN_WORDINGS = r"[/\n]", r"[/\n()]"
+_HEADING_SEPARATOR_PATTERNS = r"[/\n]", r"[/\n()]"
 
 
-class Column(Data):
+class Column(RegulationModel):
     """One column. `reads`: which of the table's readers its cells have, if they are read; `required`: every row fills it in;
     `field`: what it is called in the model of a row, where that isn't its code.
 
@@ -47,19 +47,25 @@ class Table:
     @cached_property
     def headings(self) -> Mapping[str, Column]:
         """Every way to write a heading, as `plain` gives it."""
-        return {plain(name): c for c in self.columns for name in (c.code, *c.heading.by_language.values(), *c.also)}
+        return {
+            normalize_heading(name): c
+            for c in self.columns
+            for name in (c.code, *c.heading.by_language.values(), *c.also)
+        }
 
-    def named(self, heading: str) -> Column | None:
+    def find_column(self, heading: str) -> Column | None:
         """The column that a heading names."""
-        if whole := self.headings.get(plain(heading)):
-            return whole
-        for between in _BETWEEN_WORDINGS:
-            parts = [self.headings.get(plain(part)) for part in re.split(between, heading) if part.strip()]
+        if exact := self.headings.get(normalize_heading(heading)):
+            return exact
+        for separator in _HEADING_SEPARATOR_PATTERNS:
+            parts = [
+                self.headings.get(normalize_heading(part)) for part in re.split(separator, heading) if part.strip()
+            ]
             if parts and parts[0] and parts[0].also and all(part is parts[0] for part in parts):
                 return parts[0]
         return None
 
 
-def plain(text: str) -> str:
+def normalize_heading(text: str) -> str:
     """A heading or word for comparison: case, blanks, a mark at its end and letters that look the same make no difference."""
-    return " ".join(text.casefold().translate(_ALIKE).split()).strip(" *:.")
+    return " ".join(text.casefold().translate(_CYRILLIC_TO_LATIN).split()).strip(" *:.")

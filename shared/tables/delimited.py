@@ -8,9 +8,9 @@ from itertools import count, islice
 from pathlib import Path
 from typing import TextIO
 
-from shared.tables.cells import LONGEST, Cell
+from shared.tables.cells import MAX_CELL_LENGTH, Cell
 from shared.tables.columns import Table
-from shared.tables.headings import NEAR_THE_TOP, recognised
+from shared.tables.headings import HEADER_SEARCH_ROWS, match_headings
 from shared.tables.refusals import (
     BrokenTable,
     FormulaInCell,
@@ -19,130 +19,130 @@ from shared.tables.refusals import (
     UnclearQuotes,
     UnknownEncoding,
 )
-from shared.tables.sheets import MOST_COLUMNS, TableRow, TableSheet, Unreadable, row
+from shared.tables.sheets import MAX_COLUMNS, TableRow, TableSheet, UnreadableCell, build_row
 
 SEPARATORS = ",;\t|"
-MARKS = {b"\xef\xbb\xbf": "utf-8-sig", b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
-KAZAKH = "kz1048"
+ENCODING_BY_BOM = {b"\xef\xbb\xbf": "utf-8-sig", b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
+KAZAKH_ENCODING = "kz1048"
 """What Excel in Kazakh and Russian saves as CSV; all but letters of other languages are as in cp1251."""
-_OLD_WORKBOOK = b"\xd0\xcf\x11\xe0"
+_OLE_SIGNATURE = b"\xd0\xcf\x11\xe0"
 """How an .xls begins, and an XLSX under a password."""
-_PDF = b"%PDF"
-LONGEST_LINE = MOST_COLUMNS * LONGEST
-_CHUNK = 1 << 20
-_UTF_8 = re.compile(rb"(?:[\xd0-\xd3][\x80-\xbf](?:[\x00-\x7f]|\xc2[\xab\xbb]){0,9}){6}")
+_PDF_SIGNATURE = b"%PDF"
+MAX_LINE_LENGTH = MAX_COLUMNS * MAX_CELL_LENGTH
+_CHUNK_SIZE = 1 << 20
+_UTF8_CYRILLIC_PATTERN = re.compile(rb"(?:[\xd0-\xd3][\x80-\xbf](?:[\x00-\x7f]|\xc2[\xab\xbb]){0,9}){6}")
 """Six Cyrillic letters of UTF-8 with nothing between that isn't. In KZ-1048 each would be a capital and a Kazakh letter."""
-_OVERLAP = 200
-_CLEAR = r'(?:"(?:[^"]++|"")*+"[ \t]*|(?!")[^{0}\r\n]*)(?:{0}|\r?\n?\Z)'
+_OVERLAP_BYTES = 200
+_WELL_QUOTED_CELL_PATTERN = r'(?:"(?:[^"]++|"")*+"[ \t]*|(?!")[^{0}\r\n]*)(?:{0}|\r?\n?\Z)'
 """A cell as text with what ends it: whole in quotation marks, or none at its beginning."""
 
 
-def sheets_of(file: Path, table: Table) -> Iterator[TableSheet]:
+def read_sheets(file: Path, table: Table) -> Iterator[TableSheet]:
     """The one sheet that the text is. Raises NoTable, UnknownEncoding, TwoEncodings, BrokenTable."""
-    encoding = _encoding(file)
-    separator = max(SEPARATORS, key=lambda tried: _headings(file, encoding, tried, table))
-    yield TableSheet(None, _rows(file, encoding, separator), _lines(file))
+    encoding = _detect_encoding(file)
+    separator = max(SEPARATORS, key=lambda candidate: _count_headings(file, encoding, candidate, table))
+    yield TableSheet(None, _iter_rows(file, encoding, separator), _count_lines(file))
 
 
-def _encoding(file: Path) -> str:
-    with file.open("rb") as opened:
-        start = opened.read(4)
-    if start in (_OLD_WORKBOOK, _PDF):
+def _detect_encoding(file: Path) -> str:
+    with file.open("rb") as stream:
+        start = stream.read(4)
+    if start in (_OLE_SIGNATURE, _PDF_SIGNATURE):
         raise NoTable
-    marked = next((encoding for mark, encoding in MARKS.items() if start.startswith(mark)), None)
-    for encoding in [marked] if marked else ["utf-8", KAZAKH]:
-        if _decodes(file, encoding):
-            if encoding == KAZAKH and _has_utf_8(file):
+    bom_encoding = next((encoding for bom, encoding in ENCODING_BY_BOM.items() if start.startswith(bom)), None)
+    for encoding in [bom_encoding] if bom_encoding else ["utf-8", KAZAKH_ENCODING]:
+        if _can_decode(file, encoding):
+            if encoding == KAZAKH_ENCODING and _contains_utf8(file):
                 raise TwoEncodings
             return encoding
     raise UnknownEncoding
 
 
-def _has_utf_8(file: Path) -> bool:
+def _contains_utf8(file: Path) -> bool:
     """Whether a text that isn't UTF-8 to its end is so in part, as when two files were joined."""
-    with file.open("rb") as opened:
-        held = b""
-        while chunk := opened.read(_CHUNK):
-            if _UTF_8.search(held + chunk):
+    with file.open("rb") as stream:
+        overlap = b""
+        while chunk := stream.read(_CHUNK_SIZE):
+            if _UTF8_CYRILLIC_PATTERN.search(overlap + chunk):
                 return True
-            held = chunk[-_OVERLAP:]
+            overlap = chunk[-_OVERLAP_BYTES:]
     return False
 
 
-def _decodes(file: Path, encoding: str) -> bool:
-    with file.open(encoding=encoding) as opened:
+def _can_decode(file: Path, encoding: str) -> bool:
+    with file.open(encoding=encoding) as stream:
         try:
-            while opened.read(_CHUNK):
+            while stream.read(_CHUNK_SIZE):
                 pass
         except UnicodeError:
             return False
     return True
 
 
-def _headings(file: Path, encoding: str, separator: str, table: Table) -> int:
+def _count_headings(file: Path, encoding: str, separator: str, table: Table) -> int:
     """How many headings are found with this separator."""
     try:
-        first = list(islice(_rows(file, encoding, separator), NEAR_THE_TOP))
+        top_rows = list(islice(_iter_rows(file, encoding, separator), HEADER_SEARCH_ROWS))
     except BrokenTable:
         return 0
-    return max((len(recognised(row, table)) for row in first), default=0)
+    return max((len(match_headings(row, table)) for row in top_rows), default=0)
 
 
-def _rows(file: Path, encoding: str, separator: str) -> Iterator[TableRow]:
-    with file.open(encoding=encoding, newline="") as opened:
-        lines = _Lines(opened)
+def _iter_rows(file: Path, encoding: str, separator: str) -> Iterator[TableRow]:
+    with file.open(encoding=encoding, newline="") as stream:
+        lines = _BoundedLineReader(stream)
         reader = csv.reader(lines, delimiter=separator, strict=True)
         for number in count(1):
-            lines.taken.clear()
+            lines.row_lines.clear()
             try:
                 cells = next(reader, None)
             except csv.Error:
-                yield row(number, _unclear("".join(lines.taken), separator))
+                yield build_row(number, _parse_misquoted_row("".join(lines.row_lines), separator))
                 continue
             if cells is None:
                 return
-            yield row(number, [_value(cell) for cell in cells])
+            yield build_row(number, [_cell_value(cell) for cell in cells])
 
 
-class _Lines:
+class _BoundedLineReader:
     """The lines of the text, none of which is held if it never ends; `taken`: those of the present row."""
 
-    def __init__(self, opened: TextIO) -> None:
-        self.opened = opened
-        self.taken: list[str] = []
+    def __init__(self, stream: TextIO) -> None:
+        self.stream = stream
+        self.row_lines: list[str] = []
 
     def __iter__(self) -> Iterator[str]:
         return self
 
     def __next__(self) -> str:
-        line = self.opened.readline(LONGEST_LINE + 1)
-        if len(line) > LONGEST_LINE:
+        line = self.stream.readline(MAX_LINE_LENGTH + 1)
+        if len(line) > MAX_LINE_LENGTH:
             raise BrokenTable
         if not line:
             raise StopIteration
-        self.taken.append(line)
+        self.row_lines.append(line)
         return line
 
 
-def _unclear(written: str, separator: str) -> list[Cell | Unreadable]:
+def _parse_misquoted_row(row_text: str, separator: str) -> list[Cell | UnreadableCell]:
     """A row with a cell of which nobody can say where its quotation marks close. Raises BrokenTable."""
     try:
-        cells = [_value(cell) for cell in next(csv.reader(StringIO(written, newline=""), delimiter=separator))]
-    except csv.Error as broken:
-        raise BrokenTable from broken
-    clear = re.compile(_CLEAR.format(re.escape(separator)))
-    place = at = 0
-    while at < len(written) and (found := clear.match(written, at)):
-        place, at = place + 1, found.end()
-    if at < len(written):
-        cells[place : place + 1] = [Unreadable(UnclearQuotes)]
+        cells = [_cell_value(cell) for cell in next(csv.reader(StringIO(row_text, newline=""), delimiter=separator))]
+    except csv.Error as error:
+        raise BrokenTable from error
+    cell_pattern = re.compile(_WELL_QUOTED_CELL_PATTERN.format(re.escape(separator)))
+    index = offset = 0
+    while offset < len(row_text) and (match := cell_pattern.match(row_text, offset)):
+        index, offset = index + 1, match.end()
+    if offset < len(row_text):
+        cells[index : index + 1] = [UnreadableCell(UnclearQuotes)]
     return cells
 
 
-def _value(cell: str) -> Cell | Unreadable:
-    return Unreadable(FormulaInCell) if cell.startswith("=") else cell
+def _cell_value(cell: str) -> Cell | UnreadableCell:
+    return UnreadableCell(FormulaInCell) if cell.startswith("=") else cell
 
 
-def _lines(file: Path) -> int:
-    with file.open("rb") as opened:
-        return sum(chunk.count(b"\n") for chunk in iter(lambda: opened.read(_CHUNK), b""))
+def _count_lines(file: Path) -> int:
+    with file.open("rb") as stream:
+        return sum(chunk.count(b"\n") for chunk in iter(lambda: stream.read(_CHUNK_SIZE), b""))

@@ -16,7 +16,7 @@ class NoTable(Unimportable):
 class UnsafeWorkbook(Unimportable):
     """The workbook unpacks to more than anybody fills in, or holds what no workbook needs; it isn't unpacked."""
 
-    takes = ("megabytes",)
+    param_names = ("megabytes",)
 
 
 class BrokenTable(Unimportable):
@@ -38,7 +38,7 @@ class StrictWorkbook(Unimportable):
 class TooManyRows(Unimportable):
     """The file has more rows than one import takes."""
 
-    takes = ("rows",)
+    param_names = ("rows",)
 
 
 class TooLargeToCheck(Unimportable):
@@ -48,7 +48,7 @@ class TooLargeToCheck(Unimportable):
 class TooManyProblems(Unimportable):
     """So much is wrong that the rest wasn't looked at."""
 
-    takes = ("problems",)
+    param_names = ("problems",)
 
 
 class UnknownHeading(Unimportable):
@@ -58,19 +58,19 @@ class UnknownHeading(Unimportable):
 class RepeatedHeading(Unimportable):
     """Two columns have the same heading."""
 
-    takes = ("other",)
+    param_names = ("other",)
 
 
 class AlsoInParts(Unimportable):
     """A column stands beside others that are its parts, so it isn't clear which count."""
 
-    takes = ("other",)
+    param_names = ("other",)
 
 
 class MissingColumns(Unimportable):
     """Columns are missing that every row needs."""
 
-    takes = ("columns",)
+    param_names = ("columns",)
 
 
 class MergedCells(Unimportable):
@@ -84,13 +84,13 @@ class CellWithoutHeading(Unimportable):
 class TooManyColumns(Unimportable):
     """A value stands farther to the right than any table goes."""
 
-    takes = ("columns",)
+    param_names = ("columns",)
 
 
 class CellTooLong(Unimportable):
     """The cell has more text than a cell of a spreadsheet program holds."""
 
-    takes = ("characters",)
+    param_names = ("characters",)
 
 
 class ControlCharacter(Unimportable):

@@ -7,14 +7,14 @@ from typing import NamedTuple
 from shared.tables.cells import Cell
 from shared.tables.refusals import Unimportable
 
-MOST_ROWS = 200_000
-MOST_COLUMNS = 128
-MOST_PROBLEMS = 10_000
-LONGEST_NAME = 31
+MAX_ROWS = 200_000
+MAX_COLUMNS = 128
+MAX_PROBLEMS = 10_000
+MAX_SHEET_NAME_LENGTH = 31
 """Characters of a sheet's name, as spreadsheet programs have it."""
 
 
-class Unreadable(NamedTuple):
+class UnreadableCell(NamedTuple):
     """A cell that holds something else than a value."""
 
     refused: type[Unimportable]
@@ -25,13 +25,13 @@ class TableRow(NamedTuple):
     `set_aside`: it is hidden, or something in it is struck through."""
 
     number: int
-    cells: tuple[Cell | Unreadable, ...]
-    wider: bool = False
+    cells: tuple[Cell | UnreadableCell, ...]
+    has_extra_columns: bool = False
     set_aside: bool = False
 
     @property
     def is_blank(self) -> bool:
-        return not self.wider and all(is_blank(cell) for cell in self.cells)
+        return not self.has_extra_columns and all(is_blank(cell) for cell in self.cells)
 
 
 class TableSheet(NamedTuple):
@@ -44,17 +44,17 @@ class TableSheet(NamedTuple):
     merged: tuple[str, ...] = ()
 
 
-def row(number: int, cells: Sequence[Cell | Unreadable]) -> TableRow:
+def build_row(number: int, cells: Sequence[Cell | UnreadableCell]) -> TableRow:
     """The row of these cells, however many."""
-    beyond = cells[MOST_COLUMNS:]
-    return TableRow(number, tuple(cells[:MOST_COLUMNS]), not all(is_blank(cell) for cell in beyond))
+    beyond = cells[MAX_COLUMNS:]
+    return TableRow(number, tuple(cells[:MAX_COLUMNS]), not all(is_blank(cell) for cell in beyond))
 
 
-def is_blank(cell: Cell | Unreadable) -> bool:
+def is_blank(cell: Cell | UnreadableCell) -> bool:
     return cell is None or (isinstance(cell, str) and not cell.strip())
 
 
-def is_archive(file: Path) -> bool:
+def is_zip_file(file: Path) -> bool:
     """Whether the file begins as a workbook (a zip archive) does."""
-    with file.open("rb") as opened:
-        return opened.read(4) == b"PK\x03\x04"
+    with file.open("rb") as stream:
+        return stream.read(4) == b"PK\x03\x04"

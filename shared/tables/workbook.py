@@ -7,57 +7,63 @@ from typing import Any
 
 from openpyxl import load_workbook
 
-from shared.tables.archive import from_anywhere, survey, weigh
+from shared.tables.archive import scan_sheet_layout, untrusted_file_errors, validate_workbook_archive
 from shared.tables.cells import Cell
 from shared.tables.refusals import ErrorInCell, FormulaInCell
-from shared.tables.sheets import LONGEST_NAME, TableRow, TableSheet, Unreadable, row
+from shared.tables.sheets import MAX_SHEET_NAME_LENGTH, TableRow, TableSheet, UnreadableCell, build_row
 
-_ESCAPED = re.compile(r"_x((?![Dd][89A-Fa-f])[0-9A-Fa-f]{4})_")
+_ESCAPE_PATTERN = re.compile(r"_x((?![Dd][89A-Fa-f])[0-9A-Fa-f]{4})_")
 """How the format writes what XML can't hold, such as the line break `_x000D_` of a program; halves of a pair stay."""
-_NO_VALUES = {"f": Unreadable(FormulaInCell), "e": Unreadable(ErrorInCell)}
+_UNREADABLE_BY_DATA_TYPE = {"f": UnreadableCell(FormulaInCell), "e": UnreadableCell(ErrorInCell)}
 
 
-def sheets_of(file: Path) -> Iterator[TableSheet]:
+def read_sheets(file: Path) -> Iterator[TableSheet]:
     """Each visible sheet. Raises NoTable, UnsafeWorkbook, BrokenTable."""
-    weigh(file)
-    workbook = _opened(file)
+    validate_workbook_archive(file)
+    workbook = _open_workbook(file)
     try:
         for sheet in workbook.worksheets:
             if sheet.sheet_state == "visible":
-                content = survey(file, sheet._worksheet_path)
-                yield TableSheet(sheet.title[:LONGEST_NAME], _rows(sheet, content.hidden), content.rows, content.merged)
+                content = scan_sheet_layout(file, sheet._worksheet_path)
+                yield TableSheet(
+                    sheet.title[:MAX_SHEET_NAME_LENGTH], _iter_rows(sheet, content.hidden), content.rows, content.merged
+                )
     finally:
         workbook.close()
 
 
-def _opened(file: Path) -> Any:
+def _open_workbook(file: Path) -> Any:
     """Formulas aren't replaced by what they last gave, so that they are seen."""
-    with from_anywhere():
+    with untrusted_file_errors():
         return load_workbook(file, read_only=True, data_only=False, keep_links=False)
 
 
-def _rows(sheet: Any, hidden: frozenset[int]) -> Iterator[TableRow]:
+def _iter_rows(sheet: Any, hidden: frozenset[int]) -> Iterator[TableRow]:
     sheet.reset_dimensions()  # what the file says of its size is anybody's word
     rows = sheet.iter_rows()
-    number, strikes = 0, any(font.strike for font in sheet.parent._fonts)
-    while (cells := _next(rows)) is not None:
+    number, has_strike_font = 0, any(font.strike for font in sheet.parent._fonts)
+    while (cells := _next_row(rows)) is not None:
         number += 1
-        found = row(number, [_value(cell) for cell in cells])
-        yield found._replace(set_aside=True) if number in hidden or (strikes and _struck(cells)) else found
+        table_row = build_row(number, [_cell_value(cell) for cell in cells])
+        yield (
+            table_row._replace(set_aside=True)
+            if number in hidden or (has_strike_font and _has_struck_cell(cells))
+            else table_row
+        )
 
 
-def _struck(cells: Any) -> bool:
-    with from_anywhere():
+def _has_struck_cell(cells: Any) -> bool:
+    with untrusted_file_errors():
         return any(cell.value is not None and cell.font.strike for cell in cells)
 
 
-def _next(rows: Iterator[Any]) -> Any:
-    with from_anywhere():
+def _next_row(rows: Iterator[Any]) -> Any:
+    with untrusted_file_errors():
         return next(rows, None)
 
 
-def _value(cell: Any) -> Cell | Unreadable:
+def _cell_value(cell: Any) -> Cell | UnreadableCell:
     value: Cell = cell.value
     if isinstance(value, str):
-        value = _ESCAPED.sub(lambda found: chr(int(found[1], 16)), value)
-    return _NO_VALUES.get(cell.data_type, value)
+        value = _ESCAPE_PATTERN.sub(lambda match: chr(int(match[1], 16)), value)
+    return _UNREADABLE_BY_DATA_TYPE.get(cell.data_type, value)

@@ -14,7 +14,7 @@ def current_correlation() -> UUID | None:
 
 
 @contextmanager
-def correlated(correlation: UUID) -> Iterator[UUID]:
+def use_correlation(correlation: UUID) -> Iterator[UUID]:
     """Within it, `correlation` is the current id."""
     token = _correlation.set(correlation)
     try:
@@ -23,7 +23,7 @@ def correlated(correlation: UUID) -> Iterator[UUID]:
         _correlation.reset(token)
 
 
-def correlation_of(header: str | None) -> UUID:
+def parse_or_create_correlation(header: str | None) -> UUID:
     """The id that a caller stated, when it is a UUID (anything else might carry personal data), else a new one."""
     try:
         return UUID(header or "")

@@ -5,13 +5,13 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import cache
 
-from shared.telemetry.spans import record_with
+from shared.telemetry.spans import set_tracer_factory
 
 Flush = Callable[[], object]
 
 
 @contextmanager
-def exporting(endpoint: str | None) -> Iterator[Flush]:
+def export_spans(endpoint: str | None) -> Iterator[Flush]:
     """Within it, spans go to the collector at this base address, or where OTEL_EXPORTER_OTLP_TRACES_ENDPOINT says exactly;
     without either they go nowhere.
 
@@ -22,12 +22,12 @@ def exporting(endpoint: str | None) -> Iterator[Flush]:
     if not address:
         yield lambda: None
         return
-    from shared.telemetry.sender import Sender  # what it needs takes a good part of a cold start to import
+    from shared.telemetry.span_sender import SpanSender  # what it needs takes a good part of a cold start to import
 
-    sender = Sender(address)
-    record_with(cache(sender.tracer))
+    sender = SpanSender(address)
+    set_tracer_factory(cache(sender.create_tracer))
     try:
         yield sender.force_flush
     finally:
-        record_with(None)
+        set_tracer_factory(None)
         sender.shutdown()

@@ -14,7 +14,7 @@ from shared.telemetry.tracing import current_traceparent
 _LOGGER = logging.getLogger("reglament")
 
 
-class JsonLines(logging.Formatter):
+class JsonLinesFormatter(logging.Formatter):
     """A record as one line of JSON, with service, correlation id and trace where there are any."""
 
     def format(self, record: logging.LogRecord) -> str:
@@ -27,7 +27,7 @@ class JsonLines(logging.Formatter):
             "correlation": current_correlation(),
             "traceparent": current_traceparent(),
             **getattr(record, "fields", {}),
-            **(failure(record.exc_info[1]) if record.exc_info and record.exc_info[1] else {}),
+            **(describe_failure(record.exc_info[1]) if record.exc_info and record.exc_info[1] else {}),
         }
         return json.dumps({name: value for name, value in line.items() if value is not None}, default=str)
 
@@ -35,7 +35,7 @@ class JsonLines(logging.Formatter):
 def configure_logging(stream: TextIO = sys.stderr, level: int = logging.INFO) -> None:
     """From now on the process writes JSON lines to `stream`; of libraries only warnings: their news quote addresses."""
     handler = logging.StreamHandler(stream)
-    handler.setFormatter(JsonLines())
+    handler.setFormatter(JsonLinesFormatter())
     logging.basicConfig(handlers=[handler], level=logging.WARNING, force=True)
     _LOGGER.setLevel(level)
 
@@ -47,10 +47,10 @@ def log(action: str, *, level: int = logging.INFO, **fields: object) -> None:
 
 def log_failure(action: str, error: BaseException, **fields: object) -> None:
     """One line about an unforeseen error: its type and where it arose."""
-    _LOGGER.error(action, extra={"fields": {**fields, **failure(error)}})
+    _LOGGER.error(action, extra={"fields": {**fields, **describe_failure(error)}})
 
 
-def failure(error: BaseException) -> dict[str, object]:
+def describe_failure(error: BaseException) -> dict[str, object]:
     """Type and places of an error. Its message is left out: messages of databases and parsers quote people's data."""
     frames = traceback.extract_tb(error.__traceback__)
     return {

@@ -13,7 +13,7 @@ def current_service() -> str | None:
 
 
 @contextmanager
-def serving(service: str | None) -> Iterator[None]:
+def use_service(service: str | None) -> Iterator[None]:
     """Within it, `service` is the one at work."""
     token = _service.set(service)
     try:

@@ -14,21 +14,21 @@ from uuid import UUID
 from opentelemetry import trace
 from opentelemetry.trace import Span, SpanKind, StatusCode, Tracer
 
-from shared.telemetry.correlation import correlated
+from shared.telemetry.correlation import use_correlation
 from shared.telemetry.service import current_service
-from shared.telemetry.tracing import continued, in_some_trace, place_of
+from shared.telemetry.tracing import continue_trace, ensure_trace, parse_traceparent
 
-Said = Mapping[str, str | int]
+SpanAttributes = Mapping[str, str | int]
 """Attributes of a span."""
-Tracers = Callable[[str | None], Tracer]
+TracerFactory = Callable[[str | None], Tracer]
 """The tracer of a service: each has its own name in what is exported."""
-OF_RECORDS = {"relay": (SpanKind.PRODUCER, "send"), "receive": (SpanKind.CONSUMER, "receive")}
+MESSAGING_OPERATIONS = {"relay": (SpanKind.PRODUCER, "send"), "receive": (SpanKind.CONSUMER, "receive")}
 """What is done with facts as Kafka's records, in OpenTelemetry's words."""
-_tracers: Tracers | None = None
-_NOTHING = nullcontext()
+_tracer_factory: TracerFactory | None = None
+_NO_SPAN = nullcontext()
 
 
-class TracedFact(Protocol):
+class TracedEvent(Protocol):
     """What a span says of a fact."""
 
     @property
@@ -43,99 +43,105 @@ class TracedFact(Protocol):
     def meta(self) -> str: ...
 
 
-def record_with(tracers: Tracers | None) -> None:
+def set_tracer_factory(factory: TracerFactory | None) -> None:
     """From now on spans are recorded by these; None: no more."""
-    global _tracers
-    _tracers = tracers
+    global _tracer_factory
+    _tracer_factory = factory
 
 
-def recording() -> bool:
+def is_recording_spans() -> bool:
     """Whether anybody records spans."""
-    return _tracers is not None
+    return _tracer_factory is not None
 
 
-def span(name: str, said: Said | None = None, kind: SpanKind = SpanKind.INTERNAL) -> AbstractContextManager[Span]:
+def start_span(
+    name: str, attributes: SpanAttributes | None = None, kind: SpanKind = SpanKind.INTERNAL
+) -> AbstractContextManager[Span]:
     """Within it something is done that belongs to the current trace, or begins a new one."""
-    return _recorded(_tracers(current_service()), name, said, kind) if _tracers else in_some_trace()
+    return (
+        _record_span(_tracer_factory(current_service()), name, attributes, kind) if _tracer_factory else ensure_trace()
+    )
 
 
 @contextmanager
-def _recorded(tracer: Tracer, name: str, said: Said | None, kind: SpanKind) -> Iterator[Span]:
+def _record_span(tracer: Tracer, name: str, attributes: SpanAttributes | None, kind: SpanKind) -> Iterator[Span]:
     with tracer.start_as_current_span(
-        name, kind=kind, attributes=said, record_exception=False, set_status_on_exception=False
-    ) as opened:
+        name, kind=kind, attributes=attributes, record_exception=False, set_status_on_exception=False
+    ) as current_span:
         try:
-            yield opened
+            yield current_span
         except Exception as error:
-            _failed(opened, error)
+            _mark_failed(current_span, error)
             raise
 
 
-def part(name: str, said: Said | None = None) -> AbstractContextManager[object]:
+def start_child_span(name: str, attributes: SpanAttributes | None = None) -> AbstractContextManager[object]:
     """A span within another: without a collector there is nothing to do for it."""
-    return span(name, said) if _tracers else _NOTHING
+    return start_span(name, attributes) if _tracer_factory else _NO_SPAN
 
 
 @contextmanager
-def each(name: str | None, facts: Sequence[TracedFact]) -> Iterator[None]:
+def trace_each_event(name: str | None, events: Sequence[TracedEvent]) -> Iterator[None]:
     """Within it something is done with all these facts: a span for each, in the trace that the fact was written in.
 
     Without a name there is none.
     """
-    opened = list(_opened(name, facts)) if _tracers and name else []
+    event_spans = list(_start_event_spans(name, events)) if _tracer_factory and name else []
     try:
         yield
     except Exception as error:
-        for one in opened:
-            _failed(one, error)
+        for event_span in event_spans:
+            _mark_failed(event_span, error)
         raise
     finally:
-        for one in opened:
-            one.end()
+        for event_span in event_spans:
+            event_span.end()
 
 
 @contextmanager
-def taken_up(fact: TracedFact) -> Iterator[None]:
+def continue_event_trace(event: TracedEvent) -> Iterator[None]:
     """Within it, what is done goes on with what the fact was written for: its correlation and its trace."""
-    meta = json.loads(fact.meta)
-    said = meta.get("correlation")
-    with continued(meta.get("traceparent")):
-        if said:
-            with correlated(UUID(said)):
+    meta = json.loads(event.meta)
+    correlation = meta.get("correlation")
+    with continue_trace(meta.get("traceparent")):
+        if correlation:
+            with use_correlation(UUID(correlation)):
                 yield
         else:
             yield
 
 
-def link(facts: Iterable[TracedFact]) -> None:
+def link_event_spans(events: Iterable[TracedEvent]) -> None:
     """The current span points at the spans in which these facts were written, where they belong to other traces."""
-    now = trace.get_current_span()
-    for fact in facts if now.is_recording() else ():
-        place = _written(fact)
-        if place and place.trace_id != now.get_span_context().trace_id:
-            now.add_link(place, {"reglament.fact": str(fact.id), "reglament.type": fact.type})
+    current_span = trace.get_current_span()
+    for event in events if current_span.is_recording() else ():
+        origin_span = _get_origin_span(event)
+        if origin_span and origin_span.trace_id != current_span.get_span_context().trace_id:
+            current_span.add_link(origin_span, {"reglament.fact": str(event.id), "reglament.type": event.type})
 
 
-def _opened(name: str, facts: Sequence[TracedFact]) -> Iterator[Span]:
-    assert _tracers
-    tracer = _tracers(current_service())
-    kind, operation = OF_RECORDS.get(name, (SpanKind.INTERNAL, None))
-    record = {"messaging.system": "kafka", "messaging.operation.type": operation} if operation else {}
-    for fact in facts:
-        if place := _written(fact):
-            parent = trace.set_span_in_context(trace.NonRecordingSpan(place))
-            yield tracer.start_span(f"{name} {fact.type}", parent, kind, {**said_of(fact), **record})
+def _start_event_spans(name: str, events: Sequence[TracedEvent]) -> Iterator[Span]:
+    assert _tracer_factory
+    tracer = _tracer_factory(current_service())
+    kind, operation = MESSAGING_OPERATIONS.get(name, (SpanKind.INTERNAL, None))
+    messaging_attributes = {"messaging.system": "kafka", "messaging.operation.type": operation} if operation else {}
+    for event in events:
+        if origin_span := _get_origin_span(event):
+            parent = trace.set_span_in_context(trace.NonRecordingSpan(origin_span))
+            yield tracer.start_span(
+                f"{name} {event.type}", parent, kind, {**get_event_attributes(event), **messaging_attributes}
+            )
 
 
-def said_of(fact: TracedFact) -> Said:
+def get_event_attributes(event: TracedEvent) -> SpanAttributes:
     """The attributes that name a fact."""
-    return {"reglament.fact": str(fact.id), "reglament.stream": fact.stream, "reglament.version": fact.version}
+    return {"reglament.fact": str(event.id), "reglament.stream": event.stream, "reglament.version": event.version}
 
 
-def _written(fact: TracedFact) -> trace.SpanContext | None:
-    return place_of(json.loads(fact.meta).get("traceparent"))
+def _get_origin_span(event: TracedEvent) -> trace.SpanContext | None:
+    return parse_traceparent(json.loads(event.meta).get("traceparent"))
 
 
-def _failed(opened: Span, error: Exception) -> None:
-    opened.set_attribute("error.type", type(error).__qualname__)
-    opened.set_status(StatusCode.ERROR)
+def _mark_failed(current_span: Span, error: Exception) -> None:
+    current_span.set_attribute("error.type", type(error).__qualname__)
+    current_span.set_status(StatusCode.ERROR)

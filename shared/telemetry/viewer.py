@@ -3,14 +3,14 @@
 import os
 import re
 
-from shared.environment import Unset
+from shared.environment import ConfigurationError
 
-FORM = re.compile(r"https?://[^\s{}]+\{trace\}[^\s{}]*")
+TRACE_VIEWER_PATTERN = re.compile(r"https?://[^\s{}]+\{trace\}[^\s{}]*")
 
 
-def trace_viewer() -> str | None:
+def get_trace_viewer_url() -> str | None:
     """None where none is named. Raises Unset."""
-    given = os.environ.get("TRACE_VIEWER", "").strip()
-    if given and not FORM.fullmatch(given):
-        raise Unset("TRACE_VIEWER: write it as https://traces.example.kz/trace/{trace}")
-    return given or None
+    url = os.environ.get("TRACE_VIEWER", "").strip()
+    if url and not TRACE_VIEWER_PATTERN.fullmatch(url):
+        raise ConfigurationError("TRACE_VIEWER: write it as https://traces.example.kz/trace/{trace}")
+    return url or None

@@ -4,11 +4,11 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from uuid import UUID
 
-OCTETS = 75
-CONTROL = dict.fromkeys((*range(32), 127), " ")
+MAX_LINE_BYTES = 75
+CONTROL_CHARACTERS = dict.fromkeys((*range(32), 127), " ")
 """Characters that no line may hold."""
-ESCAPED = str.maketrans({**CONTROL, "\\": "\\\\", ";": "\\;", ",": "\\,", "\n": "\\n", "\r": None})
-QUOTED = str.maketrans({**CONTROL, '"': "'"})
+TEXT_ESCAPES = str.maketrans({**CONTROL_CHARACTERS, "\\": "\\\\", ";": "\\;", ",": "\\,", "\n": "\\n", "\r": None})
+QUOTED_VALUE_ESCAPES = str.maketrans({**CONTROL_CHARACTERS, '"': "'"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,7 +29,7 @@ class Meeting:
         return "CANCEL" if self.cancelled else "PUBLISH"
 
 
-def ical(meeting: Meeting, now: datetime) -> str:
+def render_ical(meeting: Meeting, now: datetime) -> str:
     """`now`: when the file is made."""
     lines = [
         "BEGIN:VCALENDAR",
@@ -39,31 +39,31 @@ def ical(meeting: Meeting, now: datetime) -> str:
         "BEGIN:VEVENT",
         f"UID:{meeting.id}@reglament",
         f"SEQUENCE:{meeting.sequence}",
-        f"DTSTAMP:{_instant(now)}",
-        f"DTSTART:{_instant(meeting.starts_at)}",
-        f'ORGANIZER;CN="{meeting.title.translate(QUOTED)}":urn:uuid:{meeting.id}',  # a body has no mailbox
-        f"SUMMARY:{_text(meeting.title)}",
-        f"LOCATION:{_text(meeting.place)}",
+        f"DTSTAMP:{_format_instant(now)}",
+        f"DTSTART:{_format_instant(meeting.starts_at)}",
+        f'ORGANIZER;CN="{meeting.title.translate(QUOTED_VALUE_ESCAPES)}":urn:uuid:{meeting.id}',  # a body has no mailbox
+        f"SUMMARY:{_escape_text(meeting.title)}",
+        f"LOCATION:{_escape_text(meeting.place)}",
         f"STATUS:{'CANCELLED' if meeting.cancelled else 'CONFIRMED'}",
         "END:VEVENT",
         "END:VCALENDAR",
     ]
-    return "".join(f"{_folded(line)}\r\n" for line in lines)
+    return "".join(f"{_fold_line(line)}\r\n" for line in lines)
 
 
-def _instant(at: datetime) -> str:
+def _format_instant(at: datetime) -> str:
     return at.astimezone(UTC).strftime("%Y%m%dT%H%M%SZ")
 
 
-def _text(value: str) -> str:
-    return value.translate(ESCAPED)
+def _escape_text(value: str) -> str:
+    return value.translate(TEXT_ESCAPES)
 
 
-def _folded(line: str) -> str:
+def _fold_line(line: str) -> str:
     """In pieces of at most 75 octets, each after the first begun by a blank; never within a character."""
     pieces, piece = [], ""
     for character in line:
-        if len(f"{piece}{character}".encode()) > OCTETS:
+        if len(f"{piece}{character}".encode()) > MAX_LINE_BYTES:
             pieces.append(piece)
             piece = " "
         piece += character

@@ -5,10 +5,10 @@ from typing import Any
 from faststream.kafka import KafkaBroker
 from faststream.security import BaseSecurity, SASLScram512
 
-from shared.transport.cluster import Cluster
+from shared.transport.cluster import KafkaCluster
 
 
-def create_broker(cluster: Cluster, **options: Any) -> KafkaBroker:
+def create_broker(cluster: KafkaCluster, **options: Any) -> KafkaBroker:
     """Return an unconnected broker with the cluster's addresses and credentials. `options` go to KafkaBroker."""
     return KafkaBroker(
         cluster.bootstrap.split(","),  # FastStream treats a string as a single address
@@ -19,7 +19,7 @@ def create_broker(cluster: Cluster, **options: Any) -> KafkaBroker:
     )
 
 
-def _security_settings(cluster: Cluster) -> BaseSecurity:
+def _security_settings(cluster: KafkaCluster) -> BaseSecurity:
     if cluster.user is None:
-        return BaseSecurity(cluster.certificates, cluster.tls)
-    return SASLScram512(cluster.user, cluster.password or "", cluster.certificates, cluster.tls)
+        return BaseSecurity(cluster.ssl_context, cluster.tls)
+    return SASLScram512(cluster.user, cluster.password or "", cluster.ssl_context, cluster.tls)

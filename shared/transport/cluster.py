@@ -23,17 +23,20 @@ from aiokafka.errors import (
 
 from shared.contracts.topics import SERVICES, TOPICS
 from shared.contracts.watermark import WATERMARKS
-from shared.kernel.tasks import heed_cancellation
+from shared.kernel.runtime.cancellation import raise_if_cancelled
 from shared.tls import allow_home_made_ca
 from shared.transport.workarounds.closed_connections import detect_closed_connections
 from shared.transport.workarounds.cluster_identity import fetch_cluster_id, open_connections
 
 detect_closed_connections()
 
-FOR_EVER = {"retention.ms": "-1", "retention.bytes": "-1", "cleanup.policy": "delete"}
-AN_HOUR = {"retention.ms": "3600000", "segment.ms": "3600000", "cleanup.policy": "delete"}
-TRIES, PATIENCE, EVERY, SELDOM = 10, 60.0, 1.0, 10.0
-NOT_YET = (
+KEEP_FOREVER_CONFIG = {"retention.ms": "-1", "retention.bytes": "-1", "cleanup.policy": "delete"}
+KEEP_ONE_HOUR_CONFIG = {"retention.ms": "3600000", "segment.ms": "3600000", "cleanup.policy": "delete"}
+MAX_CONNECT_ATTEMPTS = 10
+CREATE_TOPICS_TIMEOUT_SECONDS = 60.0
+CLUSTER_POLL_SECONDS = 1.0
+CLUSTER_RECHECK_SECONDS = 10.0
+CLUSTER_NOT_READY_ERRORS = (
     InvalidReplicationFactorError,
     GroupCoordinatorNotAvailableError,
     NodeNotReadyError,
@@ -45,7 +48,7 @@ be the one that is asked: another client may ask another."""
 
 
 @dataclass(frozen=True, slots=True)
-class Cluster:
+class KafkaCluster:
     """A Kafka. Without a user it asks nobody's name; `prefix` stands before every topic, group and user of an
     installation that shares its cluster with others.
 
@@ -58,116 +61,121 @@ class Cluster:
     password: str | None = field(default=None, repr=False)
     prefix: str = ""
     tls: bool = False
-    authority: Path | None = None
+    ca_file: Path | None = None
 
     @property
-    def protocol(self) -> str:
+    def security_protocol(self) -> str:
         """In Kafka's own words."""
         return f"{'SASL_' if self.user is not None else ''}{'SSL' if self.tls else 'PLAINTEXT'}"
 
     @property
-    def certificates(self) -> ssl.SSLContext | None:
+    def ssl_context(self) -> ssl.SSLContext | None:
         """What its certificate is checked by. Raises OSError where the file isn't one."""
-        return allow_home_made_ca(ssl.create_default_context(cafile=self.authority)) if self.tls else None
+        return allow_home_made_ca(ssl.create_default_context(cafile=self.ca_file)) if self.tls else None
 
     @property
-    def options(self) -> dict[str, Any]:
+    def client_options(self) -> dict[str, Any]:
         """What aiokafka's clients need to reach it."""
-        reached: dict[str, Any] = {"bootstrap_servers": self.bootstrap, "security_protocol": self.protocol}
-        reached |= {"ssl_context": self.certificates} if self.tls else {}
+        options: dict[str, Any] = {"bootstrap_servers": self.bootstrap, "security_protocol": self.security_protocol}
+        options |= {"ssl_context": self.ssl_context} if self.tls else {}
         if self.user is None:
-            return reached
-        known = {"sasl_plain_username": self.user, "sasl_plain_password": self.password}
-        return reached | {"sasl_mechanism": "SCRAM-SHA-512"} | known
+            return options
+        credentials = {"sasl_plain_username": self.user, "sasl_plain_password": self.password}
+        return options | {"sasl_mechanism": "SCRAM-SHA-512"} | credentials
 
 
-async def cluster_id(cluster: Cluster) -> str:
+async def cluster_id(cluster: KafkaCluster) -> str:
     """The id of the cluster: a wiped or new one has another. Raises KafkaError when nobody tells it."""
-    for _ in range(TRIES):
+    for _ in range(MAX_CONNECT_ATTEMPTS):
         with suppress(NodeNotReadyError):  # one of several that is down
-            async with asking(cluster) as admin:
+            async with open_admin_client(cluster) as admin:
                 return await fetch_cluster_id(admin)
         await asyncio.sleep(0.1)
     raise KafkaConnectionError
 
 
-async def replaced(cluster: Cluster, known: str) -> None:
+async def wait_until_cluster_replaced(cluster: KafkaCluster, known_id: str) -> None:
     """Return when another cluster than the known one answers at this address: it was wiped, or gave up its place.
 
     Clients don't notice by themselves: they just go on, where nothing is of what was sent before.
     """
     while True:
         with suppress(KafkaError, OSError):
-            async with asking(cluster) as admin:
-                while await fetch_cluster_id(admin) == known:
-                    await _something_changes(admin)
+            async with open_admin_client(cluster) as admin:
+                while await fetch_cluster_id(admin) == known_id:
+                    await _wait_for_connection_change(admin)
                 return
-        heed_cancellation()
-        await asyncio.sleep(EVERY)
+        raise_if_cancelled()
+        await asyncio.sleep(CLUSTER_POLL_SECONDS)
 
 
-async def _something_changes(admin: AIOKafkaAdminClient) -> None:
+async def _wait_for_connection_change(admin: AIOKafkaAdminClient) -> None:
     """A connection that holds leads to the same broker, which has the same cluster for as long as it lives. What stands
     between may hold it for others: they are asked now and then."""
-    connections, end = open_connections(admin), time.monotonic() + SELDOM
-    held = dict(connections)
-    while connections == held and time.monotonic() < end:  # noqa: ASYNC110 - it tells nobody
-        await asyncio.sleep(EVERY)
+    connections, deadline = open_connections(admin), time.monotonic() + CLUSTER_RECHECK_SECONDS
+    initial_connections = dict(connections)
+    while connections == initial_connections and time.monotonic() < deadline:  # noqa: ASYNC110 - it tells nobody
+        await asyncio.sleep(CLUSTER_POLL_SECONDS)
 
 
-async def create_topics(cluster: Cluster, *, partitions: int = 1, replication: int = 1) -> None:
+async def create_topics(cluster: KafkaCluster, *, partitions: int = 1, replication: int = 1) -> None:
     """Create the topics that are missing; one that exists stays as it is, since its partitions keep the facts' order.
 
     Facts are kept for ever, watermarks an hour. Workers of a service share its topics, so one partition of each is enough,
     and every further one costs everybody who reads it. Raises aiokafka's KafkaError.
     """
-    safe = {"min.insync.replicas": str(max(1, replication - 1))}
-    facts = [NewTopic(cluster.prefix + t.name, partitions, replication, topic_configs=FOR_EVER | safe) for t in TOPICS]
-    marks = [NewTopic(cluster.prefix + name, 1, replication, topic_configs=AN_HOUR) for name in WATERMARKS]
-    end = time.monotonic() + PATIENCE
+    durability = {"min.insync.replicas": str(max(1, replication - 1))}
+    event_topics = [
+        NewTopic(cluster.prefix + t.name, partitions, replication, topic_configs=KEEP_FOREVER_CONFIG | durability)
+        for t in TOPICS
+    ]
+    watermark_topics = [
+        NewTopic(cluster.prefix + name, 1, replication, topic_configs=KEEP_ONE_HOUR_CONFIG) for name in WATERMARKS
+    ]
+    deadline = time.monotonic() + CREATE_TOPICS_TIMEOUT_SECONDS
     while True:
         try:
-            async with asking(cluster, request_timeout_ms=5000) as admin:
-                await _create(admin, facts + marks)
-                await _make_ready_for_groups(admin)
+            async with open_admin_client(cluster, request_timeout_ms=5000) as admin:
+                await _create_missing_topics(admin, event_topics + watermark_topics)
+                await _create_offsets_topic(admin)
                 return
-        except NOT_YET:
-            if time.monotonic() > end:
+        except CLUSTER_NOT_READY_ERRORS:
+            if time.monotonic() > deadline:
                 raise
         await asyncio.sleep(0.1)
 
 
-async def _create(admin: AIOKafkaAdminClient, topics: Sequence[NewTopic]) -> None:
+async def _create_missing_topics(admin: AIOKafkaAdminClient, topics: Sequence[NewTopic]) -> None:
     """Raises KafkaError."""
     try:
-        answer = await admin.create_topics(topics)
-    except TimeoutError as late:  # the client's word for a broker to which it finds no way
-        raise NodeNotReadyError from late
-    for topic, code, *_ in answer.topic_errors:
+        response = await admin.create_topics(topics)
+    except TimeoutError as timeout:  # the client's word for a broker to which it finds no way
+        raise NodeNotReadyError from timeout
+    for topic, code, *_ in response.topic_errors:
         if code not in (0, TopicAlreadyExistsError.errno):
             raise for_code(code)(topic)
 
 
-async def _make_ready_for_groups(admin: AIOKafkaAdminClient) -> None:
+async def _create_offsets_topic(admin: AIOKafkaAdminClient) -> None:
     """Kafka keeps groups' places in a topic that it makes when first asked for one. That takes it seconds: now, not when
     somebody wants to receive."""
     await admin.find_coordinator(SERVICES[0])
 
 
 @asynccontextmanager
-async def asking(cluster: Cluster, **options: Any) -> AsyncIterator[AIOKafkaAdminClient]:
+async def open_admin_client(cluster: KafkaCluster, **options: Any) -> AsyncIterator[AIOKafkaAdminClient]:
     """A client for questions about the cluster. Raises KafkaError."""
-    admin = AIOKafkaAdminClient(**cluster.options, **options)
+    admin = AIOKafkaAdminClient(**cluster.client_options, **options)
     try:
-        await _start(admin)
+        await _start_admin_client(admin)
         yield admin
     finally:
         await admin.close()
 
 
-async def _start(admin: AIOKafkaAdminClient) -> None:
+async def _start_admin_client(admin: AIOKafkaAdminClient) -> None:
     """The client may pick a broker of several that is down; another try picks another."""
-    for _ in range(TRIES):
+    for _ in range(MAX_CONNECT_ATTEMPTS):
         try:
             await admin.start()
             return

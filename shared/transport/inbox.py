@@ -9,14 +9,14 @@ from aiokafka import ConsumerRecord, TopicPartition
 from pydantic import ValidationError
 
 from shared.contracts.watermark import Watermark, read_by, watermarks_read_by
-from shared.kernel import points
-from shared.kernel.log import Log, NewRow
-from shared.telemetry.spans import each
-from shared.transport.entering import enter
-from shared.transport.parked import RecordPlace, RefusedRecord, Seal, park
-from shared.transport.places import Places
+from shared.kernel.runtime import failpoints
+from shared.kernel.store.event_store import EventStore, NewEventRow
+from shared.telemetry.spans import trace_each_event
+from shared.transport.dead_letters import DeadLetterCipher, RecordLocation, RejectedRecord, save_dead_letters
+from shared.transport.inbox_insert import insert_valid_events
+from shared.transport.offsets import ConsumerOffsets
 from shared.transport.watermark_tracker import WatermarkTracker
-from shared.transport.wire import Record, Unfit, received
+from shared.transport.wire import InvalidRecord, WireRecord, decode_record
 from shared.transport.workarounds.undecodable_records import UndecodableRecord
 
 
@@ -24,84 +24,94 @@ from shared.transport.workarounds.undecodable_records import UndecodableRecord
 class Inbox:
     """One service's. `places`: how far it has come; `taken`: up to when it is whole."""
 
-    log: Log
-    seal: Seal
-    cluster: str
+    store: EventStore
+    cipher: DeadLetterCipher
+    cluster_id: str
     prefix: str
 
     @cached_property
-    def places(self) -> Places:
-        return Places(self.log, self.cluster)
+    def offsets(self) -> ConsumerOffsets:
+        return ConsumerOffsets(self.store, self.cluster_id)
 
     @cached_property
-    def taken(self) -> WatermarkTracker:
-        return WatermarkTracker(self.places, self.prefix)
+    def watermark_tracker(self) -> WatermarkTracker:
+        return WatermarkTracker(self.offsets, self.prefix)
 
     @cached_property
-    def sources(self) -> dict[str, str]:
+    def sources_by_watermark_topic(self) -> dict[str, str]:
         """The services whose facts are read, by the topic of their watermark."""
-        return watermarks_read_by(self.log.service)
+        return watermarks_read_by(self.store.service)
 
     @property
     def topics(self) -> list[str]:
-        return [self.prefix + name for name in read_by(self.log.service)]
+        return [self.prefix + name for name in read_by(self.store.service)]
 
-    async def take(self, records: Iterable[ConsumerRecord]) -> None:
+    async def store_records(self, records: Iterable[ConsumerRecord]) -> None:
         """Take it all or raise, and then take it again: no place moves over what isn't in the log or parked."""
-        came: list[tuple[ConsumerRecord, NewRow]] = []
-        refused: list[RefusedRecord] = []
-        upto: dict[TopicPartition, int] = {}
-        told: dict[str, datetime] = {}
+        received_events: list[tuple[ConsumerRecord, NewEventRow]] = []
+        rejected: list[RejectedRecord] = []
+        next_offsets: dict[TopicPartition, int] = {}
+        watermarks: dict[str, datetime] = {}
         for record in records:
-            upto[TopicPartition(record.topic, record.partition)] = record.offset + 1
+            next_offsets[TopicPartition(record.topic, record.partition)] = record.offset + 1
             try:
-                fact = self._read(record)
-            except Unfit as unfit:
-                refused.append(self._refused(record, str(unfit)))
+                parsed = self._parse_record(record)
+            except InvalidRecord as error:
+                rejected.append(self._build_rejected_record(record, str(error)))
                 continue
-            if isinstance(fact, Watermark):
-                told[self.sources[self._topic(record)]] = fact.until
+            if isinstance(parsed, Watermark):
+                watermarks[self.sources_by_watermark_topic[self._get_topic_name(record)]] = parsed.until
             else:
-                came.append((record, fact))
-        if came or refused:
-            await self._keep(came, refused, upto)
-        self.taken.on_batch_stored(told)
+                received_events.append((record, parsed))
+        if received_events or rejected:
+            await self._store_and_notify(received_events, rejected, next_offsets)
+        self.watermark_tracker.on_batch_stored(watermarks)
 
-    def _topic(self, record: ConsumerRecord) -> str:
+    def _get_topic_name(self, record: ConsumerRecord) -> str:
         return str(record.topic).removeprefix(self.prefix)
 
-    def _record(self, record: ConsumerRecord) -> Record:
-        return Record(self._topic(record), record.key, record.value, tuple(record.headers))
+    def _to_wire_record(self, record: ConsumerRecord) -> WireRecord:
+        return WireRecord(self._get_topic_name(record), record.key, record.value, tuple(record.headers))
 
-    def _refused(self, record: ConsumerRecord, reason: str) -> RefusedRecord:
-        place = RecordPlace(self.cluster, self._topic(record), record.partition, record.offset)
-        return RefusedRecord(place, None if isinstance(record, UndecodableRecord) else self._record(record), reason)
+    def _build_rejected_record(self, record: ConsumerRecord, reason: str) -> RejectedRecord:
+        location = RecordLocation(self.cluster_id, self._get_topic_name(record), record.partition, record.offset)
+        return RejectedRecord(
+            location, None if isinstance(record, UndecodableRecord) else self._to_wire_record(record), reason
+        )
 
-    def _read(self, record: ConsumerRecord) -> NewRow | Watermark:
+    def _parse_record(self, record: ConsumerRecord) -> NewEventRow | Watermark:
         if isinstance(record, UndecodableRecord):
-            raise Unfit("it can't be decoded: a header's name isn't UTF-8, or its bytes are damaged")
-        if self._topic(record) not in self.sources:
-            return received(self._record(record), self.log.service)
+            raise InvalidRecord("it can't be decoded: a header's name isn't UTF-8, or its bytes are damaged")
+        if self._get_topic_name(record) not in self.sources_by_watermark_topic:
+            return decode_record(self._to_wire_record(record), self.store.service)
         try:
             return Watermark.model_validate_json(record.value or b"")
         except ValidationError:
-            raise Unfit("it isn't a watermark") from None
+            raise InvalidRecord("it isn't a watermark") from None
 
-    async def _keep(
-        self, came: list[tuple[ConsumerRecord, NewRow]], refused: list[RefusedRecord], upto: dict[TopicPartition, int]
+    async def _store_and_notify(
+        self,
+        received_events: list[tuple[ConsumerRecord, NewEventRow]],
+        rejected: list[RejectedRecord],
+        next_offsets: dict[TopicPartition, int],
     ) -> None:
-        with each("receive", [row for _, row in came]):
-            await self._commit(came, refused, upto)
-        self.places.mine.update(upto)
-        self.log.ring(copied=True)
+        with trace_each_event("receive", [row for _, row in received_events]):
+            await self._commit(received_events, rejected, next_offsets)
+        self.offsets.assigned.update(next_offsets)
+        self.store.notify_commit(only_copies=True)
 
     async def _commit(
-        self, came: list[tuple[ConsumerRecord, NewRow]], refused: list[RefusedRecord], upto: dict[TopicPartition, int]
+        self,
+        received_events: list[tuple[ConsumerRecord, NewEventRow]],
+        rejected: list[RejectedRecord],
+        next_offsets: dict[TopicPartition, int],
     ) -> None:
-        async with self.log.pool.acquire() as connection, connection.transaction():
-            reasons = await enter(connection, [row for _, row in came])
-            late = [self._refused(came[index][0], reason) for index, reason in reasons.items()]
-            await park(connection, self.seal, refused + late)
-            await self.places.move(connection, upto)
-            points.reached("receiver: before commit")
-        points.reached("receiver: committed")
+        async with self.store.pool.acquire() as connection, connection.transaction():
+            reasons = await insert_valid_events(connection, [row for _, row in received_events])
+            rejected_on_insert = [
+                self._build_rejected_record(received_events[index][0], reason) for index, reason in reasons.items()
+            ]
+            await save_dead_letters(connection, self.cipher, rejected + rejected_on_insert)
+            await self.offsets.advance(connection, next_offsets)
+            failpoints.reached("receiver: before commit")
+        failpoints.reached("receiver: committed")

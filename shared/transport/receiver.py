@@ -11,16 +11,16 @@ from faststream import AckPolicy, ExceptionMiddleware
 from faststream.kafka import KafkaBroker
 from faststream.message import StreamMessage
 
-from shared.kernel.log import Log
-from shared.kernel.tasks import first_of, heed_cancellation
+from shared.kernel.runtime.cancellation import raise_if_cancelled, run_until_first_exits
+from shared.kernel.store.event_store import EventStore
 from shared.telemetry.log import log_failure
 from shared.telemetry.metrics import LOOP_FAILURES
 from shared.transport.broker import create_broker
-from shared.transport.cluster import Cluster, cluster_id, replaced
+from shared.transport.cluster import KafkaCluster, cluster_id, wait_until_cluster_replaced
+from shared.transport.dead_letters import DeadLetterCipher
 from shared.transport.inbox import Inbox
-from shared.transport.parked import Seal
+from shared.transport.stalled_consumer import METADATA_REFRESH_SECONDS, wait_until_stalled
 from shared.transport.stored_offsets import OffsetSeeker
-from shared.transport.stranded import NEWS, stranded
 from shared.transport.workarounds.batch_subscriber import ENDLESS_BATCH_TIMEOUT_MS, Records, parse_without_headers
 from shared.transport.workarounds.consumer_health import close_connections
 from shared.transport.workarounds.fetch_sessions import enable_fetch_sessions
@@ -32,7 +32,7 @@ FETCH_MAX_WAIT_MS = 1500
 """How long Kafka holds a fetch request open when it has no records. Longer than the interval between watermarks."""
 
 
-async def receive(log: Log, cluster: Cluster, seal: Seal) -> None:
+async def run_receiver(store: EventStore, cluster: KafkaCluster, cipher: DeadLetterCipher) -> None:
     """Store the events of every service that this service subscribes to, until cancelled.
 
     Raises KafkaError if Kafka is unreachable at the start. Also raises if the consumer's fetch task has failed.
@@ -40,24 +40,24 @@ async def receive(log: Log, cluster: Cluster, seal: Seal) -> None:
     replace_undecodable_records()
     while True:
         current_id = await cluster_id(cluster)
-        await _Receiver(Inbox(log, seal, current_id, cluster.prefix), cluster, current_id).run()
+        await _Receiver(Inbox(store, cipher, current_id, cluster.prefix), cluster, current_id).run()
 
 
 class _Receiver:
     """One consumer of one Kafka cluster. FastStream joins the group, polls, and calls the handler with each batch."""
 
-    def __init__(self, inbox: Inbox, cluster: Cluster, current_id: str) -> None:
+    def __init__(self, inbox: Inbox, cluster: KafkaCluster, current_id: str) -> None:
         self._inbox = inbox
         self._cluster = cluster
         self._cluster_id = current_id
-        self._service = inbox.log.service
-        self._seeker = OffsetSeeker(inbox.places)
+        self._service = inbox.store.service
+        self._seeker = OffsetSeeker(inbox.offsets)
         self._broker: KafkaBroker = create_broker(
             cluster,
             consumer_only=True,
             middlewares=[ExceptionMiddleware({Exception: self._back_off})],
             logger=_ErrorLogger(self._on_error),
-            metadata_max_age_ms=int(NEWS * 1000),
+            metadata_max_age_ms=int(METADATA_REFRESH_SECONDS * 1000),
             request_timeout_ms=10000,
         )
         self._subscriber = self._broker.subscriber(
@@ -84,11 +84,11 @@ class _Receiver:
                 await self._broker.start()
                 consumer: AIOKafkaConsumer = self._subscriber.consumer
                 enable_fetch_sessions(consumer)
-                await first_of(
+                await run_until_first_exits(
                     self._seeker.run(consumer, self._back_off),
-                    self._inbox.taken.run(consumer),
-                    replaced(self._cluster, self._cluster_id),
-                    stranded(self._cluster, consumer),
+                    self._inbox.watermark_tracker.run(consumer),
+                    wait_until_cluster_replaced(self._cluster, self._cluster_id),
+                    wait_until_stalled(self._cluster, consumer),
                 )
         finally:
             if self._subscriber.consumer:  # FastStream clears this attribute after a successful stop
@@ -97,10 +97,10 @@ class _Receiver:
     async def _handle_batch(self, records: Records) -> None:
         async with self._seeker.check_batch(self._subscriber.consumer) as is_current:
             if is_current:
-                await self._inbox.take(records)
+                await self._inbox.store_records(records)
 
     async def _back_off(self, error: Exception) -> None:
-        heed_cancellation()
+        raise_if_cancelled()
         self._on_error(error)
         await asyncio.sleep(RETRY_DELAY_SECONDS)
 

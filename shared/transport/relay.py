@@ -8,25 +8,28 @@ from aiokafka.errors import KafkaTimeoutError
 from faststream.kafka import KafkaBroker, KafkaPublishMessage
 
 from shared.contracts.watermark import Watermark, watermark_topic
-from shared.kernel import points
-from shared.kernel.follow import follow
-from shared.kernel.log import OWN_PUBLIC, Log, Row
-from shared.kernel.tasks import first_of, heed_cancellation
+from shared.kernel.runtime import failpoints
+from shared.kernel.runtime.cancellation import raise_if_cancelled, run_until_first_exits
+from shared.kernel.store.event_store import OWN_PUBLIC_EVENTS_FILTER, EventRow, EventStore
+from shared.kernel.subscriptions.subscription import run_subscription
 from shared.telemetry.log import log_failure
 from shared.telemetry.metrics import LOOP_FAILURES
 from shared.transport.broker import create_broker
-from shared.transport.cluster import Cluster, cluster_id, replaced
-from shared.transport.partitions import Partitioner
-from shared.transport.watermark import EVERY, complete_until
-from shared.transport.wire import sent
+from shared.transport.cluster import KafkaCluster, cluster_id, wait_until_cluster_replaced
+from shared.transport.partitions import CachingPartitioner
+from shared.transport.watermark import WATERMARK_INTERVAL_SECONDS, compute_watermark
+from shared.transport.wire import encode_event
 from shared.transport.workarounds.producer_shutdown import ensure_producer_shutdown
 
-PATIENCE, AGAIN = 20.0, 0.2
-BATCH = 512 * 1024
+ACK_TIMEOUT_SECONDS = 20.0
+RESTART_DELAY_SECONDS = 0.2
+MAX_BATCH_BYTES = 512 * 1024
 """Bytes for one partition at once: half of what any broker takes."""
 
 
-async def relay(log: Log, cluster: Cluster, *, patience: float = PATIENCE) -> None:
+async def run_relay(
+    store: EventStore, cluster: KafkaCluster, *, ack_timeout_seconds: float = ACK_TIMEOUT_SECONDS
+) -> None:
     """Send until cancelled. After any error begin anew at the cursor, with a new producer: the old one may be wedged.
 
     `patience`: seconds to wait for acknowledgements. Once they are out, whether the facts were written is unknown;
@@ -34,49 +37,51 @@ async def relay(log: Log, cluster: Cluster, *, patience: float = PATIENCE) -> No
     """
     while True:
         try:
-            await _relaying(log, cluster, patience)
+            await _relay_with_new_producer(store, cluster, ack_timeout_seconds)
         except Exception as error:
-            heed_cancellation()
-            log_failure("relay-failed", error, service=log.service)
-            LOOP_FAILURES.labels(log.service, "relay").inc()
-        await asyncio.sleep(AGAIN)
+            raise_if_cancelled()
+            log_failure("relay-failed", error, service=store.service)
+            LOOP_FAILURES.labels(store.service, "relay").inc()
+        await asyncio.sleep(RESTART_DELAY_SECONDS)
 
 
-async def _relaying(log: Log, cluster: Cluster, patience: float) -> None:
+async def _relay_with_new_producer(store: EventStore, cluster: KafkaCluster, ack_timeout_seconds: float) -> None:
     """A wiped or new cluster has another id, so another cursor: it gets everything by itself."""
-    known = await cluster_id(cluster)
-    cursor = f"kafka:{known}"
+    current_cluster_id = await cluster_id(cluster)
+    checkpoint_name = f"kafka:{current_cluster_id}"
     broker = _create_publishing_broker(cluster)
 
-    async def handler(rows: Sequence[Row]) -> None:
-        points.reached("relay: before send")
-        waiting = [await _send(broker, log.service, row, cluster.prefix) for row in rows]
-        points.reached("relay: sent")
-        done, late = await asyncio.wait(waiting, timeout=patience)
-        if late:
+    async def send_batch(rows: Sequence[EventRow]) -> None:
+        failpoints.reached("relay: before send")
+        pending_acks = [await _send(broker, store.service, row, cluster.prefix) for row in rows]
+        failpoints.reached("relay: sent")
+        done, unacknowledged = await asyncio.wait(pending_acks, timeout=ack_timeout_seconds)
+        if unacknowledged:
             raise KafkaTimeoutError  # TimeoutError is an OSError, which `follow` would take for the database's
         for acknowledged in done:
             acknowledged.result()
-        points.reached("relay: acknowledged")
+        failpoints.reached("relay: acknowledged")
 
     try:
         await broker.connect()
-        await first_of(
-            follow(log, cursor, handler, where=OWN_PUBLIC, traced_as="relay"),
-            _tell(log, cursor, broker, cluster.prefix),
-            replaced(cluster, known),
+        await run_until_first_exits(
+            run_subscription(
+                store, checkpoint_name, send_batch, event_filter=OWN_PUBLIC_EVENTS_FILTER, span_name="relay"
+            ),
+            _publish_watermarks(store, checkpoint_name, broker, cluster.prefix),
+            wait_until_cluster_replaced(cluster, current_cluster_id),
         )
     finally:
         await broker.stop()
 
 
-def _create_publishing_broker(cluster: Cluster) -> KafkaBroker:
+def _create_publishing_broker(cluster: KafkaCluster) -> KafkaBroker:
     broker = create_broker(
         cluster,
         enable_idempotence=True,
         acks="all",
-        partitioner=Partitioner(),
-        max_batch_size=BATCH,
+        partitioner=CachingPartitioner(),
+        max_batch_size=MAX_BATCH_BYTES,
         retry_backoff_ms=50,
         request_timeout_ms=5000,
         metadata_max_age_ms=5000,
@@ -87,38 +92,38 @@ def _create_publishing_broker(cluster: Cluster) -> KafkaBroker:
     return broker
 
 
-async def _send(broker: KafkaBroker, service: str, row: Row, prefix: str) -> "asyncio.Future[object]":
-    topic, key, value, headers = sent(service, row)
+async def _send(broker: KafkaBroker, service: str, row: EventRow, prefix: str) -> "asyncio.Future[object]":
+    topic, key, value, headers = encode_event(service, row)
     # `publish_batch` would give all events the same headers. With `no_confirm`, the producer batches them itself.
     acknowledged: asyncio.Future[object] = await broker.publish(
         value, prefix + topic, key=key, headers={name: (raw or b"").decode() for name, raw in headers}, no_confirm=True
     )
-    acknowledged.add_done_callback(_seen)
+    acknowledged.add_done_callback(_ignore_future_error)
     return acknowledged
 
 
-def _seen(done: "asyncio.Future[object]") -> None:
+def _ignore_future_error(done: "asyncio.Future[object]") -> None:
     """Its error may come when nobody waits for it any more."""
     if not done.cancelled():
         done.exception()
 
 
-async def _tell(log: Log, cursor: str, broker: KafkaBroker, prefix: str) -> None:
+async def _publish_watermarks(store: EventStore, checkpoint_name: str, broker: KafkaBroker, prefix: str) -> None:
     """Every second, as it begins, up to which recorded instant everything was sent and acknowledged: whoever reads several
     services' is woken once for all."""
     while True:
-        await asyncio.sleep(EVERY - time.time() % EVERY)
+        await asyncio.sleep(WATERMARK_INTERVAL_SECONDS - time.time() % WATERMARK_INTERVAL_SECONDS)
         try:
-            if until := await complete_until(log, log, cursor):
-                told = Watermark(until=until).model_dump_json().encode()
+            if until := await compute_watermark(store, store, checkpoint_name):
+                payload = Watermark(until=until).model_dump_json().encode()
                 # A watermark has no headers. `publish` would add an empty `content-type`; `publish_batch` adds nothing.
                 sending = await broker.publish_batch(
-                    KafkaPublishMessage(told, key=log.service.encode()),
-                    topic=prefix + watermark_topic(log.service),
+                    KafkaPublishMessage(payload, key=store.service.encode()),
+                    topic=prefix + watermark_topic(store.service),
                     partition=0,
                     no_confirm=True,
                 )
-                sending.add_done_callback(_seen)
+                sending.add_done_callback(_ignore_future_error)
         except Exception as error:  # the next second will tell
-            heed_cancellation()
-            log_failure("watermark-failed", error, service=log.service)
+            raise_if_cancelled()
+            log_failure("watermark-failed", error, service=store.service)

@@ -10,7 +10,7 @@ from contextlib import asynccontextmanager, suppress
 
 from aiokafka import AIOKafkaConsumer, ConsumerRebalanceListener, TopicPartition
 
-from shared.transport.places import Places
+from shared.transport.offsets import ConsumerOffsets
 
 CHECK_INTERVAL_SECONDS = 1.0
 
@@ -22,7 +22,7 @@ class OffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
     finished, ignores its errors, and sends no heartbeats while it waits for the database.
     """
 
-    def __init__(self, offsets: Places) -> None:
+    def __init__(self, offsets: ConsumerOffsets) -> None:
         self._offsets = offsets
         self._assignment: Collection[TopicPartition] | None = None
         self._seek_count = 0
@@ -37,7 +37,7 @@ class OffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
 
     def invalidate(self) -> None:
         """Reject all batches until the consumer is back at the stored offsets."""
-        self._offsets.are_right = False
+        self._offsets.is_in_sync = False
         self._seek_requested.set()
 
     async def run(self, consumer: AIOKafkaConsumer, on_error: Callable[[Exception], Awaitable[None]]) -> None:
@@ -67,14 +67,14 @@ class OffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
 
     async def _seek_if_needed(self, consumer: AIOKafkaConsumer) -> None:
         # aiokafka creates a new assignment object in every rebalance, and a rebalance may happen while the offsets load.
-        while (assignment := consumer.assignment()) is not self._assignment or not self._offsets.are_right:
+        while (assignment := consumer.assignment()) is not self._assignment or not self._offsets.is_in_sync:
             offsets = await self._load_offsets(consumer, assignment)
             if not assignment or consumer.assignment() is assignment:
-                self._offsets.mine = offsets
+                self._offsets.assigned = offsets
                 for partition, offset in offsets.items():
                     consumer.seek(partition, offset)
                 self._assignment = assignment
-                self._offsets.are_right = True
+                self._offsets.is_in_sync = True
                 self._seek_count += 1
                 return
 
@@ -82,10 +82,10 @@ class OffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
         self, consumer: AIOKafkaConsumer, partitions: Collection[TopicPartition]
     ) -> dict[TopicPartition, int]:
         """Return the stored offsets. A partition without one starts where an earlier release committed to Kafka, or at 0."""
-        stored = await self._offsets.known()
+        stored = await self._offsets.load_all()
         if missing := [partition for partition in partitions if partition not in stored]:
             committed = await asyncio.gather(*map(consumer.committed, missing))
             initial = {partition: offset or 0 for partition, offset in zip(missing, committed, strict=True)}
-            await self._offsets.begin(initial)
+            await self._offsets.initialize(initial)
             stored |= initial
         return {partition: stored[partition] for partition in partitions}

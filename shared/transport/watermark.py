@@ -3,27 +3,30 @@
 from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta
 
-from shared.kernel.follow import stands
-from shared.kernel.log import OWN_PUBLIC, Log
-from shared.kernel.pool import DbPool
+from shared.kernel.postgres.pool import DbPool
+from shared.kernel.store.event_store import OWN_PUBLIC_EVENTS_FILTER, EventStore
+from shared.kernel.subscriptions.subscription import find_checkpoint
 
-MARGIN = timedelta(seconds=1)
+COMMIT_MARGIN = timedelta(seconds=1)
 """A fact's recorded instant is taken shortly before its commit."""
-EVERY = 1.0
-NOTE = (
+WATERMARK_INTERVAL_SECONDS = 1.0
+SAVE_WATERMARKS_SQL = (
     "insert into watermarks(source, at) select * from unnest($1::text[], $2::timestamptz[])"
     " on conflict (source) do update set at = greatest(watermarks.at, excluded.at)"
 )
 
 
-async def complete_until(source: Log, keeper: Log, cursor: str) -> datetime | None:
+async def compute_watermark(source: EventStore, checkpoint_store: EventStore, checkpoint_name: str) -> datetime | None:
     """Until when the follower with this cursor in `keeper` has all of the source's facts; None while it is behind."""
-    until = datetime.now(UTC) - MARGIN
-    head, place = await source.head(OWN_PUBLIC), await stands(keeper, cursor)
-    return until if place is not None and place >= head else None
+    until = datetime.now(UTC) - COMMIT_MARGIN
+    head, checkpoint = (
+        await source.get_head_position(OWN_PUBLIC_EVENTS_FILTER),
+        await find_checkpoint(checkpoint_store, checkpoint_name),
+    )
+    return until if checkpoint is not None and checkpoint >= head else None
 
 
-async def note(pool: DbPool, until: Mapping[str, datetime]) -> None:
+async def save_watermarks(pool: DbPool, watermarks: Mapping[str, datetime]) -> None:
     """By source; none goes back."""
-    sources = sorted(until)  # in one order, so that two who note don't wait for each other
-    await pool.execute(NOTE, sources, [until[source] for source in sources])
+    sources = sorted(watermarks)  # in one order, so that two who note don't wait for each other
+    await pool.execute(SAVE_WATERMARKS_SQL, sources, [watermarks[source] for source in sources])

@@ -12,10 +12,10 @@ from itertools import chain
 from aiokafka import AIOKafkaConsumer, TopicPartition
 
 from shared.contracts.topics import topics_of
-from shared.kernel.tasks import heed_cancellation
+from shared.kernel.runtime.cancellation import raise_if_cancelled
 from shared.telemetry.log import log_failure
-from shared.transport.places import Places
-from shared.transport.watermark import note
+from shared.transport.offsets import ConsumerOffsets
+from shared.transport.watermark import save_watermarks
 
 COLLECT_DELAY_SECONDS = 0.05
 """All services send their watermarks at the same instant. This delay lets one request for end offsets cover all of them."""
@@ -28,7 +28,7 @@ class WatermarkTracker:
     `received` has the newest watermark of each source. `pending` has the watermark that is waiting, with its end offsets.
     """
 
-    offsets: Places
+    offsets: ConsumerOffsets
     topic_prefix: str
     received: dict[str, datetime] = field(default_factory=dict)
     pending: dict[str, tuple[datetime, dict[TopicPartition, int]]] = field(default_factory=dict)
@@ -49,8 +49,8 @@ class WatermarkTracker:
                 await self._fetch_end_offsets(consumer)
                 await self._store_reached_watermarks()
             except Exception as error:  # the next watermark arrives in a second
-                heed_cancellation()
-                log_failure("watermark-failed", error, service=self.offsets.log.service)
+                raise_if_cancelled()
+                log_failure("watermark-failed", error, service=self.offsets.store.service)
 
     async def _fetch_end_offsets(self, consumer: AIOKafkaConsumer) -> None:
         found = {source: self._partitions_of(source, consumer) for source in self.received.keys() - self.pending}
@@ -62,14 +62,14 @@ class WatermarkTracker:
                 self.pending[source] = watermarks[source], {p: end_offsets[p] for p in partitions}
 
     async def _store_reached_watermarks(self) -> None:
-        stored = await self.offsets.known()
+        stored = await self.offsets.load_all()
         reached = {
             source: watermark
             for source, (watermark, end_offsets) in self.pending.items()
             if all(stored.get(partition, 0) >= end for partition, end in end_offsets.items())
         }
         if reached:
-            await note(self.offsets.log.pool, reached)
+            await save_watermarks(self.offsets.store.pool, reached)
             self.pending = {source: entry for source, entry in self.pending.items() if source not in reached}
 
     def _partitions_of(self, source: str, consumer: AIOKafkaConsumer) -> list[TopicPartition] | None:

@@ -6,29 +6,33 @@ from typing import Annotated
 from pydantic import WithJsonSchema
 
 from shared.identity.roles import Role
-from shared.procedure.kinds import KINDS
-from shared.texts.texts import names
+from shared.procedure.kinds import STEP_KINDS
+from shared.texts.texts import load_display_names
 
 
-def one_of(codes: Iterable[str]) -> WithJsonSchema:
+def build_enum_schema(codes: Iterable[str]) -> WithJsonSchema:
     return WithJsonSchema({"type": "string", "enum": list(dict.fromkeys(codes))})
 
 
-def known(codes: Iterable[str]) -> WithJsonSchema:
+def build_open_enum_schema(codes: Iterable[str]) -> WithJsonSchema:
     """Those of the house; the procedures of a region may name others."""
     return WithJsonSchema({"anyOf": [{"type": "string", "enum": list(dict.fromkeys(codes))}, {"type": "string"}]})
 
 
-RUNNING, IN_PROGRESS, ERASED = "running", "in-progress", "erased"
-ENDS = [code for code in names("statuses") if code not in (IN_PROGRESS, ERASED)]
-End = Annotated[str, known(ENDS)]
+RUNNING = "running"
+IN_PROGRESS = "in-progress"
+ERASED = "erased"
+END_CODES = [code for code in load_display_names("statuses") if code not in (IN_PROGRESS, ERASED)]
+EndCode = Annotated[str, build_open_enum_schema(END_CODES)]
 """How a case ended."""
-Running = Annotated[str, known([RUNNING, *ENDS])]
+RunningOrEndCode = Annotated[str, build_open_enum_schema([RUNNING, *END_CODES])]
 """Whether it is running, or how it ended."""
-Status = Annotated[str, known([IN_PROGRESS, *ENDS])]
-Outcome = Annotated[str, one_of(outcome for kind in KINDS.values() for outcome in (*kind.outcomes, "undone"))]
+CaseStatusCode = Annotated[str, build_open_enum_schema([IN_PROGRESS, *END_CODES])]
+StepOutcomeCode = Annotated[
+    str, build_enum_schema(outcome for kind in STEP_KINDS.values() for outcome in (*kind.outcomes, "undone"))
+]
 """Of a step."""
-Kind = Annotated[str, one_of(KINDS)]
-RoleCode = Annotated[str, one_of(Role)]
-SittingState = Annotated[str, one_of(names("sitting-states"))]
-ItemState = Annotated[str, one_of(names("item-states"))]
+StepKindCode = Annotated[str, build_enum_schema(STEP_KINDS)]
+RoleCode = Annotated[str, build_enum_schema(Role)]
+SittingState = Annotated[str, build_enum_schema(load_display_names("sitting-states"))]
+ItemState = Annotated[str, build_enum_schema(load_display_names("item-states"))]

@@ -9,24 +9,26 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, BeforeValidator, ConfigDict, Field, StringConstraints
 from pydantic_core import PydanticCustomError
 
-from shared.case.assigned import in_whose_place
+from shared.case.assignment import resolve_on_behalf_of
 from shared.case.case import Case
 from shared.case.refusals import InTheFuture
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
-from shared.kernel.events import Aggregate
-from shared.kernel.work import UnitOfWork, Who
+from shared.kernel.commands.aggregate import Aggregate
+from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.procedure.format import Step
-from shared.web.etag import Versions, must_be_current
+from shared.web.etag import Versions, require_expected_version
 
-KEEPABLE = r"^[^\x00]*$"
+STORABLE_TEXT_PATTERN = r"^[^\x00]*$"
 """Any text that the store takes."""
 Instant = Annotated[AwareDatetime, Field(ge=datetime(2000, 1, 1, tzinfo=UTC), lt=datetime(2099, 1, 1, tzinfo=UTC))]
 """A legal instant as callers state it: with an offset, and within the years that terms can be reckoned for."""
-FIRST_DAY = date(2000, 1, 1)
-Day = Annotated[date, Field(ge=FIRST_DAY, lt=date(2099, 1, 1))]
+EARLIEST_DATE = date(2000, 1, 1)
+Day = Annotated[date, Field(ge=EARLIEST_DATE, lt=date(2099, 1, 1))]
 """Within the same years: any other is a slip of the hand."""
-Text = Annotated[str, StringConstraints(strip_whitespace=True, min_length=1, max_length=8000, pattern=KEEPABLE)]
+Text = Annotated[
+    str, StringConstraints(strip_whitespace=True, min_length=1, max_length=8000, pattern=STORABLE_TEXT_PATTERN)
+]
 Digest = Annotated[str, Field(pattern="^[0-9a-f]{64}$", description="SHA-256 (hex) of the text that is signed")]
 
 
@@ -42,13 +44,13 @@ Signature = Annotated[
 """An electronic signature of the text that the command has its sender sign."""
 
 
-def _without_thousands(written: object) -> object:
-    if isinstance(written, str) and re.fullmatch(r"[1-9][0-9]{0,2}([.,][0-9]{3})+", written.strip()):
+def _reject_thousands_separators(value: object) -> object:
+    if isinstance(value, str) and re.fullmatch(r"[1-9][0-9]{0,2}([.,][0-9]{3})+", value.strip()):
         raise PydanticCustomError("thousands_marked", "Write it without a mark between the thousands")
-    return written
+    return value
 
 
-NO_THOUSANDS = BeforeValidator(_without_thousands)
+REJECT_THOUSANDS_SEPARATORS = BeforeValidator(_reject_thousands_separators)
 """For a sum: 500.000 would be read as five hundred."""
 
 
@@ -56,12 +58,12 @@ class Command(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
-class Stated(Command):
+class BackdatableCommand(Command):
     """A command that may state when it happened, for paper that came first."""
 
     at: Instant | None = Field(None, description="Legal instant; now unless stated, never later than now")
 
-    def instant(self, work: UnitOfWork) -> datetime:
+    def resolve_time(self, work: UnitOfWork) -> datetime:
         """Raises InTheFuture."""
         if self.at is not None and self.at > work.now:
             raise InTheFuture(stated=self.at.isoformat(), now=work.now.isoformat())
@@ -69,28 +71,30 @@ class Stated(Command):
 
 
 @dataclass(frozen=True, slots=True)
-class Acting:
+class ActorContext:
     """Who gives the command, and the version that they decided on, if they name any (If-Match)."""
 
     caller: Caller
-    expected: Versions | None = None
+    expected_versions: Versions | None = None
 
     @property
     def account(self) -> UUID:
         return self.caller.account
 
-    def must_know(self, aggregate: Aggregate) -> None:
+    def require_current_version(self, aggregate: Aggregate) -> None:
         """Raises Stale when it has changed since the caller read it."""
-        must_be_current(self.expected, aggregate.version)
+        require_expected_version(self.expected_versions, aggregate.version)
 
-    async def does(self, work: UnitOfWork, case: Case, step: Step, at: datetime) -> None:
+    async def act_for_step(self, work: UnitOfWork, case: Case, step: Step, at: datetime) -> None:
         """What follows is written in the role of this step, where one holds it, perhaps in the place of the executor who is
         away; an office names none. Raises AssignedToAnother."""
-        elsewhere = case.office_of(step) != case.registered.provider
-        place = None if elsewhere else await in_whose_place(work, self.account, case, step.role, at)
-        self.writes(work, step.role, provider=case.office_of(step), on_behalf=place)
+        is_other_office = case.get_step_office(step) != case.registered.provider
+        absent_executor = (
+            None if is_other_office else await resolve_on_behalf_of(work, self.account, case, step.role, at)
+        )
+        self.act_as(work, step.role, provider=case.get_step_office(step), on_behalf=absent_executor)
 
-    def writes(self, work: UnitOfWork, *roles: Role, provider: str, on_behalf: UUID | None = None) -> None:
+    def act_as(self, work: UnitOfWork, *roles: Role, provider: str, on_behalf: UUID | None = None) -> None:
         """What follows is written in the first of these roles that the caller holds for this provider."""
-        held = next((role for role in roles if self.caller.holds(role, provider=provider)), work.who.role)
-        work.who = Who(self.account, held, provider, on_behalf)
+        held_role = next((role for role in roles if self.caller.has_role(role, provider=provider)), work.actor.role)
+        work.actor = EventActor(self.account, held_role, provider, on_behalf)

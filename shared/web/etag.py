@@ -8,37 +8,37 @@ from fastapi import Depends, Header
 from shared.refusal import BadVersion, Stale
 
 Versions = frozenset[int]
-LISTED = r'(?:W/)?"([0-9]{1,18})"'
+ETAG_PATTERN = r'(?:W/)?"([0-9]{1,18})"'
 """A proxy that compresses marks the ETag as weak: the bytes are others, the version is the same."""
-FORM = rf"^\s*(\*|{LISTED}(\s*,\s*{LISTED})*)\s*$"
+IF_MATCH_PATTERN = rf"^\s*(\*|{ETAG_PATTERN}(\s*,\s*{ETAG_PATTERN})*)\s*$"
 
 
-def etag(version: int) -> str:
+def format_etag(version: int) -> str:
     """The value of the ETag header: the version in quotes."""
     return f'"{version}"'
 
 
-async def expected_versions(
+async def parse_if_match(
     if_match: Annotated[
         str | None,
         Header(
             description='Optional: the version decided on, such as "7", as ETag gave it; or several',
-            json_schema_extra={"pattern": FORM},
+            json_schema_extra={"pattern": IF_MATCH_PATTERN},
         ),
     ] = None,
 ) -> Versions | None:
     """The versions of If-Match; None without the header or with `*`. Raises BadVersion."""
     if if_match is None or if_match.strip() == "*":
         return None
-    if not re.fullmatch(FORM, if_match):
+    if not re.fullmatch(IF_MATCH_PATTERN, if_match):
         raise BadVersion
-    return frozenset(int(version) for version in re.findall(LISTED, if_match))
+    return frozenset(int(version) for version in re.findall(ETAG_PATTERN, if_match))
 
 
-ExpectedVersions = Annotated[Versions | None, Depends(expected_versions)]
+ExpectedVersions = Annotated[Versions | None, Depends(parse_if_match)]
 
 
-def must_be_current(expected: Versions | None, current: int) -> None:
+def require_expected_version(expected: Versions | None, current: int) -> None:
     """Refuses with Stale when the caller decided on another version than the current one."""
     if expected is not None and current not in expected:
         raise Stale(current=current)

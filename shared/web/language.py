@@ -7,7 +7,7 @@ from fastapi import Depends, Header, Response
 from shared.texts.languages import Language, choose_locale
 
 
-async def spoken(
+async def negotiate_language(
     response: Response, accept_language: Annotated[str | None, Header(description="kk, ru or en")] = None
 ) -> Language:
     """The dependency of a route whose answer holds words for people."""
@@ -16,4 +16,4 @@ async def spoken(
     return language
 
 
-Spoken = Annotated[Language, Depends(spoken)]
+RequestLanguage = Annotated[Language, Depends(negotiate_language)]

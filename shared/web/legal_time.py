@@ -5,32 +5,32 @@ from datetime import datetime
 from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from shared.kernel.follow import TROUBLE
-from shared.web.overload import EXCEPTED
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
+from shared.web.load_shedding import PROBE_PATHS
 
-HEADER = "Reglament-Now"
+LEGAL_TIME_HEADER = "Reglament-Now"
 
 
-class LegalTimeHeader:
+class LegalTimeMiddleware:
     """Those who ask every few seconds how it goes aren't told: they are answered while the store is away, too."""
 
     def __init__(self, app: ASGIApp) -> None:
         self.app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        async def with_now(message: Message) -> None:
-            if message["type"] == "http.response.start" and (now := await _now(scope)):
-                MutableHeaders(scope=message)[HEADER] = now.isoformat(timespec="seconds")
+        async def send_with_legal_time(message: Message) -> None:
+            if message["type"] == "http.response.start" and (now := await _read_legal_time(scope)):
+                MutableHeaders(scope=message)[LEGAL_TIME_HEADER] = now.isoformat(timespec="seconds")
             await send(message)
 
-        told = scope["type"] == "http" and not scope["path"].endswith(EXCEPTED)
-        await self.app(scope, receive, with_now if told else send)
+        needs_header = scope["type"] == "http" and not scope["path"].endswith(PROBE_PATHS)
+        await self.app(scope, receive, send_with_legal_time if needs_header else send)
 
 
-async def _now(scope: Scope) -> datetime | None:
+async def _read_legal_time(scope: Scope) -> datetime | None:
     """None where the clock can't be read: that is no reason to keep an answer back."""
     node = getattr(scope["app"].state, "node", None)
     try:
         return await node.clock.now() if node else None
-    except TROUBLE:
+    except TRANSIENT_ERRORS:
         return None

@@ -8,19 +8,19 @@ from fastapi.openapi.utils import get_openapi
 from pydantic import BaseModel
 
 from shared.contracts.schema_names import apply_pinned_names
-from shared.texts.texts import problems
-from shared.web.access import anyone
-from shared.web.after import BEHIND
-from shared.web.idempotency import KEY, TRIAL
-from shared.web.legal_time import HEADER
-from shared.web.overload import EXCEPTED
-from shared.web.problem import MEDIA_TYPE, Problem
-from shared.web.routes import routes_lacking
+from shared.texts.texts import load_problem_texts
+from shared.web.access import allow_anyone
+from shared.web.idempotency import DRY_RUN_HEADER, IDEMPOTENCY_KEY_HEADER
+from shared.web.legal_time import LEGAL_TIME_HEADER
+from shared.web.load_shedding import PROBE_PATHS
+from shared.web.problem import PROBLEM_MEDIA_TYPE, Problem
+from shared.web.read_your_writes import BEHIND_HEADER
+from shared.web.route_inspection import find_routes_without_dependency
 
-SCHEMAS = "#/components/schemas/{model}"
-TEXT = {"type": "string"}
-HEADERS: dict[str, dict[str, Any]] = {
-    HEADER: {
+SCHEMA_REF_TEMPLATE = "#/components/schemas/{model}"
+STRING_SCHEMA = {"type": "string"}
+RESPONSE_HEADERS: dict[str, dict[str, Any]] = {
+    LEGAL_TIME_HEADER: {
         "description": "Legal time when it was answered. An installation for trying things out has a clock of its own",
         "schema": {"type": "string", "format": "date-time"},
     },
@@ -28,50 +28,56 @@ HEADERS: dict[str, dict[str, Any]] = {
         "description": "Names this request in the log",
         "schema": {"type": "string", "format": "uuid"},
     },
-    "ETag": {"description": 'The version shown, such as "7", as If-Match takes it', "schema": TEXT},
+    "ETag": {"description": 'The version shown, such as "7", as If-Match takes it', "schema": STRING_SCHEMA},
     "Content-Language": {
         "description": "The language of what is said to people",
         "schema": {"type": "string", "enum": ["kk", "ru", "en"]},
     },
-    BEHIND: {"description": "`true`: what `after` names isn't in the answer yet", "schema": {"const": "true"}},
+    BEHIND_HEADER: {"description": "`true`: what `after` names isn't in the answer yet", "schema": {"const": "true"}},
     "Retry-After": {"description": "Seconds after which it makes sense to ask again", "schema": {"type": "integer"}},
-    "WWW-Authenticate": {"description": "With 401: what to log in by", "schema": TEXT},
-    "Allow": {"description": "With 405: the methods that this address takes", "schema": TEXT},
+    "WWW-Authenticate": {"description": "With 401: what to log in by", "schema": STRING_SCHEMA},
+    "Allow": {"description": "With 405: the methods that this address takes", "schema": STRING_SCHEMA},
 }
-OF_PROBLEMS = ("Content-Language", "Retry-After")
-PROBLEMS = {
+PROBLEM_HEADERS = ("Content-Language", "Retry-After")
+PROBLEM_DESCRIPTIONS = {
     "4XX": "Refused: the problem says why and what to do",
     "5XX": "Our fault, or the store doesn't answer",
 }
 
 
-def file(*media_types: str) -> dict[int | str, dict[str, Any]]:
+def describe_file_response(*media_types: str) -> dict[int | str, dict[str, Any]]:
     """For the `responses` of a route that answers with a file: of one of these types."""
     return {200: {"content": {kind: {"schema": {"type": "string", "format": "binary"}} for kind in media_types}}}
 
 
-def describe(app: FastAPI) -> None:
+def customize_openapi(app: FastAPI) -> None:
     """From now on the app's description says what its routes don't say themselves. `app.state.messages`: what a WebSocket
     takes and sends, which has no place among the routes."""
     app.state.messages = ()
 
     def openapi() -> dict[str, Any]:
         if app.openapi_schema is None:
-            found = get_openapi(
+            description = get_openapi(
                 title=app.title,
                 version=app.version,
                 routes=app.routes,
                 openapi_version="3.1.0",
                 servers=[{"url": "/"}],
             )
-            _complete(found, set(routes_lacking(app, lambda call: call is anyone)), app.state.messages)
-            app.openapi_schema = apply_pinned_names(found)
+            _add_shared_parts(
+                description,
+                set(find_routes_without_dependency(app, lambda call: call is allow_anyone)),
+                app.state.messages,
+            )
+            app.openapi_schema = apply_pinned_names(description)
         return app.openapi_schema
 
     app.openapi = openapi  # type: ignore[method-assign]
 
 
-def _complete(description: dict[str, Any], guarded: set[str], messages: Iterable[type[BaseModel]]) -> None:
+def _add_shared_parts(
+    description: dict[str, Any], protected_operations: set[str], messages: Iterable[type[BaseModel]]
+) -> None:
     """`guarded`: the operations that take a log-in."""
     components = description.setdefault("components", {})
     schemas = components.setdefault("schemas", {})
@@ -79,52 +85,61 @@ def _complete(description: dict[str, Any], guarded: set[str], messages: Iterable
         schemas.pop(unused, None)
     models: tuple[type[BaseModel], ...] = (Problem, *messages)
     for model in models:
-        own = model.model_json_schema(mode="serialization", ref_template=SCHEMAS)
-        components["schemas"] = schemas = own.pop("$defs", {}) | {model.__name__: own} | schemas
+        model_schema = model.model_json_schema(mode="serialization", ref_template=SCHEMA_REF_TEMPLATE)
+        components["schemas"] = schemas = model_schema.pop("$defs", {}) | {model.__name__: model_schema} | schemas
     for name in ("Problem", "FieldProblem"):
-        schemas[name]["properties"]["code"] |= {"type": "string", "enum": sorted(problems())}
-    components["headers"] = HEADERS
+        schemas[name]["properties"]["code"] |= {"type": "string", "enum": sorted(load_problem_texts())}
+    components["headers"] = RESPONSE_HEADERS
     for path, operations in description["paths"].items():
         for method, operation in operations.items():
-            if f"{method.upper()} {path}" not in guarded:
+            if f"{method.upper()} {path}" not in protected_operations:
                 operation["security"] = []
             for parameter in operation.get("parameters", ()):
-                _tell(parameter)
-            _answers(operation, schemas, has_version=method == "get", has_now=not path.endswith(EXCEPTED))
+                _normalize_parameter(parameter)
+            _add_responses(
+                operation, schemas, has_version=method == "get", has_legal_time=not path.endswith(PROBE_PATHS)
+            )
 
 
-def _tell(parameter: dict[str, Any]) -> None:
+def _normalize_parameter(parameter: dict[str, Any]) -> None:
     """Nobody can send null, and no command goes without its key: only one that is tried, where a key does no harm."""
     schema = parameter["schema"]
-    forms = [form for form in schema.pop("anyOf", ()) if form != {"type": "null"}]
-    schema |= forms[0] if len(forms) == 1 else {"anyOf": forms} if forms else {}
-    parameter["required"] = parameter["required"] or parameter["name"] == KEY
+    variants = [variant for variant in schema.pop("anyOf", ()) if variant != {"type": "null"}]
+    schema |= variants[0] if len(variants) == 1 else {"anyOf": variants} if variants else {}
+    parameter["required"] = parameter["required"] or parameter["name"] == IDEMPOTENCY_KEY_HEADER
 
 
-def _answers(operation: dict[str, Any], schemas: dict[str, Any], *, has_version: bool, has_now: bool) -> None:
+def _add_responses(
+    operation: dict[str, Any], schemas: dict[str, Any], *, has_version: bool, has_legal_time: bool
+) -> None:
     """The problems that every operation may answer, and the headers of each answer."""
-    asked = {parameter["name"] for parameter in operation.get("parameters", ())}
-    answers = {status: answer for status, answer in operation["responses"].items() if status != "422"}
-    always = ["X-Correlation-Id", *([HEADER] if has_now else [])]
-    for answer in answers.values():
-        names = [*always, *(["Content-Language"] if "accept-language" in asked else [])]
-        names += [BEHIND] if "after" in asked else []
-        names += ["ETag"] if has_version and _shows_version(answer, schemas) else []
-        answer["headers"] = _headers(names)
-    if TRIAL.lower() in asked:
-        answers["204"] = {"description": "It was only tried, and would be taken", "headers": _headers(always)}
-    for status, why in PROBLEMS.items():
-        names = [*always, *OF_PROBLEMS, *(["WWW-Authenticate", "Allow"] if status == "4XX" else [])]
-        content = {MEDIA_TYPE: {"schema": {"$ref": SCHEMAS.format(model="Problem")}}}
-        answers[status] = {"description": why, "content": content, "headers": _headers(names)}
-    operation["responses"] = answers
+    parameter_names = {parameter["name"] for parameter in operation.get("parameters", ())}
+    responses = {status: response for status, response in operation["responses"].items() if status != "422"}
+    common_headers = ["X-Correlation-Id", *([LEGAL_TIME_HEADER] if has_legal_time else [])]
+    for response in responses.values():
+        names = [*common_headers, *(["Content-Language"] if "accept-language" in parameter_names else [])]
+        names += [BEHIND_HEADER] if "after" in parameter_names else []
+        names += ["ETag"] if has_version and _has_version_field(response, schemas) else []
+        response["headers"] = _build_header_refs(names)
+    if DRY_RUN_HEADER.lower() in parameter_names:
+        responses["204"] = {
+            "description": "It was only tried, and would be taken",
+            "headers": _build_header_refs(common_headers),
+        }
+    for status, description in PROBLEM_DESCRIPTIONS.items():
+        names = [*common_headers, *PROBLEM_HEADERS, *(["WWW-Authenticate", "Allow"] if status == "4XX" else [])]
+        content = {PROBLEM_MEDIA_TYPE: {"schema": {"$ref": SCHEMA_REF_TEMPLATE.format(model="Problem")}}}
+        responses[status] = {"description": description, "content": content, "headers": _build_header_refs(names)}
+    operation["responses"] = responses
 
 
-def _shows_version(answer: dict[str, Any], schemas: dict[str, Any]) -> bool:
+def _has_version_field(response: dict[str, Any], schemas: dict[str, Any]) -> bool:
     """A record is read with its version, which comes as ETag too."""
-    shown = answer.get("content", {}).get("application/json", {}).get("schema", {}).get("$ref", "").split("/")[-1]
-    return "version" in schemas.get(shown, {}).get("properties", {})
+    schema_name = (
+        response.get("content", {}).get("application/json", {}).get("schema", {}).get("$ref", "").split("/")[-1]
+    )
+    return "version" in schemas.get(schema_name, {}).get("properties", {})
 
 
-def _headers(names: Iterable[str]) -> dict[str, Any]:
+def _build_header_refs(names: Iterable[str]) -> dict[str, Any]:
     return {name: {"$ref": f"#/components/headers/{name}"} for name in names}

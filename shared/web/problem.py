@@ -15,7 +15,7 @@ from shared.telemetry.correlation import current_correlation
 from shared.texts.languages import choose_locale
 from shared.texts.texts import problem_text
 
-MEDIA_TYPE = "application/problem+json"
+PROBLEM_MEDIA_TYPE = "application/problem+json"
 
 _EXAMPLE: JsonDict = {
     "type": "urn:reglament:problem:not-your-provider",
@@ -56,7 +56,7 @@ class Problem(BaseModel):
     bin: str | None = Field(default=None, description="The organisation for which it is to be signed")
 
 
-def problem_response(
+def build_problem_response(
     scope: Scope,
     refused: Refused,
     *,
@@ -65,30 +65,30 @@ def problem_response(
 ) -> Response:
     """The answer for a refusal to the request of `scope`."""
     language = choose_locale(Headers(scope=scope).get("accept-language"))
-    told = problem_text(refused.code(), language, refused.params)
+    texts = problem_text(refused.code(), language, refused.params)
     correlation = current_correlation()
     problem = Problem(
         type=f"urn:reglament:problem:{refused.code()}",
-        title=told.title,
+        title=texts.title,
         status=refused.status,
-        detail=told.detail,
+        detail=texts.detail,
         code=refused.code(),
-        fix=told.fix,
+        fix=texts.fix,
         errors=None if errors is None else list(errors),
         paragraph=refused.paragraph,
         correlation=None if correlation is None else str(correlation),
-        text=refused.to_sign,
-        bin=refused.signs_for,
+        text=refused.text_to_sign,
+        bin=refused.signer_bin,
     )
-    said = json.dumps(problem.model_dump(exclude_none=True, by_alias=True), ensure_ascii=False, separators=(",", ":"))
+    body = json.dumps(problem.model_dump(exclude_none=True, by_alias=True), ensure_ascii=False, separators=(",", ":"))
     return Response(
-        said.encode(errors="replace"),  # it may repeat half a character that was sent
+        body.encode(errors="replace"),  # it may repeat half a character that was sent
         problem.status,
-        {"Content-Language": language, "Vary": "Accept-Language", **_own_headers(refused), **(headers or {})},
-        MEDIA_TYPE,
+        {"Content-Language": language, "Vary": "Accept-Language", **_get_refusal_headers(refused), **(headers or {})},
+        PROBLEM_MEDIA_TYPE,
     )
 
 
-def _own_headers(refused: Refused) -> dict[str, str]:
-    again = {} if refused.retry_after is None else {"Retry-After": str(refused.retry_after)}
-    return {**refused.headers, **again}
+def _get_refusal_headers(refused: Refused) -> dict[str, str]:
+    retry_header = {} if refused.retry_after is None else {"Retry-After": str(refused.retry_after)}
+    return {**refused.headers, **retry_header}

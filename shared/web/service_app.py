@@ -10,23 +10,23 @@ from pydantic import BaseModel, Field
 from starlette.datastructures import Headers
 from starlette.types import Scope
 
-from shared.address import address
-from shared.eds.notary import Notary
-from shared.eds.trust import NOBODY
-from shared.identity.tokens import verify
+from shared.address import get_public_address
+from shared.eds.notary import SignatureVerifier
+from shared.eds.trust import NO_TRUST
+from shared.identity.tokens import verify_token
 from shared.refusal import Unauthenticated
-from shared.web.access import anyone
-from shared.web.answers import Answers
-from shared.web.legal_time import LegalTimeHeader
-from shared.web.limits import BodyLimit
-from shared.web.live import LiveSettings
+from shared.web.access import allow_anyone
+from shared.web.body_limit import BodyLimitMiddleware
+from shared.web.exception_handlers import add_exception_handlers
+from shared.web.legal_time import LegalTimeMiddleware
+from shared.web.live_socket import LiveSettings
+from shared.web.load_shedding import LoadSheddingMiddleware
 from shared.web.metrics import router as metrics
-from shared.web.openapi import describe
-from shared.web.overload import Overload
-from shared.web.problems import answer_with_problems
-from shared.web.requests import EachRequest
+from shared.web.openapi import customize_openapi
+from shared.web.request_context import RequestContextMiddleware
+from shared.web.response_defaults import ResponseDefaultsMiddleware
 
-Readiness = Callable[[], Awaitable[dict[str, str]]]
+ReadinessCheck = Callable[[], Awaitable[dict[str, str]]]
 
 
 class Health(BaseModel):
@@ -57,7 +57,7 @@ def create_app(
     `larger_bodies`: path pattern → megabytes, for uploads. What fails readiness is asked of `app.state.readiness`, an
     async function without arguments that the service sets; at first nothing fails.
     """
-    address()  # a wrong one is told at the start, not with the first paper
+    get_public_address()  # a wrong one is told at the start, not with the first paper
     app = FastAPI(
         title=title,
         version=version,
@@ -67,41 +67,43 @@ def create_app(
         redirect_slashes=False,
     )
     app.state.public_key = public_key
-    app.state.secret, app.state.notary = secret, Notary(NOBODY)
-    app.state.readiness, app.state.sockets = _nothing_fails, LiveSettings()
-    describe(app)
-    answer_with_problems(app)
-    app.add_middleware(BodyLimit, larger=larger_bodies, known=partial(_is_known, public_key))
-    app.add_middleware(Answers)
-    app.add_middleware(LegalTimeHeader)
-    app.add_middleware(EachRequest)
-    app.add_middleware(Overload)
-    app.include_router(_probes(prefix))
-    app.include_router(_probes(""), include_in_schema=False)
+    app.state.secret, app.state.notary = secret, SignatureVerifier(NO_TRUST)
+    app.state.readiness, app.state.sockets = _always_ready, LiveSettings()
+    customize_openapi(app)
+    add_exception_handlers(app)
+    app.add_middleware(
+        BodyLimitMiddleware, limits_by_path=larger_bodies, is_authenticated=partial(_is_authenticated, public_key)
+    )
+    app.add_middleware(ResponseDefaultsMiddleware)
+    app.add_middleware(LegalTimeMiddleware)
+    app.add_middleware(RequestContextMiddleware)
+    app.add_middleware(LoadSheddingMiddleware)
+    app.include_router(_build_probe_router(prefix))
+    app.include_router(_build_probe_router(""), include_in_schema=False)
     app.include_router(metrics, include_in_schema=False)
     return app
 
 
-def probes() -> FastAPI:
+def create_probe_app() -> FastAPI:
     """What a process without an interface of its own is watched by."""
     app = FastAPI(openapi_url=None)
-    app.state.readiness = _nothing_fails
-    app.include_router(_probes(""))
+    app.state.readiness = _always_ready
+    app.include_router(_build_probe_router(""))
     app.include_router(metrics)
     return app
 
 
-def _is_known(public_key: Ed25519PublicKey, scope: Scope) -> bool:
+def _is_authenticated(public_key: Ed25519PublicKey, scope: Scope) -> bool:
     """Whether the request comes with a token of this installation."""
     try:
-        verify(public_key, Headers(scope=scope).get("authorization", "").removeprefix("Bearer "))
+        verify_token(public_key, Headers(scope=scope).get("authorization", "").removeprefix("Bearer "))
     except Unauthenticated:
         return False
     return True
 
 
-def _probes(prefix: str) -> APIRouter:
-    router = APIRouter(prefix=prefix, tags=["service"], dependencies=[Depends(anyone)])
+def _build_probe_router(prefix: str) -> APIRouter:
+    router = APIRouter(prefix=prefix, tags=["service"], dependencies=[Depends(allow_anyone)])
     not_ready: dict[int | str, dict[str, Any]] = {503: {"model": Ready, "description": "Not ready"}}
     router.get("/health", summary="Is the process alive?")(_health)
     router.get("/ready", summary="Can it do its work?", responses=not_ready)(_ready)
@@ -113,7 +115,7 @@ async def _health() -> Health:
 
 
 async def _ready(request: Request, response: Response) -> Ready:
-    readiness: Readiness = request.app.state.readiness
+    readiness: ReadinessCheck = request.app.state.readiness
     failing = await readiness()
     if failing:
         response.status_code = 503
@@ -121,5 +123,5 @@ async def _ready(request: Request, response: Response) -> Ready:
     return Ready(ready=not failing, failing=failing)
 
 
-async def _nothing_fails() -> dict[str, str]:
+async def _always_ready() -> dict[str, str]:
     return {}

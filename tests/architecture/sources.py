@@ -31,7 +31,7 @@ class Source:
         return ".".join(self.path.relative_to(ROOT).with_suffix("").parts)
 
     def imports(self) -> set[str]:
-        """Every module named in an import, with what is taken from it: `shared.kernel.log.Log`."""
+        """Every module named in an import, with what is taken from it: `shared.kernel.store.event_store.EventStore`."""
         names = set()
         for node in ast.walk(self.tree):
             if isinstance(node, ast.Import):
@@ -45,39 +45,42 @@ class Source:
             if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef):
                 yield node
 
-    def decided_on(self) -> set[str]:
+    def compared_strings(self) -> set[str]:
         """Every text that something is compared with, looked up by, or matched against."""
         places = (ast.Compare, ast.MatchValue, ast.Subscript, ast.Dict)
         inner = [ast.walk(node) for node in ast.walk(self.tree) if isinstance(node, places)]
         constants = (n for nodes in inner for n in nodes if isinstance(n, ast.Constant))
         return {n.value for n in constants if isinstance(n.value, str)}
 
-    def declared_facts(self) -> set[str]:
+    def declared_events(self) -> set[str]:
         """`Contract.Signed` for each event class that an aggregate declares."""
         outer = (node for node in self.tree.body if isinstance(node, ast.ClassDef))
         return {
-            f"{cls.name}.{n.name}" for cls in outer for n in cls.body if isinstance(n, ast.ClassDef) and _is_fact(n)
+            f"{cls.name}.{n.name}"
+            for cls in outer
+            for n in cls.body
+            if isinstance(n, ast.ClassDef) and _is_event_class(n)
         }
 
 
-def _is_fact(cls: ast.ClassDef) -> bool:
+def _is_event_class(cls: ast.ClassDef) -> bool:
     return any(ast.unparse(base).split(".")[-1] in ("Event", "Created", "DomainEvent") for base in cls.bases)
 
 
-def sources(*folders: str) -> list[Source]:
-    found = [p for folder in folders for p in sorted((ROOT / folder).rglob("*.py"))]
-    return [Source(p) for p in found if "__pycache__" not in p.parts]
+def list_sources(*folders: str) -> list[Source]:
+    candidates = [p for folder in folders for p in sorted((ROOT / folder).rglob("*.py"))]
+    return [Source(p) for p in candidates if "__pycache__" not in p.parts]
 
 
 FRONTENDS = ("portal",)
 """They stand on the public interfaces alone: no store, no topic, no facts of their own."""
 
 
-def services() -> list[str]:
+def list_services() -> list[str]:
     """Those that own facts."""
-    found = (p.name for p in (ROOT / "services").iterdir() if p.is_dir() and p.name != "__pycache__")
-    return sorted(name for name in found if name not in FRONTENDS)
+    candidates = (p.name for p in (ROOT / "services").iterdir() if p.is_dir() and p.name != "__pycache__")
+    return sorted(name for name in candidates if name not in FRONTENDS)
 
 
-def within(name: str, *packages: str) -> bool:
+def is_within_packages(name: str, *packages: str) -> bool:
     return any(name == package or name.startswith(f"{package}.") for package in packages)

@@ -12,7 +12,7 @@ from typer.main import get_command
 from reglament.cli import app
 from reglament.settings import Settings
 from services.notification.settings import MailSettings
-from tests.architecture.sources import FRONTENDS, ROOT, services, sources
+from tests.architecture.sources import FRONTENDS, ROOT, list_services, list_sources
 
 TOP_FOLDERS = ("docs", "services", "shared", "reglament", "deploy", "tests")
 MAX_LINE_LENGTH = 130
@@ -122,13 +122,13 @@ def find_variables_read(tree: ast.AST) -> Iterator[str]:
 def generalise_variable(name: str) -> str:
     """Write a variable that exists once per service as the configuration page does: `UPSTREAM_<SERVICE>`."""
     return re.sub(
-        "|".join(service.upper() for service in (*services(), *FRONTENDS)) + "(?!_INTERFACE)", "<SERVICE>", name
+        "|".join(service.upper() for service in (*list_services(), *FRONTENDS)) + "(?!_INTERFACE)", "<SERVICE>", name
     )
 
 
 def find_used_variables() -> set[str]:
     """Return the variables that the code or the settings models read, or that the Compose file takes or passes on."""
-    product = sources("services", "shared", "reglament", "deploy")
+    product = list_sources("services", "shared", "reglament", "deploy")
     names = {name for source in product for name in find_variables_read(source.tree)}
     names |= {field.upper() for field in Settings.model_fields}
     names |= {f"SMTP_{field.upper()}" for field in MailSettings.model_fields}

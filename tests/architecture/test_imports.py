@@ -4,63 +4,88 @@ import sys
 
 import pytest
 
-from tests.architecture.sources import FRONTENDS, Source, services, sources, within
+from tests.architecture.sources import FRONTENDS, Source, is_within_packages, list_services, list_sources
 
-OUTSIDE = ("asyncpg", "asyncio", "httpx", "fastapi", "starlette", "aiokafka", "faststream", "os", "pathlib", "time")
+IO_MODULES = ("asyncpg", "asyncio", "httpx", "fastapi", "starlette", "aiokafka", "faststream", "os", "pathlib", "time")
 """What reaches out of the process, or asks it the time."""
-PURE = ("kernel.events", "contracts", "calendar", "procedure", "case", "identity", "refusal", "texts.languages")
+PURE_SHARED_MODULES = (
+    "kernel.commands.aggregate",
+    "contracts",
+    "calendar",
+    "procedure",
+    "case",
+    "identity",
+    "refusal",
+    "texts.languages",
+)
 """What a domain may take of the shared code."""
 
 
-def wrong(source: Source, *forbidden: str, but: tuple[str, ...] = ()) -> set[str]:
-    return {name for name in source.imports() if within(name, *forbidden) and not within(name, *but)}
+def forbidden_imports(source: Source, *forbidden: str, allowed: tuple[str, ...] = ()) -> set[str]:
+    return {
+        name
+        for name in source.imports()
+        if is_within_packages(name, *forbidden) and not is_within_packages(name, *allowed)
+    }
 
 
-def domains() -> list[Source]:
-    return [s for s in sources("services") if s.path.name == "domain.py"]
+def domain_modules() -> list[Source]:
+    return [s for s in list_sources("services") if s.path.name == "domain.py"]
 
 
-@pytest.mark.parametrize("service", services())
-def test_a_service_imports_no_other(service: str) -> None:
-    found = {str(s): wrong(s, "services", but=(f"services.{service}",)) for s in sources(f"services/{service}")}
-    assert {path: names for path, names in found.items() if names} == {}
+@pytest.mark.parametrize("service", list_services())
+def test_service_imports_no_other_service(service: str) -> None:
+    violations = {
+        str(s): forbidden_imports(s, "services", allowed=(f"services.{service}",))
+        for s in list_sources(f"services/{service}")
+    }
+    assert {path: names for path, names in violations.items() if names} == {}
 
 
-def test_shared_imports_nothing_that_stands_on_it() -> None:
-    found = {str(s): wrong(s, "services", "reglament", "tests") for s in sources("shared")}
-    assert {path: names for path, names in found.items() if names} == {}
+def test_shared_code_imports_no_service_cli_or_test() -> None:
+    violations = {str(s): forbidden_imports(s, "services", "reglament", "tests") for s in list_sources("shared")}
+    assert {path: names for path, names in violations.items() if names} == {}
 
 
 def test_services_import_nothing_of_the_command_line_or_the_deployment() -> None:
-    found = {str(s): wrong(s, "reglament", "deploy", "tests") for s in sources("services")}
-    assert {path: names for path, names in found.items() if names} == {}
+    violations = {str(s): forbidden_imports(s, "reglament", "deploy", "tests") for s in list_sources("services")}
+    assert {path: names for path, names in violations.items() if names} == {}
 
 
 @pytest.mark.parametrize("frontend", FRONTENDS)
-def test_a_frontend_knows_only_words_and_times_of_the_shared_code(frontend: str) -> None:
+def test_frontend_imports_only_text_date_and_digest_helpers_from_shared(frontend: str) -> None:
     """Whatever else it shows comes over the public interfaces."""
     forbidden = ("shared", "services", "asyncpg", "aiokafka", "faststream", "eventsourcing")
     allowed = (f"services.{frontend}", "shared.texts", "shared.calendar.reason", "shared.identity.digests")
-    found = {str(s): wrong(s, *forbidden, but=allowed) for s in sources(f"services/{frontend}")}
-    assert {path: names for path, names in found.items() if names} == {}
-
-
-def test_contracts_import_pydantic_and_the_standard_library_alone() -> None:
-    known = {"pydantic", "pydantic_core", *sys.stdlib_module_names}
-    found = {
-        str(s): {n for n in s.imports() if n.split(".")[0] not in known and not within(n, "shared.contracts")}
-        for s in sources("shared/contracts")
+    violations = {
+        str(s): forbidden_imports(s, *forbidden, allowed=allowed) for s in list_sources(f"services/{frontend}")
     }
-    assert {path: names for path, names in found.items() if names} == {}
+    assert {path: names for path, names in violations.items() if names} == {}
 
 
-@pytest.mark.parametrize("domain", domains(), ids=str)
-class TestADomain:
-    def test_reaches_nothing_outside(self, domain: Source) -> None:
-        assert wrong(domain, *OUTSIDE) == set()
+def test_contracts_import_only_pydantic_and_the_standard_library() -> None:
+    allowed_packages = {"pydantic", "pydantic_core", *sys.stdlib_module_names}
+    violations = {
+        str(s): {
+            n
+            for n in s.imports()
+            if n.split(".")[0] not in allowed_packages and not is_within_packages(n, "shared.contracts")
+        }
+        for s in list_sources("shared/contracts")
+    }
+    assert {path: names for path, names in violations.items() if names} == {}
 
-    def test_takes_of_the_shared_code_only_what_is_pure(self, domain: Source) -> None:
-        assert wrong(domain, "shared", but=tuple(f"shared.{name}" for name in PURE)) == set()
 
-    def test_makes_no_ids_and_asks_no_clock(self, domain: Source) -> None:
+@pytest.mark.parametrize("domain", domain_modules(), ids=str)
+class TestDomainModule:
+    def test_domain_imports_no_io_module(self, domain: Source) -> None:
+        assert forbidden_imports(domain, *IO_MODULES) == set()
+
+    def test_domain_imports_only_pure_shared_modules(self, domain: Source) -> None:
+        assert (
+            forbidden_imports(domain, "shared", allowed=tuple(f"shared.{name}" for name in PURE_SHARED_MODULES))
+            == set()
+        )
+
+    def test_domain_uses_no_random_ids_and_no_clock(self, domain: Source) -> None:
         assert [call for call in ("uuid4(", "datetime.now(", "utcnow(", "random.") if call in domain.text] == []

@@ -7,65 +7,68 @@ import pytest
 import yaml
 
 from shared.contracts.topics import READERS, SERVICES, TOPICS
-from tests.architecture.sources import ROOT, services, sources
+from tests.architecture.sources import ROOT, list_services, list_sources
 
-PRODUCT = ("services", "shared", "reglament", "deploy")
-LONGEST_FUNCTION = 40
+PRODUCT_FOLDERS = ("services", "shared", "reglament", "deploy")
+MAX_FUNCTION_LINES = 40
 
 
-@pytest.mark.parametrize("service", services())
-def test_a_service_says_what_it_is_for(service: str) -> None:
+@pytest.mark.parametrize("service", list_services())
+def test_service_has_a_readme(service: str) -> None:
     assert (ROOT / "services" / service / "README.md").is_file()
 
 
-def migrations() -> list[Path]:
+def migration_folders() -> list[Path]:
     folders = [p for top in ("services", "shared") for p in (ROOT / top).rglob("migrations") if p.is_dir()]
     assert folders
     return folders
 
 
-@pytest.mark.parametrize("folder", migrations(), ids=lambda p: str(p.parent.name))
+@pytest.mark.parametrize("folder", migration_folders(), ids=lambda p: str(p.parent.name))
 def test_migrations_are_numbered_without_gaps(folder: Path) -> None:
     names = sorted(p.name for p in folder.iterdir())
     assert all(re.fullmatch(r"\d{4}_[a-z0-9_]+\.sql", name) for name in names), names
     assert [int(name[:4]) for name in names] == list(range(1, len(names) + 1))
 
 
-class TestATopic:
-    def test_belongs_to_one_service_and_is_read_by_others(self) -> None:
+class TestTopics:
+    def test_topic_has_one_publisher_and_is_consumed_by_other_services(self) -> None:
         for topic in TOPICS:
             assert topic.owner in SERVICES
             assert READERS[topic.owner]
             assert topic.owner not in READERS[topic.owner]
 
-    def test_has_a_name_of_its_own(self) -> None:
+    def test_topic_names_are_unique(self) -> None:
         assert len({topic.name for topic in TOPICS}) == len(TOPICS)
 
-    def test_belongs_to_a_service_that_there_is(self) -> None:
-        assert set(SERVICES) == set(services())
+    def test_declared_services_match_the_service_folders(self) -> None:
+        assert set(SERVICES) == set(list_services())
 
 
-def codes() -> set[str]:
+def regulation_codes() -> set[str]:
     """What the regulations' files call acts and procedures."""
-    found = set()
+    names = set()
     for path in (ROOT / "shared" / "regulations").glob("*/*.yaml"):
-        found |= {yaml.safe_load(path.read_text())["code"], path.stem} - {"act"}
-    return found - {"grants"}  # what an account is granted has this name too
+        names |= {yaml.safe_load(path.read_text())["code"], path.stem} - {"act"}
+    return names - {"grants"}  # what an account is granted has this name too
 
 
-def test_no_code_names_a_procedure() -> None:
+def test_no_code_branches_on_a_procedure_name() -> None:
     """Procedures are data: what runs them knows none by its name."""
-    names = codes()
+    names = regulation_codes()
     assert "new-business-ideas" in names
-    found = {str(s): {t for t in s.decided_on() if names & set(t.split("/"))} for s in sources("services", "shared")}
-    assert {path: texts for path, texts in found.items() if texts} == {}
+    violations = {
+        str(s): {t for t in s.compared_strings() if names & set(t.split("/"))}
+        for s in list_sources("services", "shared")
+    }
+    assert {path: texts for path, texts in violations.items() if texts} == {}
 
 
 def test_no_function_is_too_long_to_read() -> None:
     long = {
         f"{s}:{f.name}": (f.end_lineno or 0) - f.lineno + 1
-        for s in sources(*PRODUCT)
+        for s in list_sources(*PRODUCT_FOLDERS)
         for f in s.functions()
-        if (f.end_lineno or 0) - f.lineno + 1 > LONGEST_FUNCTION
+        if (f.end_lineno or 0) - f.lineno + 1 > MAX_FUNCTION_LINES
     }
     assert long == {}

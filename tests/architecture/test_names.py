@@ -11,29 +11,29 @@ from typing import Any
 import pytest
 from fastapi import APIRouter
 
-from shared.kernel.views import View
+from shared.kernel.projections.projection import Projection
 from shared.refusal import Refused
 from shared.web.commands import Command
-from tests.architecture.sources import ROOT, Source, services, sources
+from tests.architecture.sources import ROOT, Source, list_services, list_sources
 
-PLACES = {
+FILE_ROLES = {
     "access": "who may: roles, their dependencies, what somebody may see",
     "api": "routes",
     "commands": "what a command brings: its models",
     "domain": "rules: aggregates and what they decide",
     "handlers": "load, decide, save",
     "main": "the service, wired",
-    "offers": "which commands somebody is offered",
+    "available_commands": "which commands somebody is offered",
     "publish": "private facts to public ones",
     "reactions": "what follows when others' facts come",
     "refusals": "why something is refused",
-    "shown": "what a reader sees: its models, and how they are made",
-    "views": "a read model's table, fold and queries",
+    "schemas": "what a reader sees: its models, and how they are made",
+    "projections": "a read model's table, fold and queries",
 }
 """What a file of a service is called where there is such a thing. Rules that need several files keep the field's names."""
 
 
-def made_in(source: Source) -> dict[str, Any]:
+def defined_in(source: Source) -> dict[str, Any]:
     """What a module defines itself."""
     module = importlib.import_module(source.module.removesuffix(".__init__"))
     assigned = {name for name in vars(module) if f"\n{name} = " in source.text or f"\n{name}: " in source.text}
@@ -44,56 +44,58 @@ def made_in(source: Source) -> dict[str, Any]:
     }
 
 
-def misplaced(service: str, what: type, *places: str) -> list[str]:
+def find_misplaced(service: str, base_type: type, *file_roles: str) -> list[str]:
     """Subclasses or instances that stand in a file of another name."""
-    assert set(places) <= set(PLACES)
+    assert set(file_roles) <= set(FILE_ROLES)
     return [
         f"{source}: {name}"
-        for source in sources(f"services/{service}")
-        if source.path.stem.rpartition("_")[2] not in places
-        for name, value in made_in(source).items()
-        if isinstance(value, what) or (inspect.isclass(value) and issubclass(value, what))
+        for source in list_sources(f"services/{service}")
+        if source.path.stem.rpartition("_")[2] not in file_roles
+        for name, value in defined_in(source).items()
+        if isinstance(value, base_type) or (inspect.isclass(value) and issubclass(value, base_type))
     ]
 
 
-@pytest.mark.parametrize("service", services())
-class TestAService:
-    def test_has_its_routes_in_api(self, service: str) -> None:
-        assert misplaced(service, APIRouter, "api") == []
+@pytest.mark.parametrize("service", list_services())
+class TestServiceFileNames:
+    def test_routers_are_defined_in_api_modules(self, service: str) -> None:
+        assert find_misplaced(service, APIRouter, "api") == []
 
-    def test_has_what_its_commands_bring_in_commands(self, service: str) -> None:
-        assert misplaced(service, Command, "commands") == []
+    def test_command_models_are_defined_in_commands_modules(self, service: str) -> None:
+        assert find_misplaced(service, Command, "commands") == []
 
-    def test_has_why_it_refuses_in_refusals(self, service: str) -> None:
-        assert misplaced(service, Refused, "refusals") == []
+    def test_refusals_are_defined_in_refusals_modules(self, service: str) -> None:
+        assert find_misplaced(service, Refused, "refusals") == []
 
-    def test_has_its_read_models_in_views(self, service: str) -> None:
-        assert misplaced(service, View, "views") == []
+    def test_read_models_are_defined_in_projections_modules(self, service: str) -> None:
+        assert find_misplaced(service, Projection, "projections") == []
 
-    def test_asks_a_read_model_where_it_is_folded(self, service: str) -> None:
-        others = [s for s in sources(f"services/{service}") if s.path.stem != "views"]
-        found = [str(s) for s in others if re.search(r"(from|join|into|update) views\.", s.text)]
-        assert found == []
+    def test_read_models_are_queried_only_in_projections_modules(self, service: str) -> None:
+        others = [s for s in list_sources(f"services/{service}") if s.path.stem != "projections"]
+        violations = [str(s) for s in others if re.search(r"(from|join|into|update) views\.", s.text)]
+        assert violations == []
 
-    def test_defines_nothing_beside_its_routes(self, service: str) -> None:
-        routes = [s for s in sources(f"services/{service}") if s.path.stem.rpartition("_")[2] == "api"]
-        assert [f"{s}: {n}" for s in routes for n, value in made_in(s).items() if inspect.isclass(value)] == []
-
-
-PRODUCT = {s.module.removesuffix(".__init__"): s for s in sources("services", "shared", "reglament", "deploy")}
+    def test_api_modules_define_no_classes(self, service: str) -> None:
+        routes = [s for s in list_sources(f"services/{service}") if s.path.stem.rpartition("_")[2] == "api"]
+        assert [f"{s}: {n}" for s in routes for n, value in defined_in(s).items() if inspect.isclass(value)] == []
 
 
-def imported(source: Source) -> set[str]:
+PRODUCT_MODULES = {
+    s.module.removesuffix(".__init__"): s for s in list_sources("services", "shared", "reglament", "deploy")
+}
+
+
+def imported_modules(source: Source) -> set[str]:
     """The modules of the product that this one imports."""
-    found = set()
+    modules = set()
     for name in source.imports():
-        while name and name not in PRODUCT:
+        while name and name not in PRODUCT_MODULES:
             name = name.rpartition(".")[0]
-        found.add(name)
-    return found - {"", source.module.removesuffix(".__init__")}
+        modules.add(name)
+    return modules - {"", source.module.removesuffix(".__init__")}
 
 
-def circle(imports: Mapping[str, Iterable[str]]) -> list[str]:
+def find_cycle(imports: Mapping[str, Iterable[str]]) -> list[str]:
     try:
         TopologicalSorter(imports).prepare()
     except CycleError as error:
@@ -101,26 +103,28 @@ def circle(imports: Mapping[str, Iterable[str]]) -> list[str]:
     return []
 
 
-def test_no_modules_import_each_other() -> None:
-    assert circle({name: imported(source) for name, source in PRODUCT.items()}) == []
+def test_modules_have_no_import_cycle() -> None:
+    assert find_cycle({name: imported_modules(source) for name, source in PRODUCT_MODULES.items()}) == []
 
 
-def folders() -> list[Path]:
+def package_folders() -> list[Path]:
     """Those that hold several folders."""
     tops = (ROOT / name for name in ("services", "shared", "reglament", "deploy"))
-    every = [folder for top in tops for folder in (top, *top.rglob("*")) if folder.is_dir()]
-    return [f for f in every if len({s.path.relative_to(f).parts[0] for s in sources(str(f))}) > 1]
+    all_folders = [folder for top in tops for folder in (top, *top.rglob("*")) if folder.is_dir()]
+    return [f for f in all_folders if len({s.path.relative_to(f).parts[0] for s in list_sources(str(f))}) > 1]
 
 
-@pytest.mark.parametrize("folder", folders(), ids=lambda f: str(f.relative_to(ROOT)))
-def test_no_folders_import_each_other(folder: Path) -> None:
-    within = ".".join(folder.relative_to(ROOT).parts) + "."
-    beside: dict[str, set[str]] = {p.name: set() for p in folder.iterdir() if p.is_dir()}
-    for name, source in PRODUCT.items():
-        here, below, _ = name.removeprefix(within).partition(".")
-        if name.startswith(within) and below and here in beside:
-            there = {
-                other.removeprefix(within).partition(".")[0] for other in imported(source) if other.startswith(within)
+@pytest.mark.parametrize("folder", package_folders(), ids=lambda f: str(f.relative_to(ROOT)))
+def test_sibling_packages_have_no_import_cycle(folder: Path) -> None:
+    prefix = ".".join(folder.relative_to(ROOT).parts) + "."
+    folder_imports: dict[str, set[str]] = {p.name: set() for p in folder.iterdir() if p.is_dir()}
+    for name, source in PRODUCT_MODULES.items():
+        here, below, _ = name.removeprefix(prefix).partition(".")
+        if name.startswith(prefix) and below and here in folder_imports:
+            imported_folders = {
+                other.removeprefix(prefix).partition(".")[0]
+                for other in imported_modules(source)
+                if other.startswith(prefix)
             }
-            beside[here] |= (there & set(beside)) - {here}
-    assert circle(beside) == []
+            folder_imports[here] |= (imported_folders & set(folder_imports)) - {here}
+    assert find_cycle(folder_imports) == []

@@ -10,13 +10,13 @@ from pathlib import Path
 
 import uvloop
 
-from reglament.interpreter import everything_is_loaded
+from reglament.interpreter import tune_after_startup
 from shared.telemetry.log import configure_logging
-from tests.benchmarks.frame import Report, Scale
-from tests.benchmarks.machine import machine, stolen
-from tests.benchmarks.results import page
+from tests.benchmarks.framework import Report, RunOptions
+from tests.benchmarks.machine import describe_machine, read_steal_seconds
+from tests.benchmarks.results import render_results_page
 
-ROWS = (
+BENCHMARK_NAMES = (
     "append",
     "steps",
     "http",
@@ -34,40 +34,44 @@ ROWS = (
     "people",
     "cold",
 )
-RESULTS = Path(__file__).parent / "RESULTS.md"
+RESULTS_FILE = Path(__file__).parent / "RESULTS.md"
 
 
 def main() -> int:
-    given = _arguments()
+    arguments = _parse_arguments()
     configure_logging(level=50)
-    chosen = [name for name in ROWS if given.only in ("", name) or name in given.only.split(",")]
-    about, reports = machine(), list[Report | str]()
+    chosen = [name for name in BENCHMARK_NAMES if arguments.only in ("", name) or name in arguments.only.split(",")]
+    machine_info, reports = describe_machine(), list[Report | str]()
     for name in chosen:
-        reports.append(_measured(name, Scale(given.quick, given.beside)))
-        if not given.quick:
-            RESULTS.write_text(page(about, reports, RESULTS.read_text() if RESULTS.exists() else ""))
-    print(page(about, reports))
+        reports.append(_run_benchmark(name, RunOptions(arguments.quick, arguments.beside)))
+        if not arguments.quick:
+            RESULTS_FILE.write_text(
+                render_results_page(machine_info, reports, RESULTS_FILE.read_text() if RESULTS_FILE.exists() else "")
+            )
+    print(render_results_page(machine_info, reports))
     return 1 if any(isinstance(report, str) for report in reports) else 0
 
 
-def _arguments() -> argparse.Namespace:
+def _parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m tests.benchmarks")
-    parser.add_argument("--only", default="", help=f"some of {','.join(ROWS)}")
+    parser.add_argument("--only", default="", help=f"some of {','.join(BENCHMARK_NAMES)}")
     parser.add_argument("--beside", default="", help="a commit whose files are measured too, where a row can")
     parser.add_argument("--quick", action="store_true", help="a few minutes: shows that everything works")
     return parser.parse_args()
 
 
-def _measured(name: str, scale: Scale) -> Report | str:
+def _run_benchmark(name: str, scale: RunOptions) -> Report | str:
     """A row that fails is told as failed, and the others are measured."""
     print(f"{time.strftime('%H:%M:%S')} {name} …", file=sys.stderr, flush=True)
     try:
         measure = import_module(f"tests.benchmarks.{name}").measure
-        everything_is_loaded()  # as in the product's processes
-        begun, before = time.monotonic(), stolen()
+        tune_after_startup()  # as in the product's processes
+        started_at, before = time.monotonic(), read_steal_seconds()
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
             report: Report = runner.run(measure(scale))
-        report.when += f"; steal time: {(stolen() - before) / (time.monotonic() - begun):.0%} of the cores"
+        report.when += (
+            f"; steal time: {(read_steal_seconds() - before) / (time.monotonic() - started_at):.0%} of the cores"
+        )
         return report
     except Exception as error:
         traceback.print_exc()

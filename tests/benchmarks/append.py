@@ -14,19 +14,19 @@ from eventsourcing.domain import event
 from shared.calendar.clock import SystemClock
 from shared.contracts.common import PublicFact, StepDone
 from shared.contracts.intake import ApplicationAdmitted
-from shared.kernel.events import Aggregate, DomainEvent, EventNames
-from shared.kernel.log import Batch, Log
-from shared.kernel.vault import Vault
-from shared.kernel.work import SYSTEM, Service, UnitOfWork
-from tests.benchmarks.frame import Goal, Line, Report, Scale, take_turns
-from tests.benchmarks.postgres import floor_table, fresh_log, pgbench, server
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent, EventRegistry
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, ServiceDefinition, UnitOfWork
+from shared.kernel.store.event_store import AppendBatch, EventStore
+from shared.kernel.store.vault import Vault
+from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, run_alternating_rounds
+from tests.benchmarks.postgres import baseline_database, create_empty_store, run_pgbench, server
 
-MOST = 40_000
+MAX_EXPECTED_RATE = 40_000
 """Commands a second that facts are got ready for."""
-GOALS = {1: Goal(0.6, 0.8), 16: Goal(1.0, 1.3), 64: Goal(1.2, 1.6)}
+GOAL_BY_WRITERS = {1: Goal(0.6, 0.8), 16: Goal(1.0, 1.3), 64: Goal(1.2, 1.6)}
 
 
-class Checked(Aggregate):
+class SampleApplication(Aggregate):
     """What one command is about."""
 
     class Admitted(Aggregate.Created):
@@ -59,72 +59,74 @@ def publish(_: DomainEvent, aggregate: Any, __: UnitOfWork) -> Iterable[tuple[st
     yield str(aggregate.application), ApplicationAdmitted(happened_at=at, step=step)
 
 
-SERVICE = Service("intake", EventNames(cast("Mapping[str, type[Any]]", {"checked": Checked.Admitted})), publish)
+SERVICE = ServiceDefinition(
+    "intake", EventRegistry(cast("Mapping[str, type[Any]]", {"checked": SampleApplication.Admitted})), publish
+)
 
 
-async def decided(log: Log, vault: Vault) -> UnitOfWork:
+async def prepare_command(store: EventStore, vault: Vault) -> UnitOfWork:
     """A new application is checked: its own fact and the one for others."""
-    work = UnitOfWork(log, SERVICE, vault, await SystemClock().now(), SYSTEM, correlation=str(uuid4()))
-    work.save(Checked(uuid4(), "check", datetime.now(UTC)))
+    work = UnitOfWork(store, SERVICE, vault, await SystemClock().now(), SYSTEM_ACTOR, correlation=str(uuid4()))
+    work.save(SampleApplication(uuid4(), "check", datetime.now(UTC)))
     return work
 
 
-def facts(sample: Batch) -> Batch:
+def clone_batch(sample: AppendBatch) -> AppendBatch:
     """The same two facts in streams of their own."""
     name = str(uuid4())
     rows = (row._replace(id=uuid4(), stream=f"{row.stream.partition(':')[0]}:{name}") for row in sample.rows)
-    return Batch(tuple(row._replace(subject=name) if row.subject else row for row in rows))
+    return AppendBatch(tuple(row._replace(subject=name) if row.subject else row for row in rows))
 
 
-async def rate(writers: int, seconds: float, write_one: Callable[[], Awaitable[None]]) -> float:
+async def measure_rate(writers: int, seconds: float, write_one: Callable[[], Awaitable[None]]) -> float:
     """Commands in a second."""
-    end, done = time.perf_counter() + seconds, 0
+    deadline, done = time.perf_counter() + seconds, 0
 
     async def write() -> None:
         nonlocal done
-        while time.perf_counter() < end:
+        while time.perf_counter() < deadline:
             await write_one()
             done += 1
 
-    begun = time.perf_counter()
+    started_at = time.perf_counter()
     await asyncio.gather(*(write() for _ in range(writers)))
-    return done / (time.perf_counter() - begun)
+    return done / (time.perf_counter() - started_at)
 
 
-async def measure(scale: Scale) -> Report:
-    ready = {n: Line(f"{n} writers", "commands/s", goal) for n, goal in GOALS.items()}
-    made = {n: Line(f"{n} writers, including event creation", "commands/s") for n in GOALS}
-    lines, seconds = [*ready.values(), *made.values()], scale.of(2, 1)
+async def measure(scale: RunOptions) -> Report:
+    prepared_lines = {n: Metric(f"{n} writers", "commands/s", goal) for n, goal in GOAL_BY_WRITERS.items()}
+    full_lines = {n: Metric(f"{n} writers, including event creation", "commands/s") for n in GOAL_BY_WRITERS}
+    lines, seconds = [*prepared_lines.values(), *full_lines.values()], scale.pick_float(2, 1)
     with server() as postgres:
-        log = await fresh_log(postgres, "intake")
-        vault = Vault(cast("asyncpg.Pool[asyncpg.Record]", log.pool))
-        sample = (await decided(log, vault)).batch()
+        store = await create_empty_store(postgres, "intake")
+        vault = Vault(cast("asyncpg.Pool[asyncpg.Record]", store.pool))
+        sample = (await prepare_command(store, vault)).build_batch()
         payload = sum(len(row.data) + len(row.meta) for row in sample.rows)
 
-        def appending() -> Callable[[], Awaitable[None]]:
-            ready_facts = iter([facts(sample) for _ in range(int(seconds * MOST))])
+        def make_appender() -> Callable[[], Awaitable[None]]:
+            ready_events = iter([clone_batch(sample) for _ in range(int(seconds * MAX_EXPECTED_RATE))])
             gc.freeze()
 
             async def append() -> None:
-                await log.append(next(ready_facts, None) or facts(sample))
+                await store.append(next(ready_events, None) or clone_batch(sample))
 
             return append
 
         async def command() -> None:
-            await (await decided(log, vault)).commit()
+            await (await prepare_command(store, vault)).commit()
 
-        async def floor() -> dict[str, float]:
-            values = {n: await pgbench(postgres, n, seconds, payload) for n in GOALS}
-            return {lines[n].name: value for lines in (ready, made) for n, value in values.items()}
+        async def run_baseline() -> dict[str, float]:
+            values = {n: await run_pgbench(postgres, n, seconds, payload) for n in GOAL_BY_WRITERS}
+            return {lines[n].name: value for lines in (prepared_lines, full_lines) for n, value in values.items()}
 
-        async def subject() -> dict[str, float]:
-            found = {ready[n].name: await rate(n, seconds, appending()) for n in GOALS}
-            return found | {made[n].name: await rate(n, seconds, command) for n in GOALS}
+        async def run_product() -> dict[str, float]:
+            rates = {prepared_lines[n].name: await measure_rate(n, seconds, make_appender()) for n in GOAL_BY_WRITERS}
+            return rates | {full_lines[n].name: await measure_rate(n, seconds, command) for n in GOAL_BY_WRITERS}
 
-        await rate(16, 1, command)
-        async with floor_table(postgres):
-            await take_turns(scale.rounds, lines, floor, subject)
-        await log.close()
+        await measure_rate(16, 1, command)
+        async with baseline_database(postgres):
+            await run_alternating_rounds(scale.rounds, lines, run_baseline, run_product)
+        await store.close()
     return Report(
         "Append one domain event and one integration event",
         f"`pgbench -n -M prepared -c WRITERS -j 1 -T {seconds:g}` runs `insert into facts values "

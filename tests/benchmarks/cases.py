@@ -19,17 +19,17 @@ from tests.benchmarks.town import town
 
 async def main() -> None:
     with server() as postgres:
-        async with town(postgres) as at_work:
-            bodies = cycle(await at_work.bodies(BODIES))
-            await at_work.quiet()
-            at_work.hands.at = TODAY
-            before = await written(at_work)
-            await cases(at_work, bodies, 16, 16)
-            print((await written(at_work) - before) // 16 // COMMITS, flush=True)
+        async with town(postgres) as system:
+            bodies = cycle(await system.bodies(BODIES))
+            await system.quiet()
+            system.hands.at = TODAY
+            before = await written(system)
+            await cases(system, bodies, 16, 16)
+            print((await written(system) - before) // 16 // COMMITS, flush=True)
             gc.freeze()  # as the product's processes do, whatever the release calls it
             gc.set_threshold(10_000)
             while line := await asyncio.to_thread(sys.stdin.readline):
-                print(await cases(at_work, bodies, *map(int, line.split())), flush=True)
+                print(await cases(system, bodies, *map(int, line.split())), flush=True)
 
 
 if __name__ == "__main__":

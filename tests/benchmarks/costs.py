@@ -4,47 +4,56 @@ import asyncio
 import time
 from collections.abc import Awaitable, Callable
 
-from tests.benchmarks.frame import Goal, Line, Scale, Side
-from tests.benchmarks.processes import cpu
+from tests.benchmarks.framework import Goal, Metric, RoundRunner, RunOptions
+from tests.benchmarks.processes import read_cpu_milliseconds
 
-AT_ONCE = 1, 16
-COMMANDS = 9
+CONCURRENCY_LEVELS = 1, 16
+COMMANDS_PER_CASE = 9
 """Of each case."""
-Play = Callable[[int, int], Awaitable[float]]
+CaseRunner = Callable[[int, int], Awaitable[float]]
 """So many cases at once, so many in all; gives how many a second."""
 
 
-async def play(case: Callable[[], Awaitable[None]], at_once: int, count: int) -> float:
-    left = iter(range(count))
+async def run_cases(case: Callable[[], Awaitable[None]], concurrency: int, count: int) -> float:
+    remaining = iter(range(count))
 
     async def clerk() -> None:
-        for _ in left:
+        for _ in remaining:
             await case()
 
-    begun = time.perf_counter()
-    await asyncio.gather(*(clerk() for _ in range(at_once)))
-    return count / (time.perf_counter() - begun)
+    started_at = time.perf_counter()
+    await asyncio.gather(*(clerk() for _ in range(concurrency)))
+    return count / (time.perf_counter() - started_at)
 
 
-def playing(pid: int, played: Play, count: int) -> Side:
+def make_cpu_measurer(pid: int, run: CaseRunner, count: int) -> RoundRunner:
     """So many cases by this process and all that it has started."""
 
-    async def side() -> dict[str, float]:
+    async def measure_round() -> dict[str, float]:
         values = {}
-        for n in AT_ONCE:
-            before = cpu(pid)
-            values[f"{n} at once"] = await played(n, count)
-            values[_cost(n)] = (cpu(pid) - before) / count / COMMANDS
+        for n in CONCURRENCY_LEVELS:
+            before = read_cpu_milliseconds(pid)
+            values[f"{n} at once"] = await run(n, count)
+            values[_get_cost_metric_name(n)] = (read_cpu_milliseconds(pid) - before) / count / COMMANDS_PER_CASE
         return values
 
-    return side
+    return measure_round
 
 
-def costs(scale: Scale, beside: str, *goals: Goal, earlier: Goal | None = None) -> list[Line]:
+def build_cost_metrics(
+    scale: RunOptions, baseline_name: str, *goals: Goal, earlier: Goal | None = None
+) -> list[Metric]:
     """The lines of what a command costs, beside that and beside the earlier release that was asked for."""
-    lines = [Line(_cost(n), "ms", goal, beside=beside) for n, goal in zip(AT_ONCE, goals, strict=True)]
-    return lines + [Line(_cost(n), "ms", earlier or Goal(), beside=scale.beside) for n in AT_ONCE if scale.beside]
+    lines = [
+        Metric(_get_cost_metric_name(n), "ms", goal, beside=baseline_name)
+        for n, goal in zip(CONCURRENCY_LEVELS, goals, strict=True)
+    ]
+    return lines + [
+        Metric(_get_cost_metric_name(n), "ms", earlier or Goal(), beside=scale.beside)
+        for n in CONCURRENCY_LEVELS
+        if scale.beside
+    ]
 
 
-def _cost(at_once: int) -> str:
-    return f"CPU per command, all processes, {at_once} at once"
+def _get_cost_metric_name(concurrency: int) -> str:
+    return f"CPU per command, all processes, {concurrency} at once"

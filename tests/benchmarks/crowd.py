@@ -18,36 +18,40 @@ from typing import Any, cast
 
 import uvloop
 
-from deploy.child import dies_with_parent
-from tests.benchmarks.serve import many_files
+from deploy.child import exit_with_parent
+from tests.benchmarks.serve import raise_open_file_limit
 
-UPGRADE = (
+UPGRADE_REQUEST = (
     "GET {path} HTTP/1.1\r\nHost: bench\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
     "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Version: 13\r\n\r\n"
 )
-TEXT, CLOSE, PING, PONG = 1, 8, 9, 10
-AGAIN, TRIES = 0.2, 20
+OPCODE_TEXT = 1
+OPCODE_CLOSE = 8
+OPCODE_PING = 9
+OPCODE_PONG = 10
+RECONNECT_DELAY_SECONDS = 0.2
+MAX_RECONNECTS = 20
 
 
-def masked(kind: int, content: bytes) -> bytes:
+def encode_client_frame(opcode: int, content: bytes) -> bytes:
     """A client's frame; with a mask of zeros the content stays as it is."""
     size = len(content)
     length = bytes([0x80 | size]) if size < 126 else bytes([0x80 | 126]) + size.to_bytes(2, "big")
-    return bytes([0x80 | kind]) + length + bytes(4) + content
+    return bytes([0x80 | opcode]) + length + bytes(4) + content
 
 
 @dataclass(eq=False)
-class Reader(asyncio.Protocol):
+class RawSocketClient(asyncio.Protocol):
     """One socket. `frames`: how many states came; `closed`: how often the server sent it away."""
 
     hello: dict[str, Any]
     upgrade: bytes
     frames: int = 0
     closed: int = 0
-    why: str = ""
+    close_reason: str = ""
     opened: bool = False
-    awaited: int = 0
-    there: asyncio.Event = field(default_factory=asyncio.Event)
+    target_frames: int = 0
+    target_reached: asyncio.Event = field(default_factory=asyncio.Event)
     transport: asyncio.Transport | None = None
     _buffer: bytearray = field(default_factory=bytearray)
 
@@ -63,23 +67,23 @@ class Reader(asyncio.Protocol):
                 return
             del self._buffer[: end + 4]
             self.opened = True
-            self._send(TEXT, json.dumps(self.hello).encode())
-        while frame := self._frame():
-            self._took(*frame)
+            self._send(OPCODE_TEXT, json.dumps(self.hello).encode())
+        while frame := self._parse_frame():
+            self._handle_frame(*frame)
 
     def connection_lost(self, _: Exception | None) -> None:
         self.transport = None
 
-    def wait_for(self, more: int) -> None:
-        self.awaited = self.frames + more
-        self.there.clear()
+    def expect_frames(self, more: int) -> None:
+        self.target_frames = self.frames + more
+        self.target_reached.clear()
 
     def drop(self) -> None:
         if self.transport:
             self.transport.abort()
             self.transport = None
 
-    def _frame(self) -> tuple[int, bytes] | None:
+    def _parse_frame(self) -> tuple[int, bytes] | None:
         buffer = self._buffer
         if len(buffer) < 2:
             return None
@@ -89,58 +93,58 @@ class Reader(asyncio.Protocol):
             size = int.from_bytes(buffer[2:begin], "big")
         if len(buffer) < begin + size:
             return None
-        kind, content = buffer[0] & 0x0F, bytes(buffer[begin : begin + size])
+        opcode, content = buffer[0] & 0x0F, bytes(buffer[begin : begin + size])
         del buffer[: begin + size]
-        return kind, content
+        return opcode, content
 
-    def _took(self, kind: int, content: bytes) -> None:
-        if kind == PING:
-            self._send(PONG, content)
-        elif kind == CLOSE:
+    def _handle_frame(self, opcode: int, content: bytes) -> None:
+        if opcode == OPCODE_PING:
+            self._send(OPCODE_PONG, content)
+        elif opcode == OPCODE_CLOSE:
             self.closed += 1
-            self.why = content.decode(errors="replace")
+            self.close_reason = content.decode(errors="replace")
             self.drop()
-        elif kind == TEXT and not content.startswith(b'{"ping"'):
+        elif opcode == OPCODE_TEXT and not content.startswith(b'{"ping"'):
             self.frames += 1
             if (at := content.rfind(b'"cursor":"')) > 0:
                 self.hello["cursor"] = content[at + 10 :].partition(b'"')[0].decode()
-            if self.frames >= self.awaited:
-                self.there.set()
+            if self.frames >= self.target_frames:
+                self.target_reached.set()
 
-    def _send(self, kind: int, content: bytes) -> None:
+    def _send(self, opcode: int, content: bytes) -> None:
         if self.transport:
-            self.transport.write(masked(kind, content))
+            self.transport.write(encode_client_frame(opcode, content))
 
 
-class Crowd:
+class ClientPool:
     """All readers, and what they are told to do."""
 
     def __init__(self, port: int, path: str, hellos: list[dict[str, Any]]) -> None:
-        upgrade = UPGRADE.format(path=path).encode()
-        self.port, self.readers = port, [Reader(hello, upgrade) for hello in hellos]
+        upgrade = UPGRADE_REQUEST.format(path=path).encode()
+        self.port, self.readers = port, [RawSocketClient(hello, upgrade) for hello in hellos]
 
     async def open(self) -> dict[str, float]:
         """Seconds until each has its first frame. Whoever is sent away comes again."""
-        begun = time.perf_counter()
+        started_at = time.perf_counter()
         for reader in self.readers:
-            reader.wait_for(1)
-        await asyncio.gather(*(self._come(reader) for reader in self.readers))
-        return {"seconds": time.perf_counter() - begun, "again": sum(r.closed for r in self.readers)}
+            reader.expect_frames(1)
+        await asyncio.gather(*(self._connect_until_served(reader) for reader in self.readers))
+        return {"seconds": time.perf_counter() - started_at, "again": sum(r.closed for r in self.readers)}
 
-    async def _come(self, reader: Reader) -> None:
+    async def _connect_until_served(self, reader: RawSocketClient) -> None:
         loop = asyncio.get_running_loop()
-        while not reader.there.is_set():
+        while not reader.target_reached.is_set():
             if reader.transport is None:
                 try:
                     await loop.create_connection(lambda: reader, "127.0.0.1", self.port)
                 except OSError:
                     reader.closed += 1
             try:
-                async with asyncio.timeout(AGAIN if reader.transport is None else 1):
-                    await reader.there.wait()
+                async with asyncio.timeout(RECONNECT_DELAY_SECONDS if reader.transport is None else 1):
+                    await reader.target_reached.wait()
             except TimeoutError:
-                if reader.closed > TRIES:
-                    raise RuntimeError(reader.why) from None
+                if reader.closed > MAX_RECONNECTS:
+                    raise RuntimeError(reader.close_reason) from None
 
     def forget(self) -> dict[str, float]:
         """As if nobody had been here before."""
@@ -150,20 +154,20 @@ class Crowd:
 
     def expect(self) -> dict[str, float]:
         for reader in self.readers:
-            reader.wait_for(1)
+            reader.expect_frames(1)
         return {}
 
-    async def next(self, patience: float = 60) -> dict[str, float]:
+    async def next(self, timeout_seconds: float = 60) -> dict[str, float]:
         """How many of the expected frames are missing when all have come, or none comes any more; and when the last came."""
-        begun = time.perf_counter()
-        waiting = asyncio.gather(*(reader.there.wait() for reader in self.readers))
+        started_at = time.perf_counter()
+        waiting = asyncio.gather(*(reader.target_reached.wait() for reader in self.readers))
         try:
-            async with asyncio.timeout(patience):
+            async with asyncio.timeout(timeout_seconds):
                 await waiting
         except TimeoutError:
             pass
-        missing = sum(not reader.there.is_set() for reader in self.readers)
-        return {"seconds": time.perf_counter() - begun, "missing": missing}
+        missing = sum(not reader.target_reached.is_set() for reader in self.readers)
+        return {"seconds": time.perf_counter() - started_at, "missing": missing}
 
     def drop(self) -> dict[str, float]:
         for reader in self.readers:
@@ -171,44 +175,44 @@ class Crowd:
         return {}
 
 
-async def serve(port: int, path: str, hellos: list[dict[str, Any]]) -> None:
-    crowd = Crowd(port, path, hellos)
+async def serve_commands(port: int, path: str, hellos: list[dict[str, Any]]) -> None:
+    crowd = ClientPool(port, path, hellos)
     lines = asyncio.StreamReader()
     await asyncio.get_running_loop().connect_read_pipe(lambda: asyncio.StreamReaderProtocol(lines), sys.stdin)
-    while told := (await lines.readline()).decode().strip():
-        done = getattr(crowd, told)()
-        print(json.dumps(await done if asyncio.iscoroutine(done) else done), flush=True)
+    while command := (await lines.readline()).decode().strip():
+        result = getattr(crowd, command)()
+        print(json.dumps(await result if asyncio.iscoroutine(result) else result), flush=True)
 
 
 @dataclass
-class Talk:
+class LoadGeneratorHandle:
     """The crowd, from the process that measures."""
 
     process: asyncio.subprocess.Process
 
-    async def tell(self, what: str) -> dict[str, float]:
+    async def send_command(self, command: str) -> dict[str, float]:
         assert self.process.stdin
         assert self.process.stdout
-        self.process.stdin.write(f"{what}\n".encode())
+        self.process.stdin.write(f"{command}\n".encode())
         answer: dict[str, float] = json.loads(await self.process.stdout.readline())
         return answer
 
 
 @asynccontextmanager
-async def crowd(port: int, path: str, hellos: Path) -> AsyncIterator[Talk]:
+async def start_load_generator(port: int, path: str, hellos: Path) -> AsyncIterator[LoadGeneratorHandle]:
     command = [sys.executable, "-m", "tests.benchmarks.crowd", str(port), path, str(hellos)]
     process = await asyncio.create_subprocess_exec(
-        *command, stdin=-1, stdout=-1, preexec_fn=dies_with_parent(signal.SIGKILL)
+        *command, stdin=-1, stdout=-1, preexec_fn=exit_with_parent(signal.SIGKILL)
     )
     try:
-        yield Talk(process)
+        yield LoadGeneratorHandle(process)
     finally:
         process.kill()
         await process.wait()
 
 
 if __name__ == "__main__":
-    many_files()
+    raise_open_file_limit()
     _hellos = [json.loads(line) for line in Path(sys.argv[3]).read_text().splitlines()]
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as _runner:
-        _runner.run(serve(int(sys.argv[1]), sys.argv[2], _hellos))
+        _runner.run(serve_commands(int(sys.argv[1]), sys.argv[2], _hellos))

@@ -9,17 +9,17 @@ from uuid import UUID, uuid4
 
 from reglament.storage.home import Home
 from shared.identity.roles import Role
-from tests.benchmarks.frame import Goal, Line, Report, Scale, take_turns
-from tests.benchmarks.postgres import floor_table, server
-from tests.benchmarks.seeds import case_number, registered
-from tests.benchmarks.serve import process
-from tests.benchmarks.steps import SIZE
-from tests.benchmarks.town import Town, token, town
+from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, run_alternating_rounds
+from tests.benchmarks.postgres import baseline_database, server
+from tests.benchmarks.seeds import derive_clone_id, load_registered_template
+from tests.benchmarks.serve import start_server_process
+from tests.benchmarks.steps import TOTAL_EVENT_BYTES_SQL
+from tests.benchmarks.town import InProcessSystem, make_access_token, town
 
-Request = Callable[[], bytes]
+RequestFactory = Callable[[], bytes]
 
 
-def post(path: str, body: object, *headers: str) -> bytes:
+def encode_post_request(path: str, body: object, *headers: str) -> bytes:
     content = json.dumps(body).encode()
     lines = [
         f"POST {path} HTTP/1.1",
@@ -30,70 +30,76 @@ def post(path: str, body: object, *headers: str) -> bytes:
     return "\r\n".join([*lines, *headers, "", ""]).encode() + content
 
 
-async def requests(port: int, at_once: int, amount: int, request: Request) -> float:
+async def measure_request_rate(port: int, concurrency: int, amount: int, request: RequestFactory) -> float:
     """Requests in a second, each connection one after another; every answer has to be a success."""
-    left = iter(range(amount))
+    remaining = iter(range(amount))
 
     async def client() -> None:
         reader, writer = await asyncio.open_connection("127.0.0.1", port)
-        for _ in left:
+        for _ in remaining:
             writer.write(request())
             head = await reader.readuntil(b"\r\n\r\n")
             length = int(head.lower().partition(b"content-length: ")[2].partition(b"\r\n")[0])
-            answer = await reader.readexactly(length)
+            body = await reader.readexactly(length)
             if not head.startswith(b"HTTP/1.1 20"):
-                raise RuntimeError(answer.decode())
+                raise RuntimeError(body.decode())
         writer.close()
 
-    begun = time.perf_counter()
-    await asyncio.gather(*(client() for _ in range(at_once)))
-    return amount / (time.perf_counter() - begun)
+    started_at = time.perf_counter()
+    await asyncio.gather(*(client() for _ in range(concurrency)))
+    return amount / (time.perf_counter() - started_at)
 
 
-def admissions(cases: Iterator[int], bearer: str) -> Request:
+def make_admission_factory(cases: Iterator[int], bearer: str) -> RequestFactory:
     """The executor admits one registered case after another."""
 
     def request() -> bytes:
-        path = f"/api/intake/v1/applications/{case_number(next(cases), 'application')}/admission"
-        return post(path, {}, f"Authorization: Bearer {bearer}", f"Idempotency-Key: {uuid4()}")
+        path = f"/api/intake/v1/applications/{derive_clone_id(next(cases), 'application')}/admission"
+        return encode_post_request(path, {}, f"Authorization: Bearer {bearer}", f"Idempotency-Key: {uuid4()}")
 
     return request
 
 
-async def written_by_one(at_work: Town) -> int:
+async def get_admission_bytes(system: InProcessSystem) -> int:
     """Bytes of the facts that an admission writes."""
-    query = f"{SIZE} where type in ('application.admitted', 'ApplicationAdmitted')"
-    return int(await at_work.log("intake").pool.fetchval(query))
+    query = f"{TOTAL_EVENT_BYTES_SQL} where type in ('application.admitted', 'ApplicationAdmitted')"
+    return int(await system.get_store("intake").pool.fetchval(query))
 
 
-async def measure(scale: Scale) -> Report:
-    lines = [Line(f"{n} at once", "requests/s", Goal(0.5, 0.8)) for n in (1, 16)]
-    amounts = {1: scale.count(500, 50), 16: scale.count(1500, 100)}
+async def measure(scale: RunOptions) -> Report:
+    lines = [Metric(f"{n} at once", "requests/s", Goal(0.5, 0.8)) for n in (1, 16)]
+    amounts = {1: scale.pick_int(500, 50), 16: scale.pick_int(1500, 100)}
     with server() as postgres:
-        async with town(postgres) as at_work:
-            application = await at_work.case()
-            await at_work.quiet()
-            seed, payload = await registered(at_work.log("intake"), application), await written_by_one(at_work)
-            bearer = token(at_work.keys.private_key, UUID(at_work.stage.accounts["executor"]), Role.EXECUTOR)
-            await seed.sow(postgres.dsn("reglament_intake"), 1, sum(amounts.values()) * (scale.rounds + 1))
-            await seed.settle(postgres.dsn("reglament_intake"))
+        async with town(postgres) as system:
+            application = await system.run_worked_case()
+            await system.quiet()
+            seed, payload = (
+                await load_registered_template(system.get_store("intake"), application),
+                await get_admission_bytes(system),
+            )
+            bearer = make_access_token(system.keys.private_key, UUID(system.stage.accounts["executor"]), Role.EXECUTOR)
+            await seed.insert_clones(postgres.dsn("reglament_intake"), 1, sum(amounts.values()) * (scale.rounds + 1))
+            await seed.vacuum_and_checkpoint(postgres.dsn("reglament_intake"))
         home = Home(postgres.home, demonstration=False)
-        at_work.keys.keep(home)
+        system.keys.save_to(home)
         async with (
-            floor_table(postgres) as dsn,
-            process("bare_http", dsn=dsn, payload=payload) as bare,
-            process("api", service="intake", home=str(home.path)) as api,
+            baseline_database(postgres) as dsn,
+            start_server_process("bare_http", dsn=dsn, payload=payload) as bare,
+            start_server_process("api", service="intake", home=str(home.path)) as api,
         ):
-            admit = admissions(count(1), bearer)
-            await requests(api, 4, 20, admit)
+            admit = make_admission_factory(count(1), bearer)
+            await measure_request_rate(api, 4, 20, admit)
 
-            async def floor() -> dict[str, float]:
-                return {f"{n} at once": await requests(bare, n, a, bare_request) for n, a in amounts.items()}
+            async def run_baseline() -> dict[str, float]:
+                return {
+                    f"{n} at once": await measure_request_rate(bare, n, a, build_baseline_request)
+                    for n, a in amounts.items()
+                }
 
-            async def subject() -> dict[str, float]:
-                return {f"{n} at once": await requests(api, n, a, admit) for n, a in amounts.items()}
+            async def run_product() -> dict[str, float]:
+                return {f"{n} at once": await measure_request_rate(api, n, a, admit) for n, a in amounts.items()}
 
-            await take_turns(scale.rounds, lines, floor, subject)
+            await run_alternating_rounds(scale.rounds, lines, run_baseline, run_product)
     return Report(
         "One command over HTTP, with authentication, validation and audit data",
         f"A minimal FastAPI route validates one field and inserts {payload} bytes with asyncpg.",
@@ -108,5 +114,5 @@ async def measure(scale: Scale) -> Report:
     )
 
 
-def bare_request() -> bytes:
-    return post("/facts", {"id": str(uuid4())})
+def build_baseline_request() -> bytes:
+    return encode_post_request("/facts", {"id": str(uuid4())})

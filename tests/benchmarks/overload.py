@@ -13,52 +13,57 @@ from uuid import UUID, uuid4
 
 from reglament.storage.home import Home
 from shared.identity.roles import Role
-from tests.benchmarks.frame import Goal, Line, Report, Scale, take_turns
-from tests.benchmarks.http import post
+from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, run_alternating_rounds
+from tests.benchmarks.http import encode_post_request
 from tests.benchmarks.postgres import server
-from tests.benchmarks.seeds import case_number, registered
-from tests.benchmarks.serve import process
-from tests.benchmarks.town import token, town
+from tests.benchmarks.seeds import derive_clone_id, load_registered_template
+from tests.benchmarks.serve import start_server_process
+from tests.benchmarks.town import make_access_token, town
 
-TIMES, BEST_AT, CONNECTIONS = 5, 64, 2000
-DONE, TURNED_AWAY = 200, 503
-ADMITTED = "select count(*) from events where type = 'ApplicationAdmitted' and origin is null and subject = any($1)"
+OVERLOAD_FACTOR = 5
+OPTIMAL_CONNECTIONS = 64
+OVERLOAD_CONNECTIONS = 2000
+HTTP_OK = 200
+HTTP_SERVICE_UNAVAILABLE = 503
+COUNT_ADMITTED_SQL = (
+    "select count(*) from events where type = 'ApplicationAdmitted' and origin is null and subject = any($1)"
+)
 
 
 @dataclass
-class Load:
+class AdmissionLoad:
     """An executor who admits cases; one that was turned away is asked again later. `acknowledged`: the cases admitted."""
 
     port: int
     bearer: str
     cases: deque[UUID]
     acknowledged: list[str] = field(default_factory=list)
-    answers: Counter[int] = field(default_factory=Counter)
+    status_counts: Counter[int] = field(default_factory=Counter)
 
-    async def asked_by(self, callers: int, amount: int) -> float:
+    async def run_closed_loop(self, callers: int, amount: int) -> float:
         """Admissions done in a second, each caller's one after another, whatever is answered."""
-        return await self._ask(callers, amount, rate=None)
+        return await self._send_requests(callers, amount, rate=None)
 
-    async def offered(self, rate: float, seconds: float) -> float:
+    async def run_at_rate(self, rate: float, seconds: float) -> float:
         """Admissions done in a second while so many a second are asked for, whatever is answered."""
-        return await self._ask(CONNECTIONS, int(rate * seconds), rate)
+        return await self._send_requests(OVERLOAD_CONNECTIONS, int(rate * seconds), rate)
 
-    async def _ask(self, connections: int, amount: int, rate: float | None) -> float:
+    async def _send_requests(self, connections: int, amount: int, rate: float | None) -> float:
         async with AsyncExitStack() as open_:
-            ways = [await open_.enter_async_context(self._connected()) for _ in range(connections)]
-            turns, begun, done = iter(range(amount)), time.perf_counter(), self.answers[DONE]
+            streams = [await open_.enter_async_context(self._open_connection()) for _ in range(connections)]
+            turns, started_at, done = iter(range(amount)), time.perf_counter(), self.status_counts[HTTP_OK]
 
             async def client(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
                 for turn in turns:
                     if rate:
-                        await asyncio.sleep(max(0.0, begun + turn / rate - time.perf_counter()))
+                        await asyncio.sleep(max(0.0, started_at + turn / rate - time.perf_counter()))
                     await self._admit(reader, writer)
 
-            await asyncio.gather(*(client(*way) for way in ways))
-            return (self.answers[DONE] - done) / (time.perf_counter() - begun)
+            await asyncio.gather(*(client(*stream) for stream in streams))
+            return (self.status_counts[HTTP_OK] - done) / (time.perf_counter() - started_at)
 
     @asynccontextmanager
-    async def _connected(self) -> AsyncIterator[tuple[asyncio.StreamReader, asyncio.StreamWriter]]:
+    async def _open_connection(self) -> AsyncIterator[tuple[asyncio.StreamReader, asyncio.StreamWriter]]:
         reader, writer = await asyncio.open_connection("127.0.0.1", self.port)
         yield reader, writer
         writer.close()
@@ -66,71 +71,77 @@ class Load:
     async def _admit(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         case = self.cases.popleft()
         path = f"/api/intake/v1/applications/{case}/admission"
-        writer.write(post(path, {}, f"Authorization: Bearer {self.bearer}", f"Idempotency-Key: {uuid4()}"))
+        writer.write(
+            encode_post_request(path, {}, f"Authorization: Bearer {self.bearer}", f"Idempotency-Key: {uuid4()}")
+        )
         head = (await reader.readuntil(b"\r\n\r\n")).lower()
         await reader.readexactly(int(head.partition(b"content-length: ")[2].partition(b"\r\n")[0]))
         status = int(head.split()[1])
-        self.answers[status] += 1
-        if status == DONE:
+        self.status_counts[status] += 1
+        if status == HTTP_OK:
             self.acknowledged.append(str(case))
-        elif status == TURNED_AWAY and b"\r\nretry-after: " in head:
+        elif status == HTTP_SERVICE_UNAVAILABLE and b"\r\nretry-after: " in head:
             self.cases.append(case)
         else:
             raise RuntimeError(head.decode())
 
 
-async def measure(scale: Scale) -> Report:
+async def measure(scale: RunOptions) -> Report:
     callers, requests = (
-        Line(f"{TIMES} times the {what}", "requests/s", Goal(0.8, 0.9)) for what in ("callers", "requests")
+        Metric(f"{OVERLOAD_FACTOR} times the {dimension}", "requests/s", Goal(0.8, 0.9))
+        for dimension in ("callers", "requests")
     )
-    amount, seconds, rates = scale.count(1500, 150), scale.of(5, 3), list[float]()
+    amount, seconds, rates = scale.pick_int(1500, 150), scale.pick_float(5, 3), list[float]()
     with server() as postgres:
-        async with town(postgres) as at_work:
-            application = await at_work.case()
-            await at_work.quiet()
-            bearer = token(at_work.keys.private_key, UUID(at_work.stage.accounts["executor"]), Role.EXECUTOR)
-            seed, sown = await registered(at_work.log("intake"), application), scale.count(60_000, 10_000)
-            await seed.sow(postgres.dsn("reglament_intake"), 1, sown)
-            await seed.settle(postgres.dsn("reglament_intake"))
-            at_work.keys.keep(home := Home(postgres.home, demonstration=False))
-            async with process("api", service="intake", home=str(home.path)) as port:
-                cases = deque(UUID(case_number(n, "application")) for n in range(1, sown + 1))
-                load = Load(port, bearer, cases)
-                await load.asked_by(BEST_AT, amount)
-                before = _resident()
+        async with town(postgres) as system:
+            application = await system.run_worked_case()
+            await system.quiet()
+            bearer = make_access_token(system.keys.private_key, UUID(system.stage.accounts["executor"]), Role.EXECUTOR)
+            seed, seeded_count = (
+                await load_registered_template(system.get_store("intake"), application),
+                scale.pick_int(60_000, 10_000),
+            )
+            await seed.insert_clones(postgres.dsn("reglament_intake"), 1, seeded_count)
+            await seed.vacuum_and_checkpoint(postgres.dsn("reglament_intake"))
+            system.keys.save_to(home := Home(postgres.home, demonstration=False))
+            async with start_server_process("api", service="intake", home=str(home.path)) as port:
+                cases = deque(UUID(derive_clone_id(n, "application")) for n in range(1, seeded_count + 1))
+                load = AdmissionLoad(port, bearer, cases)
+                await load.run_closed_loop(OPTIMAL_CONNECTIONS, amount)
+                before = _read_api_memory_megabytes()
 
-                async def best() -> dict[str, float]:
-                    rates.append(await load.asked_by(BEST_AT, amount))
+                async def run_at_capacity() -> dict[str, float]:
+                    rates.append(await load.run_closed_loop(OPTIMAL_CONNECTIONS, amount))
                     return {callers.name: rates[-1], requests.name: rates[-1]}
 
-                async def under_load() -> dict[str, float]:
-                    crowd = await load.asked_by(TIMES * BEST_AT, amount)
-                    rate = TIMES * (sum(rates) / len(rates) if rates else crowd)
-                    return {callers.name: crowd, requests.name: await load.offered(rate, seconds)}
+                async def run_overloaded() -> dict[str, float]:
+                    many_callers_rate = await load.run_closed_loop(OVERLOAD_FACTOR * OPTIMAL_CONNECTIONS, amount)
+                    rate = OVERLOAD_FACTOR * (sum(rates) / len(rates) if rates else many_callers_rate)
+                    return {callers.name: many_callers_rate, requests.name: await load.run_at_rate(rate, seconds)}
 
-                await take_turns(scale.rounds, [callers, requests], best, under_load)
-                after = _resident()
-            kept = await at_work.log("intake").pool.fetchval(ADMITTED, load.acknowledged)
-    if kept != len(load.acknowledged):
-        raise RuntimeError(f"{len(load.acknowledged) - kept} acknowledged admissions are lost")
+                await run_alternating_rounds(scale.rounds, [callers, requests], run_at_capacity, run_overloaded)
+                after = _read_api_memory_megabytes()
+            stored_count = await system.get_store("intake").pool.fetchval(COUNT_ADMITTED_SQL, load.acknowledged)
+    if stored_count != len(load.acknowledged):
+        raise RuntimeError(f"{len(load.acknowledged) - stored_count} acknowledged admissions are lost")
     return Report(
         "Overload at five times the capacity",
-        f"Reglament admits applications at its best throughput: {BEST_AT} connections, each sending one request "
+        f"Reglament admits applications at its best throughput: {OPTIMAL_CONNECTIONS} connections, each sending one request "
         "after another.",
-        f"In the first row, {TIMES * BEST_AT} connections each send one request after another. In the second row, "
-        f"requests arrive at {TIMES} times the baseline rate over {CONNECTIONS} connections, regardless of the "
+        f"In the first row, {OVERLOAD_FACTOR * OPTIMAL_CONNECTIONS} connections each send one request after another. In the second row, "
+        f"requests arrive at {OVERLOAD_FACTOR} times the baseline rate over {OVERLOAD_CONNECTIONS} connections, regardless of the "
         "responses.",
         [callers, requests],
         [
-            f"In total, {load.answers[DONE]:,} requests succeeded and {load.answers[TURNED_AWAY]:,} were rejected with "
-            f"503 and Retry-After. All {kept:,} acknowledged commands are in the event store.",
+            f"In total, {load.status_counts[HTTP_OK]:,} requests succeeded and {load.status_counts[HTTP_SERVICE_UNAVAILABLE]:,} were rejected with "
+            f"503 and Retry-After. All {stored_count:,} acknowledged commands are in the event store.",
             f"The process's resident memory was {before:.0f} MB at its best throughput and {after:.0f} MB after the "
             "overload.",
         ],
     )
 
 
-def _resident() -> float:
+def _read_api_memory_megabytes() -> float:
     """Of the process under load, in megabytes."""
     children = Path(f"/proc/self/task/{os.getpid()}/children").read_text().split()
     (api,) = [c for c in children if b"tests.benchmarks.serve" in Path(f"/proc/{c}/cmdline").read_bytes()]

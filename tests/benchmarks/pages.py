@@ -5,53 +5,60 @@ from typing import Any
 
 import httpx
 
-from reglament.demo.people import OFFICIALS, PASSWORD
+from reglament.demo.people import DEMO_PASSWORD, OFFICIALS
 from services.portal import main as portal
-from tests.benchmarks.frame import Goal, Line, Report, Scale, note
-from tests.benchmarks.postgres import home
-from tests.browser.scene import Place, places
-from tests.journeys.conftest import installed
+from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, record_values
+from tests.benchmarks.postgres import temporary_folder
+from tests.browser.sample_pages import SamplePage, prepare_sample_pages
+from tests.journeys.conftest import run_installation
 
-MEASURED = {
+PAGE_TITLES = {
     "work": "the work queue",
     "case": "a case",
     "command": "a command's form",
     "sitting": "a sitting",
     "sitting-vote": "a vote",
 }
-NUMBERS = {person.handle: person.number for person in OFFICIALS}
+IIN_BY_HANDLE = {person.handle: person.number for person in OFFICIALS}
 
 
-class Watched(httpx.AsyncClient):
+class TimedClient(httpx.AsyncClient):
     """What pages ask the interfaces by. `busy`: seconds in which at least one answer was awaited."""
 
-    busy, _awaited, _since = 0.0, 0, 0.0
+    busy = 0.0
+    _awaited = 0
+    _since = 0.0
 
-    async def request(self, *asked: Any, **options: Any) -> httpx.Response:
+    async def request(self, *arguments: Any, **options: Any) -> httpx.Response:
         self._since = self._since if self._awaited else time.perf_counter()
         self._awaited += 1
         try:
-            return await super().request(*asked, **options)
+            return await super().request(*arguments, **options)
         finally:
             self._awaited -= 1
             self.busy += 0 if self._awaited else time.perf_counter() - self._since
 
 
-async def measure(scale: Scale) -> Report:
-    lines = {name: Line(title, "ms", Goal(2, 1.3, fewer=True)) for name, title in MEASURED.items()}
-    slowest = Line("the slowest page", "ms", Goal(300, 150, fewer=True))
-    with home() as folder:
-        async with installed("embedded", None, folder) as town, Watched(base_url=town.url, timeout=60) as interface:
-            there = await places(town, {})
-            transport = httpx.ASGITransport(portal.app(interface, b"a secret of the benchmarks"))
+async def measure(scale: RunOptions) -> Report:
+    lines = {name: Metric(title, "ms", Goal(2, 1.3, lower_is_better=True)) for name, title in PAGE_TITLES.items()}
+    slowest = Metric("the slowest page", "ms", Goal(300, 150, lower_is_better=True))
+    with temporary_folder() as folder:
+        async with (
+            run_installation("embedded", None, folder) as town,
+            TimedClient(base_url=town.url, timeout=60) as interface,
+        ):
+            page_locations = await prepare_sample_pages(town, {})
+            transport = httpx.ASGITransport(portal.create_portal_app(interface, b"a secret of the benchmarks"))
             for number in range(-1, scale.rounds):
-                took = {name: await visited(there[name], transport, interface, scale) for name in MEASURED}
+                timings = {
+                    name: await measure_page(page_locations[name], transport, interface, scale) for name in PAGE_TITLES
+                }
                 if number < 0:
                     continue  # what is made at the first visit alone
-                for name, (under, whole) in took.items():
-                    note([lines[name]], {lines[name].name: under}, on_floor=True)
-                    note([lines[name]], {lines[name].name: whole}, on_floor=False)
-                slowest.subject.append(max(whole for _, whole in took.values()))
+                for name, (api_ms, total_ms) in timings.items():
+                    record_values([lines[name]], {lines[name].name: api_ms}, is_baseline=True)
+                    record_values([lines[name]], {lines[name].name: total_ms}, is_baseline=False)
+                slowest.product_values.append(max(total_ms for _, total_ms in timings.values()))
     return Report(
         "Portal pages for an official",
         "The time that the portal spends waiting for the API during the same requests.",
@@ -62,15 +69,15 @@ async def measure(scale: Scale) -> Report:
     )
 
 
-async def visited(
-    place: Place, transport: httpx.ASGITransport, interface: Watched, scale: Scale
+async def measure_page(
+    place: SamplePage, transport: httpx.ASGITransport, interface: TimedClient, scale: RunOptions
 ) -> tuple[float, float]:
     """Milliseconds of one visit, on average: those under it, and all."""
-    times = scale.count(20, 3)
+    visit_count = scale.pick_int(20, 3)
     async with httpx.AsyncClient(base_url="http://pages", transport=transport, timeout=60) as browser:
-        entered = await browser.post("/login", data={"number": NUMBERS[place.who], "password": PASSWORD})
-        assert entered.status_code == 303, entered.text
-        begun, busy = time.perf_counter(), interface.busy
-        for _ in range(times):
+        login = await browser.post("/login", data={"number": IIN_BY_HANDLE[place.visitor], "password": DEMO_PASSWORD})
+        assert login.status_code == 303, login.text
+        started_at, busy = time.perf_counter(), interface.busy
+        for _ in range(visit_count):
             (await browser.get(place.address)).raise_for_status()
-        return (interface.busy - busy) * 1000 / times, (time.perf_counter() - begun) * 1000 / times
+        return (interface.busy - busy) * 1000 / visit_count, (time.perf_counter() - started_at) * 1000 / visit_count

@@ -10,100 +10,117 @@ from typing import Any
 import httpx
 
 from reglament.client.client import Client
-from reglament.demo.driver import Driver
-from reglament.demo.people import numbered
-from reglament.demo.stage import Stage
-from reglament.demo.worked_case import instant
-from reglament.demo.worked_cases import load
+from reglament.demo.driver import CaseDriver
+from reglament.demo.environment import DemoEnvironment
+from reglament.demo.people import make_valid_number
+from reglament.demo.worked_case import parse_local_time
+from reglament.demo.worked_cases import load_worked_case
 from reglament.storage.home import Home
-from tests.benchmarks.frame import Line, Report, Scale, at
-from tests.benchmarks.postgres import home
-from tests.benchmarks.processes import started
+from tests.benchmarks.framework import Metric, Report, RunOptions, percentile
+from tests.benchmarks.postgres import temporary_folder
+from tests.benchmarks.processes import start_process
 from tests.benchmarks.releases import CHECKOUT
-from tests.faults.process import free_port
+from tests.faults.process import find_free_port
 
-LIST, CASE = "sozak-2015/memorial-days", "sozak-2015/hardship"
-PEOPLE, PATIENCE = 50_000, 1800.0
-TAKEN, GRANTED, DRAWN, SEEN = (
-    "import the table",
-    "grant the benefit to everyone",
-    "create the pay list",
-    "show the payment in every cabinet",
-)
-BESIDE = "a registration meanwhile, p99"
+LIST_PROCEDURE = "sozak-2015/memorial-days"
+BACKGROUND_PROCEDURE = "sozak-2015/hardship"
+BENEFICIARY_COUNT = 50_000
+HTTP_TIMEOUT_SECONDS = 1800.0
+IMPORT_METRIC = "import the table"
+GRANT_METRIC = "grant the benefit to everyone"
+PAY_LIST_METRIC = "create the pay list"
+VISIBILITY_METRIC = "show the payment in every cabinet"
+REGISTRATION_METRIC = "a registration meanwhile, p99"
 
 
-async def measure(scale: Scale) -> Report:
-    lines, count = [Line(name, "s") for name in (TAKEN, GRANTED, DRAWN, SEEN)], scale.count(PEOPLE, 500)
-    beside = Line(BESIDE, "ms")
-    with home() as folder:
-        environment = {"REGLAMENT_HOME": str(folder), "PORT": str(free_port())}
-        async with started("reglament", "run", "--demo", release=CHECKOUT, **environment):
-            url = await _serving(folder)
-            async with httpx.AsyncClient(base_url=url, timeout=PATIENCE, trust_env=False) as http:
+async def measure(scale: RunOptions) -> Report:
+    lines, count = (
+        [Metric(name, "s") for name in (IMPORT_METRIC, GRANT_METRIC, PAY_LIST_METRIC, VISIBILITY_METRIC)],
+        scale.pick_int(BENEFICIARY_COUNT, 500),
+    )
+    registration_metric = Metric(REGISTRATION_METRIC, "ms")
+    with temporary_folder() as folder:
+        environment = {"REGLAMENT_HOME": str(folder), "PORT": str(find_free_port())}
+        async with start_process("reglament", "run", "--demo", release=CHECKOUT, **environment):
+            url = await _wait_for_url(folder)
+            async with httpx.AsyncClient(base_url=url, timeout=HTTP_TIMEOUT_SECONDS, trust_env=False) as http:
                 operator = Client(http, Home.open(folder).operator_token())
-                took = list[float]()
-                registering = asyncio.create_task(_register(http, operator, took))
-                for line, seconds in zip(lines, await _list(http, operator, count), strict=True):
-                    line.subject.append(seconds)
+                durations = list[float]()
+                registering = asyncio.create_task(_register_continuously(http, operator, durations))
+                for line, seconds in zip(lines, await _run_list_case(http, operator, count), strict=True):
+                    line.product_values.append(seconds)
                 registering.cancel()
-                beside.subject.append(1000 * at(took, 0.99))
+                registration_metric.product_values.append(1000 * percentile(durations, 0.99))
     notes = [
-        f"The list has {count} people. While it was processed, {len(took)} applications were registered one after "
+        f"The list has {count} people. While it was processed, {len(durations)} applications were registered one after "
         "another."
     ]
-    said = "An embedded installation with its PostgreSQL receives the list's commands through the API."
-    return Report("Processing a list of people while other cases continue", "", said, [*lines, beside], notes)
+    description = "An embedded installation with its PostgreSQL receives the list's commands through the API."
+    return Report(
+        "Processing a list of people while other cases continue", "", description, [*lines, registration_metric], notes
+    )
 
 
-async def _serving(folder: Path) -> str:
+async def _wait_for_url(folder: Path) -> str:
     while not (folder / "shown").exists():
         await asyncio.sleep(0.05)
     return str(json.loads((folder / "serving.json").read_text())["url"])
 
 
-async def _list(http: httpx.AsyncClient, operator: Client, count: int) -> list[float]:
+async def _run_list_case(http: httpx.AsyncClient, operator: Client, count: int) -> list[float]:
     """Seconds of each part."""
-    published, worked = load(LIST, "granted")
-    stage = await Stage(http, operator, published).set(instant(worked.acts[0].at, published.edition.act.zone))
+    published, worked = load_worked_case(LIST_PROCEDURE, "granted")
+    stage = await DemoEnvironment(http, operator, published).prepare(
+        parse_local_time(worked.acts[0].at, published.edition.act.zone)
+    )
     budget = f"/api/commission/v1/budgets/{published.edition.procedure.provider.code}/2016"
-    await (await stage.as_("head")).command(budget, {"amount": "1000000000.00"}, method="PUT")
-    case = Driver(stage, worked)
-    object.__setattr__(case.applicant, "people", tuple(_people(count)))
-    parts = [await _took(case.register(worked.acts[0]))]
+    await (await stage.get_client("head")).command(budget, {"amount": "1000000000.00"}, method="PUT")
+    case = CaseDriver(stage, worked)
+    object.__setattr__(case.applicant, "people", tuple(_generate_people(count)))
+    parts = [await _time_awaitable(case.register(worked.acts[0]))]
     await case.check(worked.acts[1])
-    begun = time.perf_counter()
+    started_at = time.perf_counter()
     await case.determine(worked.acts[2])
-    executor, at_list = await stage.as_("executor"), f"/api/commission/v1/lists/{case.application}"
-    offered = f"/api/commission/v1/applications/{case.application}/commands"
-    while not any(one["name"] == "pay-list" and not one["blocked"] for one in await executor.get(offered)):
+    executor, at_list = await stage.get_client("executor"), f"/api/commission/v1/lists/{case.application}"
+    commands_path = f"/api/commission/v1/applications/{case.application}/commands"
+    while not any(
+        command["name"] == "pay-list" and not command["blocked"] for command in await executor.get(commands_path)
+    ):
         await asyncio.sleep(0.2)
     paying = time.perf_counter()
     after = (await executor.command(f"{at_list}/payment", {}))["after"]
-    assert (await case.state(after))["people"]["paid"] == count
-    seen = time.perf_counter() - paying
-    return [*parts, paying - begun, await _took(executor.file(f"{at_list}/pay-list.xlsx")), seen]
+    assert (await case.fetch_state(after))["people"]["paid"] == count
+    visible_seconds = time.perf_counter() - paying
+    return [
+        *parts,
+        paying - started_at,
+        await _time_awaitable(executor.file(f"{at_list}/pay-list.xlsx")),
+        visible_seconds,
+    ]
 
 
-async def _took(work: Any) -> float:
-    begun = time.perf_counter()
+async def _time_awaitable(work: Any) -> float:
+    started_at = time.perf_counter()
     await work
-    return time.perf_counter() - begun
+    return time.perf_counter() - started_at
 
 
-async def _register(http: httpx.AsyncClient, operator: Client, took: list[float]) -> None:
+async def _register_continuously(http: httpx.AsyncClient, operator: Client, durations: list[float]) -> None:
     """Until it is cancelled, on the day of the list."""
-    (published, worked), (_, listed) = load(CASE, "granted"), load(LIST, "granted")
-    stage = Stage(http, operator, published)
-    await stage.set(instant(listed.acts[0].at, published.edition.act.zone))
+    (published, worked), (_, listed) = (
+        load_worked_case(BACKGROUND_PROCEDURE, "granted"),
+        load_worked_case(LIST_PROCEDURE, "granted"),
+    )
+    stage = DemoEnvironment(http, operator, published)
+    await stage.prepare(parse_local_time(listed.acts[0].at, published.edition.act.zone))
     while True:
-        took.append(await _took(Driver(stage, worked).register(listed.acts[0])))
+        durations.append(await _time_awaitable(CaseDriver(stage, worked).register(listed.acts[0])))
         await asyncio.sleep(0.1)
 
 
-def _people(count: int) -> Iterator[tuple[str, str]]:
+def _generate_people(count: int) -> Iterator[tuple[str, str]]:
     """Five thousand born in each year from 1940 on: the numbers of one day don't last for more."""
     number = ""
-    for place in range(count):
-        number = numbered(str(int(number[:11]) + 1) if place % 5000 else f"{40 + place // 5000}010130000")
+    for index in range(count):
+        number = make_valid_number(str(int(number[:11]) + 1) if index % 5000 else f"{40 + index // 5000}010130000")
         yield number, "Айгүл Серікқызы Омарова"

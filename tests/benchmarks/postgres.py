@@ -11,71 +11,77 @@ from uuid import uuid4
 
 import asyncpg
 
-from deploy.postgres.binaries import ENVIRONMENT, binary
+from deploy.postgres.binaries import CLEAN_ENVIRONMENT, find_postgres_binary
 from deploy.postgres.embedded import EmbeddedPostgres
-from deploy.postgres.provision import database, ensure_database, owner
-from shared.kernel.log import Log
+from deploy.postgres.provision import ensure_database, get_database_name, get_owner_role
 from shared.kernel.migrate import migrate
+from shared.kernel.store.event_store import EventStore
 
-SERVICES = Path(__file__).parents[2] / "services"
-FLOOR = "floor"
-TABLE = "create table facts(stream text, version int, data text not null, primary key (stream, version))"
-INSERT = "insert into facts values ($1, 1, $2)"
-SCRIPT = "insert into facts values (gen_random_uuid()::text, 1, :data);\n"
-LETTERS = str.maketrans("0123456789", "ghijklmnop")
+SERVICES_FOLDER = Path(__file__).parents[2] / "services"
+BASELINE_DATABASE = "floor"
+CREATE_BASELINE_TABLE_SQL = (
+    "create table facts(stream text, version int, data text not null, primary key (stream, version))"
+)
+BASELINE_INSERT_SQL = "insert into facts values ($1, 1, $2)"
+PGBENCH_SCRIPT = "insert into facts values (gen_random_uuid()::text, 1, :data);\n"
+DIGITS_TO_LETTERS = str.maketrans("0123456789", "ghijklmnop")
 
 
 @contextmanager
-def home() -> Iterator[Path]:
+def temporary_folder() -> Iterator[Path]:
     """A folder on the disk that is thrown away."""
-    made = Path(tempfile.mkdtemp(prefix="reglament-bench-"))
+    folder_path = Path(tempfile.mkdtemp(prefix="reglament-bench-"))
     try:
-        yield made
+        yield folder_path
     finally:
-        shutil.rmtree(made, ignore_errors=True)
+        shutil.rmtree(folder_path, ignore_errors=True)
 
 
 @contextmanager
 def server() -> Iterator[EmbeddedPostgres]:
-    with home() as folder, EmbeddedPostgres(folder) as started:
+    with temporary_folder() as folder, EmbeddedPostgres(folder) as started:
         yield started
 
 
-async def fresh_log(postgres: EmbeddedPostgres, service: str) -> Log:
+async def create_empty_store(postgres: EmbeddedPostgres, service: str) -> EventStore:
     """A service's open, empty log, in a database of its own; whoever asks closes it."""
-    name = uuid4().hex.translate(LETTERS)
+    name = uuid4().hex.translate(DIGITS_TO_LETTERS)
     admin = await asyncpg.connect(postgres.dsn("postgres"))
     try:
         await ensure_database(admin, name)
     finally:
         await admin.close()
-    own = SERVICES / service / "migrations"
-    await migrate(postgres.dsn(database(name), owner(name)), name, *([own] if own.is_dir() else []))
-    return await Log(service, postgres.dsn(database(name), name)).open()
+    migrations = SERVICES_FOLDER / service / "migrations"
+    await migrate(
+        postgres.dsn(get_database_name(name), get_owner_role(name)),
+        name,
+        *([migrations] if migrations.is_dir() else []),
+    )
+    return await EventStore(service, postgres.dsn(get_database_name(name), name)).open()
 
 
 @asynccontextmanager
-async def floor_table(postgres: EmbeddedPostgres) -> AsyncIterator[str]:
+async def baseline_database(postgres: EmbeddedPostgres) -> AsyncIterator[str]:
     """The DSN of a database with the least that can hold a fact."""
     admin = await asyncpg.connect(postgres.dsn("postgres"))
-    await admin.execute(f"create database {FLOOR}")
+    await admin.execute(f"create database {BASELINE_DATABASE}")
     await admin.close()
-    connection = await asyncpg.connect(postgres.dsn(FLOOR))
-    await connection.execute(TABLE)
+    connection = await asyncpg.connect(postgres.dsn(BASELINE_DATABASE))
+    await connection.execute(CREATE_BASELINE_TABLE_SQL)
     await connection.close()
-    yield postgres.dsn(FLOOR)
+    yield postgres.dsn(BASELINE_DATABASE)
 
 
-async def pgbench(postgres: EmbeddedPostgres, clients: int, seconds: float, payload: int) -> float:
+async def run_pgbench(postgres: EmbeddedPostgres, clients: int, seconds: float, payload: int) -> float:
     """Durable one-row inserts in a second, `payload` bytes each, by this many clients of one process."""
     with tempfile.NamedTemporaryFile("w", suffix=".sql") as script:
-        script.write(SCRIPT)
+        script.write(PGBENCH_SCRIPT)
         script.flush()
-        command = [str(binary("pgbench")), "-n", "-M", "prepared", "-c", str(clients), "-j", "1"]
+        command = [str(find_postgres_binary("pgbench")), "-n", "-M", "prepared", "-c", str(clients), "-j", "1"]
         command += ["-T", str(round(seconds)), "-D", f"data={'x' * payload}", "-f", script.name]
-        command += ["-h", str(postgres.socket), "-U", "postgres", FLOOR]
-        running = await asyncio.create_subprocess_exec(*command, env=ENVIRONMENT, stdout=-1, stderr=-1)
+        command += ["-h", str(postgres.socket), "-U", "postgres", BASELINE_DATABASE]
+        running = await asyncio.create_subprocess_exec(*command, env=CLEAN_ENVIRONMENT, stdout=-1, stderr=-1)
         out, error = await running.communicate()
-    if not (found := re.search(rb"tps = ([0-9.]+)", out)):
+    if not (match := re.search(rb"tps = ([0-9.]+)", out)):
         raise RuntimeError(error.decode())
-    return float(found[1])
+    return float(match[1])

@@ -10,24 +10,24 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 
-from deploy.child import dies_with_parent
+from deploy.child import exit_with_parent
 
-TICKS = os.sysconf("SC_CLK_TCK")
+TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 
 
 @asynccontextmanager
-async def started(
+async def start_process(
     *command: str | Path, release: Path, stdout: int = asyncio.subprocess.PIPE, **environment: str
 ) -> AsyncIterator[asyncio.subprocess.Process]:
     """This command of the interpreter's environment, with that release's files; told to stop at the end."""
-    known = {name: value for name, value in os.environ.items() if name != "KAFKA_BOOTSTRAP"}
+    inherited = {name: value for name, value in os.environ.items() if name != "KAFKA_BOOTSTRAP"}
     process = await asyncio.create_subprocess_exec(
         Path(sys.executable).parent / command[0],
         *command[1:],
-        env={**known, "PYTHONPATH": str(release), **environment},
+        env={**inherited, "PYTHONPATH": str(release), **environment},
         stdin=asyncio.subprocess.PIPE,
         stdout=stdout,
-        preexec_fn=dies_with_parent(signal.SIGTERM),
+        preexec_fn=exit_with_parent(signal.SIGTERM),
     )
     try:
         yield process
@@ -37,24 +37,24 @@ async def started(
         await process.communicate()
 
 
-def below(pid: int) -> list[int]:
+def list_process_tree(pid: int) -> list[int]:
     """A process and all that it has started."""
     children = list[int]()
     with suppress(OSError):  # ended just now
         children = [int(c) for task in Path(f"/proc/{pid}/task").glob("*/children") for c in task.read_text().split()]
-    return [pid, *(p for child in children for p in below(child))]
+    return [pid, *(p for child in children for p in list_process_tree(child))]
 
 
-def cpu(pid: int) -> float:
+def read_cpu_milliseconds(pid: int) -> float:
     """Milliseconds of all cores that it has used, the system's work for it and those that have ended included."""
-    return sum(cpu_by_name(pid).values())
+    return sum(read_cpu_by_name(pid).values())
 
 
-def cpu_by_name(pid: int) -> Counter[str]:
+def read_cpu_by_name(pid: int) -> Counter[str]:
     """The same for each name of a process."""
     used = Counter[str]()
-    for one in below(pid):
+    for member_pid in list_process_tree(pid):
         with suppress(OSError):  # ended just now: its parent has it
-            _, name, fields = re.split(r" \((.*)\) ", Path(f"/proc/{one}/stat").read_text())
-            used[name] += 1000 * sum(map(int, fields.split()[11:15])) / TICKS
+            _, name, fields = re.split(r" \((.*)\) ", Path(f"/proc/{member_pid}/stat").read_text())
+            used[name] += 1000 * sum(map(int, fields.split()[11:15])) / TICKS_PER_SECOND
     return used

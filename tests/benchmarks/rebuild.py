@@ -6,60 +6,64 @@ from collections.abc import Awaitable, Callable
 import asyncpg
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from services.notification.cabinet.views import CABINET
-from shared.kernel.log import Log
-from shared.kernel.rebuilding import rebuild
-from shared.kernel.vault import Vault
-from shared.kernel.views import Projector
-from tests.benchmarks.frame import Goal, Line, Report, Scale, take_turns
+from services.notification.cabinet.projections import CABINET
+from shared.kernel.projections.projection import Projector
+from shared.kernel.projections.rebuild import rebuild_read_model
+from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.vault import Vault
+from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, run_alternating_rounds
 from tests.benchmarks.postgres import server
-from tests.benchmarks.seeds import public
+from tests.benchmarks.seeds import load_public_template
 from tests.benchmarks.town import town
 
-GROUPED = (
+GROUP_BY_CASE_SQL = (
     "create table grouped as select subject, count(*)::int as version, max(tx) as tx, max(position) as position,"
     " jsonb_agg(data::jsonb order by stream, version) as state from events where subject is not null group by subject"
 )
 
 
-def _sides(
-    postgres: EmbeddedPostgres, log: Log, vault: Vault, facts: int
+def _make_round_runners(
+    postgres: EmbeddedPostgres, store: EventStore, vault: Vault, events: int
 ) -> tuple[Callable[[], Awaitable[dict[str, float]]], Callable[[], Awaitable[dict[str, float]]]]:
-    async def floor() -> dict[str, float]:
+    async def run_baseline() -> dict[str, float]:
         connection = await asyncpg.connect(postgres.dsn("reglament_notification"), command_timeout=600)
         await connection.execute("drop table if exists grouped")
         await connection.execute("set transaction_timeout = 0")
-        begun = time.perf_counter()
-        await connection.execute(GROUPED)
-        took = time.perf_counter() - begun
+        started_at = time.perf_counter()
+        await connection.execute(GROUP_BY_CASE_SQL)
+        seconds = time.perf_counter() - started_at
         await connection.close()
-        return {"rebuild": facts / took}
+        return {"rebuild": events / seconds}
 
-    async def subject() -> dict[str, float]:
-        begun = time.perf_counter()
-        await rebuild(Projector(CABINET, log, vault))
-        return {"rebuild": facts / (time.perf_counter() - begun)}
+    async def run_product() -> dict[str, float]:
+        started_at = time.perf_counter()
+        await rebuild_read_model(Projector(CABINET, store, vault))
+        return {"rebuild": events / (time.perf_counter() - started_at)}
 
-    return floor, subject
+    return run_baseline, run_product
 
 
-async def measure(scale: Scale) -> Report:
-    wanted = scale.count(1_000_000, 20_000)
-    line = Line("rebuild", "events/s", Goal(0.3, 0.45))
+async def measure(scale: RunOptions) -> Report:
+    target_events = scale.pick_int(1_000_000, 20_000)
+    line = Metric("rebuild", "events/s", Goal(0.3, 0.45))
     with server() as postgres:
-        async with town(postgres) as at_work:
-            application = await at_work.case()
-            await at_work.quiet()
-            log, vault = at_work.log("notification"), at_work.vaults["notification"]
-            seed = await public(log, application)
-            cases = wanted // len(seed.rows)
-            await seed.sow(postgres.dsn("reglament_notification"), 1, cases)
-            await seed.settle(postgres.dsn("reglament_notification"))
-            facts = await log.pool.fetchval("select count(*) from events where subject is not null")
-            await take_turns(1 if wanted > 500_000 else scale.rounds, [line], *_sides(postgres, log, vault, facts))
+        async with town(postgres) as system:
+            application = await system.run_worked_case()
+            await system.quiet()
+            store, vault = system.get_store("notification"), system.vaults["notification"]
+            seed = await load_public_template(store, application)
+            cases = target_events // len(seed.rows)
+            await seed.insert_clones(postgres.dsn("reglament_notification"), 1, cases)
+            await seed.vacuum_and_checkpoint(postgres.dsn("reglament_notification"))
+            events = await store.pool.fetchval("select count(*) from events where subject is not null")
+            await run_alternating_rounds(
+                1 if target_events > 500_000 else scale.rounds,
+                [line],
+                *_make_round_runners(postgres, store, vault, events),
+            )
     return Report(
-        f"Rebuilding the cabinet's read model from {wanted:,} events",
-        f"`{GROUPED}`",
+        f"Rebuilding the cabinet's read model from {target_events:,} events",
+        f"`{GROUP_BY_CASE_SQL}`",
         "The rebuild reads, decrypts and validates every event, calculates each case's full cabinet state, and "
         "writes it to a new table next to the live one.",
         [line],

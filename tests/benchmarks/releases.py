@@ -5,15 +5,15 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from tests.benchmarks.postgres import home
+from tests.benchmarks.postgres import temporary_folder
 
 CHECKOUT = Path(__file__).parents[2]
 
 
 @contextmanager
-def released(commit: str) -> Iterator[Path]:
+def extract_release(commit: str) -> Iterator[Path]:
     """Its files, in a folder that is thrown away."""
     packed = subprocess.run(["git", "archive", commit], cwd=CHECKOUT, check=True, capture_output=True).stdout
-    with home() as folder:
+    with temporary_folder() as folder:
         subprocess.run(["tar", "x", "-C", folder], input=packed, check=True)
         yield folder

@@ -12,65 +12,75 @@ from uuid import UUID, uuid4
 
 import asyncpg
 
-from services.scoring.evaluation.counting import CountedSheet, at_once, counted
+from services.scoring.evaluation.counting import CountedSheet, count_sheet, read_snapshot
 from services.scoring.evaluation.domain import Evaluation
 from services.scoring.evaluation.figures import Figures
-from services.scoring.evaluation.handlers import NAMED
-from services.scoring.organisation.standings import written
-from services.scoring.organisation.views import ORGANISATIONS, digest, digest_of_facts, must_be_whole
-from services.scoring.sheet.compute import verdicts_of
-from services.scoring.sheet.edition import ScaleEdition, edition_for
+from services.scoring.evaluation.handlers import MAX_SIGNED_ORGANISATIONS
+from services.scoring.organisation.projections import (
+    ORGANISATIONS,
+    hash_all_facts,
+    hash_organisation,
+    require_up_to_date,
+)
+from services.scoring.organisation.standings import encode_standings
+from services.scoring.sheet.compute import judge_organisations
+from services.scoring.sheet.edition import ScaleEdition, find_edition_for_period
 from services.scoring.sheet.facts import Facts
-from shared.kernel.log import Log
-from tests.benchmarks.frame import Goal, Line, Report, Scale, Side, take_turns
-from tests.benchmarks.postgres import fresh_log, server
-from tests.scoring.bodies import PERIOD
-from tests.scoring.reference.bodies import bodies
+from shared.kernel.store.event_store import EventStore
+from tests.benchmarks.framework import Goal, Metric, Report, RoundRunner, RunOptions, run_alternating_rounds
+from tests.benchmarks.postgres import create_empty_store, server
+from tests.scoring.builders import PERIOD
+from tests.scoring.reference.random_bodies import generate_bodies
 
 PART = "state-enterprises"
-SEED, BODIES, AT_ONCE = 47, 12_000, 50_000
-SHEET, FIGURES = "the sheet, random facts", "the text to be signed"
-SELDOM, APART = "the sheet, one in 10,000 organisations decides a row", "the sheet, all organisations differ"
-PEAK = "extra peak memory: "
-PEAK_AGAIN, STATUS = Path("/proc/self/clear_refs"), Path("/proc/self/status")
-GROUPED = (
+SEED = 47
+RANDOM_BODY_COUNT = 12_000
+INSERT_BATCH_SIZE = 50_000
+SHEET_METRIC = "the sheet, random facts"
+FIGURES_METRIC = "the text to be signed"
+RARE_FAILURE_METRIC = "the sheet, one in 10,000 organisations decides a row"
+ALL_DISTINCT_METRIC = "the sheet, all organisations differ"
+PEAK_MEMORY_PREFIX = "extra peak memory: "
+CLEAR_REFS_FILE = Path("/proc/self/clear_refs")
+PROCESS_STATUS_FILE = Path("/proc/self/status")
+BASELINE_GROUP_SQL = (
     "select count(*), sum(n) from (select standings, count(*) as n from views.organisations"
     " where evaluation = $1 and left_out is null group by standings) g"
 )
-HASHED = (
+BASELINE_HASH_SQL = (
     "select sha256(convert_to(string_agg(digest, '' order by bin), 'UTF8')) from views.organisations"
     " where evaluation = $1 and left_out is null"
 )
-SOWN = """insert into views.organisations(subject, evaluation, bin, name, region, version, facts, digest, standings)
+SEED_ORGANISATIONS_SQL = """insert into views.organisations(subject, evaluation, bin, name, region, version, facts, digest, standings)
   select 'organisation:' || $1::uuid || ':' || lpad(g::text, 12, '0'), $1, lpad(g::text, 12, '0'), 'Ұйым ' || g, 'KZ-10', 2, 12,
     encode(sha256(convert_to(s.digest || g, 'UTF8')), 'hex'), s.standings
   from generate_series($2::int, $3::int) g
     join unnest($4::text[], $5::text[]) with ordinality s(standings, digest, n) on s.n = 1 + g % cardinality($4::text[])"""
-TOLD = """insert into events(id, stream, version, type, data, meta, at)
+SEED_EVENTS_SQL = """insert into events(id, stream, version, type, data, meta, at)
   select gen_random_uuid(), 'organisation:' || $1::uuid || ':' || lpad(g::text, 12, '0'), v, 'organisation.enrolled', '{}', '{}',
     now() from generate_series($2::int, $3::int) g, generate_series(1, 2) v"""
 
 
-def stood(edition: ScaleEdition) -> Iterator[tuple[str, str]]:
+def generate_random_standings(edition: ScaleEdition) -> Iterator[tuple[str, str]]:
     """How random organisations stand of which every fact is there, and the digests of these facts."""
-    for part, body in bodies(SEED, BODIES):
+    for part, body in generate_bodies(SEED, RANDOM_BODY_COUNT):
         facts = Facts.model_validate_json(json.dumps(body))
-        found = verdicts_of(edition, PART, facts) if part == PART else {}
+        result = judge_organisations(edition, PART, facts) if part == PART else {}
         for organisation in facts.organisations:
-            verdicts = [row[organisation.bin] for row in found.values() if organisation.bin in row]
+            verdicts = [row[organisation.bin] for row in result.values() if organisation.bin in row]
             if verdicts and not any(verdict.lacks for verdict in verdicts):
-                yield written(verdicts), digest(organisation)
+                yield encode_standings(verdicts), hash_organisation(organisation)
 
 
-async def sow(log: Log, evaluation: UUID, wanted: int, ways: list[tuple[str, str]]) -> None:
+async def seed_organisations(store: EventStore, evaluation: UUID, wanted: int, samples: list[tuple[str, str]]) -> None:
     """So many rows of the read model, and of the log what it compares them with: streams and versions, no facts."""
-    standings, digests = [w[0] for w in ways], [w[1] for w in ways]
-    connection = await asyncpg.connect(log.dsn, user="postgres", command_timeout=1800)
+    standings, digests = [w[0] for w in samples], [w[1] for w in samples]
+    connection = await asyncpg.connect(store.dsn, user="postgres", command_timeout=1800)
     try:
-        for first in range(1, wanted + 1, AT_ONCE):
-            span = first, min(first + AT_ONCE - 1, wanted)
-            await connection.execute(SOWN, evaluation, *span, standings, digests)
-            await connection.execute(TOLD, evaluation, *span)
+        for first in range(1, wanted + 1, INSERT_BATCH_SIZE):
+            span = first, min(first + INSERT_BATCH_SIZE - 1, wanted)
+            await connection.execute(SEED_ORGANISATIONS_SQL, evaluation, *span, standings, digests)
+            await connection.execute(SEED_EVENTS_SQL, evaluation, *span)
         await connection.execute("set transaction_timeout = 0")
         await connection.execute("vacuum analyze")
         await connection.execute("checkpoint")
@@ -78,110 +88,124 @@ async def sow(log: Log, evaluation: UUID, wanted: int, ways: list[tuple[str, str
         await connection.close()
 
 
-def sides(log: Log, edition: ScaleEdition, bodies: Mapping[str, tuple[Evaluation, int]]) -> tuple[Side, Side]:
-    whole, wanted = bodies[SHEET]
+def make_round_runners(
+    store: EventStore, edition: ScaleEdition, bodies: Mapping[str, tuple[Evaluation, int]]
+) -> tuple[RoundRunner, RoundRunner]:
+    main_evaluation, wanted = bodies[SHEET_METRIC]
 
-    async def floor() -> dict[str, float]:
-        grouped = {name: await took(log.pool.fetch(GROUPED, e.evaluation)) for name, (e, _) in bodies.items()}
-        hashed = await took(log.pool.fetch(HASHED, whole.evaluation))
+    async def run_baseline() -> dict[str, float]:
+        grouped = {
+            name: await time_awaitable(store.pool.fetch(BASELINE_GROUP_SQL, e.evaluation))
+            for name, (e, _) in bodies.items()
+        }
+        hashed = await time_awaitable(store.pool.fetch(BASELINE_HASH_SQL, main_evaluation.evaluation))
         rates = {name: count / grouped[name] for name, (_, count) in bodies.items()}
-        return {**rates, FIGURES: wanted / (grouped[SHEET] + hashed)}
+        return {**rates, FIGURES_METRIC: wanted / (grouped[SHEET_METRIC] + hashed)}
 
-    async def subject() -> dict[str, float]:
+    async def run_product() -> dict[str, float]:
         rates: dict[str, float] = {}
         for name, (evaluation, count) in bodies.items():
-            before = memory_from_now()
-            rates[name] = count / await took(sheet(log, edition, evaluation))
-            rates[PEAK + name] = memory("VmHWM") - before
-        before = memory_from_now()
-        rates[FIGURES] = wanted / await took(figures(log, edition, whole))
-        return {**rates, PEAK + FIGURES: memory("VmHWM") - before}
+            before = reset_peak_memory()
+            rates[name] = count / await time_awaitable(count_live_sheet(store, edition, evaluation))
+            rates[PEAK_MEMORY_PREFIX + name] = read_memory_megabytes("VmHWM") - before
+        before = reset_peak_memory()
+        rates[FIGURES_METRIC] = wanted / await time_awaitable(compute_signed_figures(store, edition, main_evaluation))
+        return {**rates, PEAK_MEMORY_PREFIX + FIGURES_METRIC: read_memory_megabytes("VmHWM") - before}
 
-    return floor, subject
+    return run_baseline, run_product
 
 
-async def sheet(log: Log, edition: ScaleEdition, evaluation: Evaluation) -> CountedSheet:
+async def count_live_sheet(store: EventStore, edition: ScaleEdition, evaluation: Evaluation) -> CountedSheet:
     """What is counted for whoever looks at it."""
-    async with at_once(log.pool) as there:
-        return await counted(there, edition, evaluation)
+    async with read_snapshot(store.pool) as connection:
+        return await count_sheet(connection, edition, evaluation)
 
 
-async def figures(log: Log, edition: ScaleEdition, evaluation: Evaluation) -> Figures:
+async def compute_signed_figures(store: EventStore, edition: ScaleEdition, evaluation: Evaluation) -> Figures:
     """What the command `compute` writes."""
-    async with at_once(log.pool) as there:
-        await must_be_whole(there, evaluation.evaluation)
-        found = await counted(there, edition, evaluation, NAMED)
-        return found.figures(await digest_of_facts(there, evaluation.evaluation))
+    async with read_snapshot(store.pool) as connection:
+        await require_up_to_date(connection, evaluation.evaluation)
+        result = await count_sheet(connection, edition, evaluation, MAX_SIGNED_ORGANISATIONS)
+        return result.to_figures(await hash_all_facts(connection, evaluation.evaluation))
 
 
-async def took(work: Awaitable[object]) -> float:
-    begun = time.perf_counter()
+async def time_awaitable(work: Awaitable[object]) -> float:
+    started_at = time.perf_counter()
     await work
-    return time.perf_counter() - begun
+    return time.perf_counter() - started_at
 
 
-def memory_from_now() -> float:
+def reset_peak_memory() -> float:
     """What the process has, once it has given back what it doesn't use; from here on its peak is counted anew."""
     gc.collect()
     CDLL(None).malloc_trim(0)
-    PEAK_AGAIN.write_text("5")
-    return memory("VmRSS")
+    CLEAR_REFS_FILE.write_text("5")
+    return read_memory_megabytes("VmRSS")
 
 
-def memory(what: str) -> float:
+def read_memory_megabytes(field_name: str) -> float:
     """Megabytes of this process: VmRSS now, VmHWM at most since it was last set back."""
-    line = next(line for line in STATUS.read_text().splitlines() if line.startswith(f"{what}:"))
+    line = next(line for line in PROCESS_STATUS_FILE.read_text().splitlines() if line.startswith(f"{field_name}:"))
     return int(line.split()[1]) / 1024
 
 
-def seldom() -> list[tuple[str, str]]:
+def make_rare_failure_standings() -> list[tuple[str, str]]:
     """One of ten thousand fails, in every row."""
-    kept = "+" + "+." + "+.." * 10
-    return [*[(kept, "0" * 64)] * 9_999, ("-" + "+." + "-.." * 10, "0" * 64)]
+    passing = "+" + "+." + "+.." * 10
+    return [*[(passing, "0" * 64)] * 9_999, ("-" + "+." + "-.." * 10, "0" * 64)]
 
 
-def apart(count: int) -> list[tuple[str, str]]:
+def make_distinct_standings(count: int) -> list[tuple[str, str]]:
     """Hardly two stand alike: every row, and whether by an assumption, at random."""
-    chance = Random(SEED)
+    rng = Random(SEED)
 
-    def way() -> str:
-        return "".join(
-            chance.choice("+-o") + ("." if row else chance.choice("+-o")) + chance.choice("a.") for row in range(11)
-        )
+    def make_standings() -> str:
+        return "".join(rng.choice("+-o") + ("." if row else rng.choice("+-o")) + rng.choice("a.") for row in range(11))
 
-    return [(way(), "0" * 64) for _ in range(count)]
+    return [(make_standings(), "0" * 64) for _ in range(count)]
 
 
-async def measure(scale: Scale) -> Report:
-    wanted, fewer, edition = scale.count(1_000_000, 20_000), scale.count(200_000, 20_000), edition_for(PERIOD)
-    ways = list(stood(edition))
-    sown = {SHEET: (wanted, ways), SELDOM: (fewer, seldom()), APART: (fewer, apart(fewer))}
-    lines = [Line(name, "organisations/s", Goal(0.1, 0.5) if name == SHEET else Goal()) for name in (*sown, FIGURES)]
-    lines += [Line(PEAK + name, "MB") for name in (*sown, FIGURES)]
+async def measure(scale: RunOptions) -> Report:
+    wanted, fewer, edition = (
+        scale.pick_int(1_000_000, 20_000),
+        scale.pick_int(200_000, 20_000),
+        find_edition_for_period(PERIOD),
+    )
+    samples = list(generate_random_standings(edition))
+    datasets = {
+        SHEET_METRIC: (wanted, samples),
+        RARE_FAILURE_METRIC: (fewer, make_rare_failure_standings()),
+        ALL_DISTINCT_METRIC: (fewer, make_distinct_standings(fewer)),
+    }
+    lines = [
+        Metric(name, "organisations/s", Goal(0.1, 0.5) if name == SHEET_METRIC else Goal())
+        for name in (*datasets, FIGURES_METRIC)
+    ]
+    lines += [Metric(PEAK_MEMORY_PREFIX + name, "MB") for name in (*datasets, FIGURES_METRIC)]
     with server() as postgres:
-        log = await fresh_log(postgres, "scoring")
-        await log.pool.execute(ORGANISATIONS.table.format(table="views.organisations", name="organisations"))
-        bodies = {name: (opened(edition), count) for name, (count, _) in sown.items()}
+        store = await create_empty_store(postgres, "scoring")
+        await store.pool.execute(ORGANISATIONS.table_ddl.format(table="views.organisations", name="organisations"))
+        bodies = {name: (make_evaluation(edition), count) for name, (count, _) in datasets.items()}
         for name, (evaluation, count) in bodies.items():
-            await sow(log, evaluation.evaluation, count, sown[name][1])
-            assert (await sheet(log, edition, evaluation)).organisations == count
-        await take_turns(scale.rounds, lines, *sides(log, edition, bodies))
-        await log.close()
+            await seed_organisations(store, evaluation.evaluation, count, datasets[name][1])
+            assert (await count_live_sheet(store, edition, evaluation)).organisations == count
+        await run_alternating_rounds(scale.rounds, lines, *make_round_runners(store, edition, bodies))
+        await store.close()
     return Report(
         f"The evaluation sheet of {wanted:,} organisations",
-        f"`{GROUPED}`. For the text to be signed, also `{HASHED}`.",
+        f"`{BASELINE_GROUP_SQL}`. For the text to be signed, also `{BASELINE_HASH_SQL}`.",
         "Scoring builds the sheet from the read model, with reasons in three languages and the first hundred "
         "organisations that decided each row. For the text to be signed, it lists the first thousand, checks that "
         "the read model is up to date, and calculates one digest of all facts.",
         lines,
         [
-            f"Random facts gave {len({standings for standings, _ in ways}):,} different combinations of verdicts in the "
+            f"Random facts gave {len({standings for standings, _ in samples}):,} different combinations of verdicts in the "
             f"{len(edition.rows(PART))} rows of {PART}. The two extreme cases use state bodies with {fewer:,} "
             "organisations.",
         ],
     )
 
 
-def opened(edition: ScaleEdition) -> Evaluation:
+def make_evaluation(edition: ScaleEdition) -> Evaluation:
     kind = edition.part(PART).kind
     return Evaluation(uuid4(), uuid4(), "", PERIOD, PART, kind, edition.digest, datetime.now(UTC))

@@ -24,48 +24,48 @@ from starlette.applications import Starlette
 from starlette.routing import WebSocketRoute
 from starlette.websockets import WebSocket, WebSocketDisconnect
 
-from deploy.child import dies_with_parent
+from deploy.child import exit_with_parent
 from deploy.postgres.embedded import EmbeddedPostgres
-from reglament.door.front import Front
-from reglament.http_server import answering, listening
-from reglament.interpreter import everything_is_loaded
-from reglament.own_app import own_app
-from reglament.service_apps import BUILD, apps
+from reglament.gateway.router import PrefixRouter
+from reglament.http_server import bind_socket, serve_app
+from reglament.interpreter import tune_after_startup
+from reglament.process_app import build_process_app
+from reglament.service_apps import NODE_BUILDERS, build_service_apps
 from reglament.storage import stores
 from reglament.storage.home import Home
-from services.notification.queues.views import QUEUE
+from services.notification.queues.projections import QUEUE
 from shared.calendar.clock import SystemClock
-from shared.kernel.bells import ring_between_processes
 from shared.kernel.node import Node
+from shared.kernel.subscriptions.notify import exchange_notifications
 from shared.telemetry.log import configure_logging
-from shared.transport.cluster import Cluster
-from shared.transport.parked import Seal
-from shared.transport.receiver import receive
-from shared.transport.relay import relay
-from tests.benchmarks.postgres import INSERT
-from tests.benchmarks.town import Hands
+from shared.transport.cluster import KafkaCluster
+from shared.transport.dead_letters import DeadLetterCipher
+from shared.transport.receiver import run_receiver
+from shared.transport.relay import run_relay
+from tests.benchmarks.postgres import BASELINE_INSERT_SQL
+from tests.benchmarks.town import ManualClock
 
-Serving = Callable[..., Awaitable[None]]
+ServerMain = Callable[..., Awaitable[None]]
 
 
-class Given(BaseModel):
+class BaselineRequest(BaseModel):
     id: str
 
 
-async def bare_http(dsn: str, payload: int) -> None:
+async def serve_baseline_http(dsn: str, payload: int) -> None:
     """A body of one field, checked, and one durable insert."""
     pool = await asyncpg.create_pool(dsn, min_size=8, max_size=8)
     app, data = FastAPI(), "x" * payload
 
     @app.post("/facts", status_code=201)
-    async def write(given: Given) -> Given:
-        await pool.execute(INSERT, given.id, data)
+    async def write(given: BaselineRequest) -> BaselineRequest:
+        await pool.execute(BASELINE_INSERT_SQL, given.id, data)
         return given
 
     await _serve(app)
 
 
-async def bare_socket(payload: int) -> None:
+async def serve_baseline_socket(payload: int) -> None:
     """Whoever says hello is sent a frame of this size, and another one each time that anybody says go."""
     frame, watching = "x" * payload, set[WebSocket]()
 
@@ -87,79 +87,85 @@ async def bare_socket(payload: int) -> None:
     await _serve(Starlette(routes=[WebSocketRoute("/live", live)]))
 
 
-async def api(service: str, home: str) -> None:
+async def serve_api(service: str, home: str) -> None:
     """One service's interfaces, as its API process has them."""
     opened, postgres = Home(Path(home), demonstration=False), EmbeddedPostgres(Path(home))
-    async with _node(service, postgres) as node:
-        node.run({"bells": partial(ring_between_processes, node.log)})
-        await _serve(Front(apps(node, opened), own_app(node.clock, opened, node.readiness)))
+    async with _open_node(service, postgres) as node:
+        node.start_loops({"bells": partial(exchange_notifications, node.store)})
+        await _serve(
+            PrefixRouter(build_service_apps(node, opened), build_process_app(node.clock, opened, node.check_readiness))
+        )
 
 
-async def relaying(service: str, home: str, bootstrap: str) -> None:
+async def run_outbox_only(service: str, home: str, bootstrap: str) -> None:
     """A worker of which only the relay runs."""
-    async with _node(service, EmbeddedPostgres(Path(home))) as node:
-        await _say_and_do(relay(node.log, Cluster(bootstrap)))
+    async with _open_node(service, EmbeddedPostgres(Path(home))) as node:
+        await _announce_and_run(run_relay(node.store, KafkaCluster(bootstrap)))
 
 
-async def receiving(service: str, home: str, bootstrap: str, reacting: bool) -> None:
+async def run_consumer(service: str, home: str, bootstrap: str, reacting: bool) -> None:
     """A worker of which only the receiver runs, and the reactions where they are wanted."""
-    async with _node(service, EmbeddedPostgres(Path(home))) as node:
+    async with _open_node(service, EmbeddedPostgres(Path(home))) as node:
         if reacting:
-            node.run({"reactions": node.reactor.run})
-        await _say_and_do(receive(node.log, Cluster(bootstrap), Seal(b"secret")))
+            node.start_loops({"reactions": node.reactor.run})
+        await _announce_and_run(run_receiver(node.store, KafkaCluster(bootstrap), DeadLetterCipher(b"secret")))
 
 
-async def worker(service: str, home: str, bootstrap: str) -> None:
+async def run_worker(service: str, home: str, bootstrap: str) -> None:
     """One service's worker, as its process is."""
-    async with _node(service, EmbeddedPostgres(Path(home))) as node:
-        node.loops["bells"] = partial(ring_between_processes, node.log)
-        node.loops["relay"] = partial(relay, node.log, Cluster(bootstrap))
-        node.loops["receiver"] = partial(receive, node.log, Cluster(bootstrap), Seal(b"secret"))
+    async with _open_node(service, EmbeddedPostgres(Path(home))) as node:
+        node.loops["bells"] = partial(exchange_notifications, node.store)
+        node.loops["relay"] = partial(run_relay, node.store, KafkaCluster(bootstrap))
+        node.loops["receiver"] = partial(run_receiver, node.store, KafkaCluster(bootstrap), DeadLetterCipher(b"secret"))
         await node.start()
-        await _say_and_do(asyncio.Event().wait())
+        await _announce_and_run(asyncio.Event().wait())
 
 
-async def sweeping(home: str, at: str) -> None:
+async def run_sweep(home: str, at: str) -> None:
     """Notification's worker at this legal instant, of which only the queue's view and the sweep run."""
-    async with _node("notification", EmbeddedPostgres(Path(home))) as node:
-        node.clock, node.views, node.reactions = Hands(datetime.fromisoformat(at)), (QUEUE,), {}
+    async with _open_node("notification", EmbeddedPostgres(Path(home))) as node:
+        node.clock, node.projections, node.reactions = ManualClock(datetime.fromisoformat(at)), (QUEUE,), {}
         node.loops = {"sweep": node.loops["sweep"]}
         await node.start()
-        await _say_and_do(asyncio.Event().wait())
+        await _announce_and_run(asyncio.Event().wait())
 
 
-async def _say_and_do(work: Awaitable[object]) -> None:
-    everything_is_loaded()
+async def _announce_and_run(work: Awaitable[object]) -> None:
+    tune_after_startup()
     print(0, flush=True)
     await work
 
 
 @asynccontextmanager
-async def _node(service: str, postgres: EmbeddedPostgres) -> AsyncIterator[Node]:
-    log, vault = await stores.open_log(postgres, service), await stores.open_vault(postgres, service)
-    node = BUILD[service](log, vault, SystemClock())
+async def _open_node(service: str, postgres: EmbeddedPostgres) -> AsyncIterator[Node]:
+    store, vault = await stores.open_event_store(postgres, service), await stores.open_vault(postgres, service)
+    node = NODE_BUILDERS[service](store, vault, SystemClock())
     yield node
     await node.stop()
 
 
 async def _serve(app: Any) -> None:
-    everything_is_loaded()
-    with listening("127.0.0.1", 0) as listener:
-        async with answering(app, listener) as server:
+    tune_after_startup()
+    with bind_socket("127.0.0.1", 0) as listener:
+        async with serve_app(app, listener) as server:
             print(listener.getsockname()[1], flush=True)
             await server
 
 
-KINDS: dict[str, Serving] = {"bare_http": bare_http, "bare_socket": bare_socket, "api": api}
-KINDS |= {"relaying": relaying, "receiving": receiving, "worker": worker, "sweeping": sweeping}
+SERVERS_BY_KIND: dict[str, ServerMain] = {
+    "bare_http": serve_baseline_http,
+    "bare_socket": serve_baseline_socket,
+    "api": serve_api,
+}
+SERVERS_BY_KIND |= {"relaying": run_outbox_only, "receiving": run_consumer, "worker": run_worker, "sweeping": run_sweep}
 
 
 @asynccontextmanager
-async def process(kind: str, **given: Any) -> AsyncIterator[int]:
+async def start_server_process(kind: str, **arguments: Any) -> AsyncIterator[int]:
     """Such a process; gives its port."""
-    command = [sys.executable, "-m", "tests.benchmarks.serve", kind, json.dumps(given)]
+    command = [sys.executable, "-m", "tests.benchmarks.serve", kind, json.dumps(arguments)]
     started = await asyncio.create_subprocess_exec(
-        *command, stdout=asyncio.subprocess.PIPE, preexec_fn=dies_with_parent(signal.SIGKILL)
+        *command, stdout=asyncio.subprocess.PIPE, preexec_fn=exit_with_parent(signal.SIGKILL)
     )
     try:
         assert started.stdout
@@ -169,13 +175,13 @@ async def process(kind: str, **given: Any) -> AsyncIterator[int]:
         await started.wait()
 
 
-def many_files() -> None:
+def raise_open_file_limit() -> None:
     """As many sockets as the system allows."""
     resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
 
 
 if __name__ == "__main__":
     configure_logging(level=50)
-    many_files()
+    raise_open_file_limit()
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as _runner:
-        _runner.run(KINDS[sys.argv[1]](**json.loads(sys.argv[2])))  # type: ignore[arg-type]
+        _runner.run(SERVERS_BY_KIND[sys.argv[1]](**json.loads(sys.argv[2])))  # type: ignore[arg-type]

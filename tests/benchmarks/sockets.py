@@ -12,75 +12,86 @@ import asyncpg
 from websockets.asyncio.client import connect
 
 from reglament.storage.home import Home
-from services.notification.cabinet import views
-from services.notification.cabinet.shown import render
-from services.notification.cabinet.views import CABINET
+from services.notification.cabinet import projections
+from services.notification.cabinet.projections import CABINET
+from services.notification.cabinet.schemas import render_state
 from shared.identity.roles import Role
-from shared.kernel.rebuilding import rebuild
-from shared.kernel.views import Projector
-from tests.benchmarks.crowd import Talk, crowd
-from tests.benchmarks.frame import Goal, Line, Report, Scale, take_turns
+from shared.kernel.projections.projection import Projector
+from shared.kernel.projections.rebuild import rebuild_read_model
+from tests.benchmarks.crowd import LoadGeneratorHandle, start_load_generator
+from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, run_alternating_rounds
 from tests.benchmarks.postgres import server
-from tests.benchmarks.seeds import case_number, public, uuid_of
-from tests.benchmarks.serve import process
-from tests.benchmarks.town import Town, token, town
+from tests.benchmarks.seeds import build_uuid_sql, derive_clone_id, load_public_template
+from tests.benchmarks.serve import start_server_process
+from tests.benchmarks.town import InProcessSystem, make_access_token, town
 
-CHANGED = """
+TOUCH_ALL_CABINETS_SQL = """
 update views.cabinet v set version = v.version + 1, tx = pg_current_xact_id()::text::bigint, position = n.place
   from (select subject, row_number() over () as place from views.cabinet) n where n.subject = v.subject;
 update cursors set tx = pg_current_xact_id(), position = (select count(*) from views.cabinet) where name = 'cabinet';
 notify log
 """
-LINES = ("open", "one change per socket", "all reconnect at once")
-Change = Callable[[], Awaitable[None]]
+METRIC_NAMES = ("open", "one change per socket", "all reconnect at once")
+ChangeTrigger = Callable[[], Awaitable[None]]
 
 
 @dataclass
-class Readers:
+class SocketScenario:
     """The crowd before one server, and how that server is made to have news for each of them."""
 
-    talk: Talk
-    change: Change
+    generator: LoadGeneratorHandle
+    change: ChangeTrigger
     amount: int
 
-    async def round(self) -> dict[str, float]:
+    async def run_round(self) -> dict[str, float]:
         """Sockets, or frames, in a second; and how many frames never came."""
-        await self.talk.tell("forget")
-        opened = await self.talk.tell("open")
-        await self.talk.tell("expect")
-        begun = time.perf_counter()
+        await self.generator.send_command("forget")
+        opened = await self.generator.send_command("open")
+        await self.generator.send_command("expect")
+        started_at = time.perf_counter()
         await self.change()
-        changed = await self.talk.tell("next")
-        took = time.perf_counter() - begun
-        await self.talk.tell("drop")
+        changed = await self.generator.send_command("next")
+        change_seconds = time.perf_counter() - started_at
+        await self.generator.send_command("drop")
         await self.change()
-        back = await self.talk.tell("open")
-        await self.talk.tell("drop")
-        rates = (self.amount / seconds for seconds in (opened["seconds"], took, back["seconds"]))
-        return dict(zip(LINES, rates, strict=True)) | {"missed": changed["missing"], "rejected": back["again"]}
+        reconnected = await self.generator.send_command("open")
+        await self.generator.send_command("drop")
+        rates = (self.amount / seconds for seconds in (opened["seconds"], change_seconds, reconnected["seconds"]))
+        return dict(zip(METRIC_NAMES, rates, strict=True)) | {
+            "missed": changed["missing"],
+            "rejected": reconnected["again"],
+        }
 
 
-async def measure(scale: Scale) -> Report:
-    amount = scale.count(8000, 500)
+async def measure(scale: RunOptions) -> Report:
+    amount = scale.pick_int(8000, 500)
     lines = [
-        Line("open", "sockets/s"),
-        Line("one change per socket", "frames/s", Goal(0.12, 0.2)),
-        Line(LINES[2], "sockets/s", Goal(0.5, 0.8)),
+        Metric("open", "sockets/s"),
+        Metric("one change per socket", "frames/s", Goal(0.12, 0.2)),
+        Metric(METRIC_NAMES[2], "sockets/s", Goal(0.5, 0.8)),
     ]
-    counts = [Line("missed", "frames", Goal(0, 0, fewer=True)), Line("rejected", "sockets")]
+    counts = [Metric("missed", "frames", Goal(0, 0, lower_is_better=True)), Metric("rejected", "sockets")]
     with server() as postgres:
-        async with AsyncExitStack() as stack, town(postgres) as at_work:
-            hellos = await _prepared(at_work, amount)
-            size = await _frame(at_work)
+        async with AsyncExitStack() as stack, town(postgres) as system:
+            hellos = await _seed_cabinets(system, amount)
+            size = await _measure_frame_bytes(system)
             home = str(postgres.home)
-            bare = await stack.enter_async_context(process("bare_socket", payload=size))
-            api = await stack.enter_async_context(process("api", service="notification", home=home))
-            floor = Readers(await stack.enter_async_context(crowd(bare, "/live", hellos)), _go(bare), amount)
+            bare = await stack.enter_async_context(start_server_process("bare_socket", payload=size))
+            api = await stack.enter_async_context(start_server_process("api", service="notification", home=home))
+            floor = SocketScenario(
+                await stack.enter_async_context(start_load_generator(bare, "/live", hellos)),
+                _make_baseline_trigger(bare),
+                amount,
+            )
             path, dsn = "/api/cabinet/v1/live", postgres.dsn("reglament_notification")
-            subject = Readers(await stack.enter_async_context(crowd(api, path, hellos)), _changed(dsn), amount)
-            await take_turns(min(scale.rounds, 3), [*lines, *counts], floor.round, subject.round)
+            subject = SocketScenario(
+                await stack.enter_async_context(start_load_generator(api, path, hellos)),
+                _make_cabinet_trigger(dsn),
+                amount,
+            )
+            await run_alternating_rounds(min(scale.rounds, 3), [*lines, *counts], floor.run_round, subject.run_round)
     for line in counts:
-        line.floor.clear()
+        line.baseline_values.clear()
     return Report(
         f"{amount:,} open WebSockets",
         f"A minimal Starlette WebSocket runs under the same uvicorn. It sends one frame of {size} bytes after the "
@@ -93,43 +104,45 @@ async def measure(scale: Scale) -> Report:
     )
 
 
-async def _prepared(at_work: Town, amount: int) -> Path:
+async def _seed_cabinets(system: InProcessSystem, amount: int) -> Path:
     """So many applications in the cabinet, each of another account; their first messages."""
-    application = await at_work.case()
-    await at_work.quiet()
-    log, dsn = at_work.log("notification"), at_work.postgres.dsn("reglament_notification")
-    seed = await public(log, application, "ApplicationRegistered")
+    application = await system.run_worked_case()
+    await system.quiet()
+    store, dsn = system.get_store("notification"), system.postgres.dsn("reglament_notification")
+    seed = await load_public_template(store, application, "ApplicationRegistered")
     account = '"account":"{}"'.format(json.loads(seed.rows[0].data)["applicant"]["account"])
-    other = {**seed.other, account: f"""'"account":"' || {uuid_of("account")} || '"'"""}
-    await type(seed)(seed.rows, other).sow(dsn, 1, amount)
-    await rebuild(Projector(CABINET, log, at_work.vaults["notification"]))
-    await seed.settle(dsn)
-    at_work.keys.keep(Home(at_work.postgres.home, demonstration=False))
-    accounts = (UUID(case_number(n, "account")) for n in range(1, amount + 1))
-    path, key = at_work.postgres.home / "hellos", at_work.keys.private_key
-    path.write_text("".join(f'{{"token": "{token(key, a, Role.APPLICANT)}"}}\n' for a in accounts))
+    substitutions = {**seed.substitutions, account: f"""'"account":"' || {build_uuid_sql("account")} || '"'"""}
+    await type(seed)(seed.rows, substitutions).insert_clones(dsn, 1, amount)
+    await rebuild_read_model(Projector(CABINET, store, system.vaults["notification"]))
+    await seed.vacuum_and_checkpoint(dsn)
+    system.keys.save_to(Home(system.postgres.home, demonstration=False))
+    accounts = (UUID(derive_clone_id(n, "account")) for n in range(1, amount + 1))
+    path, key = system.postgres.home / "hellos", system.keys.private_key
+    path.write_text("".join(f'{{"token": "{make_access_token(key, a, Role.APPLICANT)}"}}\n' for a in accounts))
     return path
 
 
-async def _frame(at_work: Town) -> int:
+async def _measure_frame_bytes(system: InProcessSystem) -> int:
     """Bytes of a state as it is sent."""
-    log = at_work.log("notification")
-    shown = await views.one(log, await log.pool.fetchval("select max(subject)::uuid from views.cabinet"))
-    assert shown
-    return len(render(shown, "kk", at_work.hands.at).encode())
+    store = system.get_store("notification")
+    cabinet = await projections.find_application(
+        store, await store.pool.fetchval("select max(subject)::uuid from views.cabinet")
+    )
+    assert cabinet
+    return len(render_state(cabinet, "kk", system.hands.at).encode())
 
 
-def _changed(dsn: str) -> Change:
+def _make_cabinet_trigger(dsn: str) -> ChangeTrigger:
     async def change() -> None:
         connection = await asyncpg.connect(dsn)
         async with connection.transaction():
-            await connection.execute(CHANGED)
+            await connection.execute(TOUCH_ALL_CABINETS_SQL)
         await connection.close()
 
     return change
 
 
-def _go(port: int) -> Change:
+def _make_baseline_trigger(port: int) -> ChangeTrigger:
     async def change() -> None:
         async with connect(f"ws://127.0.0.1:{port}/live", compression=None) as socket:
             await socket.send("go")

@@ -12,7 +12,7 @@ from eventsourcing.application import Application
 from eventsourcing.domain import Aggregate, event
 
 from tests.benchmarks.postgres import server
-from tests.benchmarks.steps import newcomer, package
+from tests.benchmarks.steps import build_registration, next_unused_iin
 
 STEPS = ("admission", "sitting", "roll-call", "discussion", "vote-1", "vote-2", "vote-3", "decision")
 
@@ -28,19 +28,19 @@ class Case(Aggregate):
         self.by, self.due = by, due
 
 
-def run(app: Application) -> None:
+def run_case(app: Application) -> None:
     """One case; each step reads it and saves one event, durable before the next."""
-    case = Case(package=package(newcomer()).model_dump(mode="json"), by="clerk", due=_due())
+    case = Case(package=build_registration(next_unused_iin()).model_dump(mode="json"), by="clerk", due=_make_deadline())
     app.save(case)
     for number, step in enumerate(STEPS):
-        found: Case = app.repository.get(case.id)
-        if len(found.done) != number:
+        loaded: Case = app.repository.get(case.id)
+        if len(loaded.done) != number:
             raise ValueError("not its turn")
-        found.do(step=step, by=f"official {number}", due=_due())
-        app.save(found)
+        loaded.do(step=step, by=f"official {number}", due=_make_deadline())
+        app.save(loaded)
 
 
-def _due() -> datetime:
+def _make_deadline() -> datetime:
     return datetime.now(UTC) + timedelta(days=10)
 
 
@@ -55,14 +55,14 @@ def main() -> None:
             "POSTGRES_MAX_OVERFLOW": "16",
         }
         with Application() as app:
-            run(app)
+            run_case(app)
             print(0, flush=True)
             for line in sys.stdin:
-                at_once, count = map(int, line.split())
-                begun = time.perf_counter()
-                with ThreadPoolExecutor(at_once) as clerks:
-                    list(clerks.map(run, [app] * count))
-                print(count / (time.perf_counter() - begun), flush=True)
+                concurrency, count = map(int, line.split())
+                started_at = time.perf_counter()
+                with ThreadPoolExecutor(concurrency) as clerks:
+                    list(clerks.map(run_case, [app] * count))
+                print(count / (time.perf_counter() - started_at), flush=True)
 
 
 if __name__ == "__main__":

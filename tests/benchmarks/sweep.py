@@ -10,70 +10,77 @@ import asyncpg
 from pydantic_core import to_json
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from deploy.postgres.provision import database
-from services.notification.cabinet.views import prepare
-from services.notification.deadline.rules import escalation
-from services.notification.queues.sweep import sweep_once
-from services.notification.queues.views import fold
-from shared.kernel.log import Log, Row
+from deploy.postgres.provision import get_database_name
+from services.notification.cabinet.projections import load_projection_context
+from services.notification.deadline.rules import load_escalation_rules
+from services.notification.queues.projections import project_tasks
+from services.notification.queues.sweep import escalate_overdue
 from shared.kernel.node import Node
-from tests.benchmarks.frame import Goal, Line, Report, Scale
+from shared.kernel.store.event_store import EventRow, EventStore
+from tests.benchmarks.framework import Goal, Metric, Report, RunOptions
 from tests.benchmarks.postgres import server
-from tests.benchmarks.seeds import Seed, case_number, public, uuid_of
-from tests.benchmarks.serve import process
-from tests.benchmarks.town import Town, town
+from tests.benchmarks.seeds import CaseTemplate, build_uuid_sql, derive_clone_id, load_public_template
+from tests.benchmarks.serve import start_server_process
+from tests.benchmarks.town import InProcessSystem, town
 
 # The seed's check is due on Wednesday 27 November 2019, 18:30; that of the others, registered a day later, on Thursday.
-DAY, LATER = "2019-11-25T", "2019-11-26T"
-ARM = (
+REGISTRATION_DAY = "2019-11-25T"
+NEXT_DAY = "2019-11-26T"
+SEED_QUEUE_SQL = (
     "insert into views.queue select one.* from generate_series($1::int, $2::int) g, jsonb_populate_record(null::views.queue,"
-    f" $3::jsonb || jsonb_build_object('subject', {uuid_of('application')}::text)) one"
+    f" $3::jsonb || jsonb_build_object('subject', {build_uuid_sql('application')}::text)) one"
 )
-TELL_ALL = (
+ADVANCE_WATERMARKS_SQL = (
     "insert into watermarks(source, at) select unnest(array['intake', 'expertise', 'commission']), 'infinity'"
     " on conflict (source) do update set at = excluded.at"
 )
-CURSOR = "update cursors set tx = $1, position = $2 where name = 'queue'"
-TOLD = "select count(*) from events where subject is not null and origin is null and type = 'ActionEscalated'"
+MOVE_QUEUE_CHECKPOINT_SQL = "update cursors set tx = $1, position = $2 where name = 'queue'"
+COUNT_ESCALATIONS_SQL = (
+    "select count(*) from events where subject is not null and origin is null and type = 'ActionEscalated'"
+)
 """By the index of own facts: to look through the million again and again would take a core from the sweep."""
-OUTCOME = (
+CHECK_ESCALATIONS_SQL = (
     "select count(*) as told, count(distinct subject) as cases, count(*) filter (where"
     " (data::jsonb ->> 'happened_at')::timestamptz <= (data::jsonb ->> 'due')::timestamptz + $1::interval"
     " or (data::jsonb ->> 'due')::timestamptz <> $2) as early from events where type = 'ActionEscalated'"
 )
-OVER = datetime.fromisoformat("2019-11-27T18:30:00+06:00")
-LOOKS = 5
+FIRST_DEADLINE = datetime.fromisoformat("2019-11-27T18:30:00+06:00")
+IDLE_SWEEP_COUNT = 5
 
 
 @dataclass
-class Armed:
+class SeededDeadlines:
     """Notification's store with so many deadlines armed, of which `due` are over first."""
 
     postgres: EmbeddedPostgres
-    at_work: Town
+    system: InProcessSystem
     total: int
     due: int
 
     @property
     def node(self) -> Node:
-        return self.at_work.nodes["notification"]
+        return self.system.nodes["notification"]
 
     @property
-    def log(self) -> Log:
-        return self.node.log
+    def store(self) -> EventStore:
+        return self.node.store
 
     @classmethod
-    async def of(cls, postgres: EmbeddedPostgres, at_work: Town, total: int, due: int) -> "Armed":
-        application = await at_work.case()
-        await at_work.quiet()
-        armed = cls(postgres, at_work, total, due)
-        seed = await public(armed.log, application, "ApplicationRegistered", owner="intake")
-        dsn = postgres.dsn(database("notification"))
-        await seed.sow(dsn, 1, due)
-        await Seed(seed.rows, {**seed.other, DAY: f"'{LATER}'"}).sow(dsn, due + 1, total)
-        await armed._fill_queue(dsn)
-        await seed.settle(dsn)
-        return armed
+    async def create(
+        cls, postgres: EmbeddedPostgres, system: InProcessSystem, total: int, due: int
+    ) -> "SeededDeadlines":
+        application = await system.run_worked_case()
+        await system.quiet()
+        deadlines = cls(postgres, system, total, due)
+        seed = await load_public_template(deadlines.store, application, "ApplicationRegistered", owner="intake")
+        dsn = postgres.dsn(get_database_name("notification"))
+        await seed.insert_clones(dsn, 1, due)
+        await CaseTemplate(seed.rows, {**seed.substitutions, REGISTRATION_DAY: f"'{NEXT_DAY}'"}).insert_clones(
+            dsn, due + 1, total
+        )
+        await deadlines._fill_queue(dsn)
+        await seed.vacuum_and_checkpoint(dsn)
+        return deadlines
 
     async def _fill_queue(self, dsn: str) -> None:
         """What the view would show of each, written by SQL from one that the view has folded."""
@@ -82,67 +89,75 @@ class Armed:
             await connection.execute("set transaction_timeout = 0")
             await connection.execute("delete from views.queue")
             for first, last in ((1, self.due), (self.due + 1, self.total)):
-                await connection.execute(ARM, first, last, await self._shown(first))
-            await connection.execute(CURSOR, *await self.log.head())
-            await connection.execute(TELL_ALL)
+                await connection.execute(SEED_QUEUE_SQL, first, last, await self._project_queue_row(first))
+            await connection.execute(MOVE_QUEUE_CHECKPOINT_SQL, *await self.store.get_head_position())
+            await connection.execute(ADVANCE_WATERMARKS_SQL)
         finally:
             await connection.close()
 
-    async def _shown(self, case: int) -> str:
-        subject = case_number(case, "application")
-        rows: Sequence[Row] = await self.log.subjects([subject])
-        [row] = fold(subject, list(rows), await prepare(self.log, self.node.vault, rows))
+    async def _project_queue_row(self, case: int) -> str:
+        subject = derive_clone_id(case, "application")
+        rows: Sequence[EventRow] = await self.store.read_subjects([subject])
+        [row] = project_tasks(subject, list(rows), await load_projection_context(self.store, self.node.vault, rows))
         return to_json(row, fallback=str).decode()
 
-    async def looked(self, at: datetime) -> list[float]:
+    async def measure_idle_sweeps(self, at: datetime) -> list[float]:
         """Milliseconds of each look by legal time `at`, when nothing is to be told."""
-        self.at_work.hands.at = at
-        took = []
-        for _ in range(LOOKS):
-            begun = time.perf_counter()
-            assert await sweep_once(self.node) == 0
-            took.append(1000 * (time.perf_counter() - begun))
-        return took
+        self.system.hands.at = at
+        elapsed = []
+        for _ in range(IDLE_SWEEP_COUNT):
+            started_at = time.perf_counter()
+            assert await escalate_overdue(self.node) == 0
+            elapsed.append(1000 * (time.perf_counter() - started_at))
+        return elapsed
 
-    async def swept(self, at: datetime) -> float:
+    async def measure_escalation(self, at: datetime) -> float:
         """Seconds until all that is over by legal time `at` is told. The worker is killed when half of it is."""
-        begun = time.perf_counter()
-        for until in (self.due // 2, self.due):
-            async with process("sweeping", home=str(self.postgres.home), at=at.isoformat()):
-                while await self._told() < until:
+        started_at = time.perf_counter()
+        for target in (self.due // 2, self.due):
+            async with start_server_process("sweeping", home=str(self.postgres.home), at=at.isoformat()):
+                while await self._count_escalations() < target:
                     await asyncio.sleep(0.5)
-                took = time.perf_counter() - begun
-                if until == self.due:
+                elapsed = time.perf_counter() - started_at
+                if target == self.due:
                     await asyncio.sleep(5)  # whatever else it would tell
-        return took
+        return elapsed
 
-    async def wrong(self) -> dict[str, int]:
+    async def count_errors(self) -> dict[str, int]:
         """How many were told early, not at all, or more than once."""
-        [(told, cases, early)] = await self.log.pool.fetch(OUTCOME, escalation().grace, OVER)
-        return {"early": early, "missed": self.due - cases, "doubled": told - cases}
+        [(escalated, cases, early)] = await self.store.pool.fetch(
+            CHECK_ESCALATIONS_SQL, load_escalation_rules().grace, FIRST_DEADLINE
+        )
+        return {"early": early, "missed": self.due - cases, "doubled": escalated - cases}
 
-    async def _told(self) -> int:
-        return int(await self.log.pool.fetchval(TOLD))
+    async def _count_escalations(self) -> int:
+        return int(await self.store.pool.fetchval(COUNT_ESCALATIONS_SQL))
 
 
-async def measure(scale: Scale) -> Report:
-    total, due = scale.count(1_000_000, 10_000), scale.count(100_000, 1_000)
-    look, rate = Line("one check with nothing overdue", "ms"), Line("escalated, with a crash halfway", "deadlines/s")
-    wrongs = {what: Line(what, "deadlines", Goal(0, 0, fewer=True)) for what in ("early", "missed", "doubled")}
-    grace = OVER + escalation().grace
+async def measure(scale: RunOptions) -> Report:
+    total, due = scale.pick_int(1_000_000, 10_000), scale.pick_int(100_000, 1_000)
+    idle_metric, rate = (
+        Metric("one check with nothing overdue", "ms"),
+        Metric("escalated, with a crash halfway", "deadlines/s"),
+    )
+    error_metrics = {
+        error_kind: Metric(error_kind, "deadlines", Goal(0, 0, lower_is_better=True))
+        for error_kind in ("early", "missed", "doubled")
+    }
+    grace = FIRST_DEADLINE + load_escalation_rules().grace
     with server() as postgres:
-        async with town(postgres) as at_work:
-            armed = await Armed.of(postgres, at_work, total, due)
-            look.subject += await armed.looked(grace)
-            rate.subject.append(due / await armed.swept(grace + timedelta(seconds=1)))
-            for what, count in (await armed.wrong()).items():
-                wrongs[what].subject.append(count)
+        async with town(postgres) as system:
+            deadlines = await SeededDeadlines.create(postgres, system, total, due)
+            idle_metric.product_values += await deadlines.measure_idle_sweeps(grace)
+            rate.product_values.append(due / await deadlines.measure_escalation(grace + timedelta(seconds=1)))
+            for error_kind, count in (await deadlines.count_errors()).items():
+                error_metrics[error_kind].product_values.append(count)
     return Report(
         f"The deadline sweep with {total:,} open deadlines, of which {due:,} are missed at once",
         "",
         "Notification's worker loads each overdue case and escalates it, with 200 cases per commit. Halfway "
         "through, the worker is killed with SIGKILL and a new one is started.",
-        [look, rate, *wrongs.values()],
+        [idle_metric, rate, *error_metrics.values()],
         [
             "Reactions, the cabinet and e-mail are switched off. They would process these events like those of any "
             "other command."

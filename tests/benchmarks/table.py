@@ -18,12 +18,12 @@ from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.ext.asyncio import AsyncSession, async_sessionmaker, create_async_engine
 from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column
 
-from reglament.http_server import answering, listening
+from reglament.http_server import bind_socket, serve_app
 from tests.benchmarks.postgres import server
 
 SECRET = "a secret of the benchmarks, long enough"
 STEPS = ("registration", "admission", "sitting", "roll-call", "discussion", "vote-1", "vote-2", "vote-3", "decision")
-TERM = timedelta(days=10)
+STEP_TIME_LIMIT = timedelta(days=10)
 
 
 class Base(DeclarativeBase):
@@ -38,7 +38,7 @@ class Case(Base):
     due: Mapped[datetime] = mapped_column(index=True)
 
 
-class Entry(Base):
+class JournalEntry(Base):
     __tablename__ = "journal"
     id: Mapped[int] = mapped_column(primary_key=True)
     case: Mapped[UUID] = mapped_column(ForeignKey("cases.id"), index=True)
@@ -76,7 +76,7 @@ class Step(BaseModel):
     reasons: str
 
 
-def official(authorization: Annotated[str, Header()]) -> str:
+def authenticate_official(authorization: Annotated[str, Header()]) -> str:
     """Whose token it is."""
     try:
         return str(jwt.decode(authorization.removeprefix("Bearer "), SECRET, algorithms=["HS256"])["sub"])
@@ -84,23 +84,23 @@ def official(authorization: Annotated[str, Header()]) -> str:
         raise HTTPException(401) from error
 
 
-async def session(request: Request) -> AsyncIterator[AsyncSession]:
+async def open_session(request: Request) -> AsyncIterator[AsyncSession]:
     async with request.app.state.sessions() as opened:
         yield opened
 
 
-Official = Annotated[str, Depends(official)]
-Session = Annotated[AsyncSession, Depends(session)]
+Official = Annotated[str, Depends(authenticate_official)]
+Session = Annotated[AsyncSession, Depends(open_session)]
 app = FastAPI()
 
 
 @app.post("/cases", status_code=201)
 async def register(given: Package, by: Official, session: Session) -> dict[str, Any]:
     now = datetime.now(UTC)
-    case = Case(id=uuid4(), done=1, package=given.model_dump(mode="json"), due=now + TERM)
+    case = Case(id=uuid4(), done=1, package=given.model_dump(mode="json"), due=now + STEP_TIME_LIMIT)
     session.add(case)
     await session.flush()
-    session.add(Entry(case=case.id, step=STEPS[0], official=by, given={}, at=now))
+    session.add(JournalEntry(case=case.id, step=STEPS[0], official=by, given={}, at=now))
     await session.commit()
     return {"id": case.id}
 
@@ -113,8 +113,8 @@ async def do(id: UUID, step: str, given: Step, by: Official, session: Session) -
     if STEPS[case.done : case.done + 1] != (step,):
         raise HTTPException(409, "not its turn")
     now = datetime.now(UTC)
-    case.done, case.due = case.done + 1, now + TERM
-    session.add(Entry(case=id, step=step, official=by, given=given.model_dump(mode="json"), at=now))
+    case.done, case.due = case.done + 1, now + STEP_TIME_LIMIT
+    session.add(JournalEntry(case=id, step=step, official=by, given=given.model_dump(mode="json"), at=now))
     await session.commit()
     return {"id": id}
 
@@ -124,7 +124,7 @@ async def state(id: UUID, by: Official, session: Session) -> dict[str, Any]:
     case = await session.get(Case, id)
     if case is None:
         raise HTTPException(404)
-    journal = await session.scalars(select(Entry).where(Entry.case == id).order_by(Entry.id))
+    journal = await session.scalars(select(JournalEntry).where(JournalEntry.case == id).order_by(JournalEntry.id))
     steps = [{"step": entry.step, "official": entry.official, "at": entry.at} for entry in journal]
     return {"id": id, "package": case.package, "due": case.due, "steps": steps}
 
@@ -137,8 +137,8 @@ async def main() -> None:
         async with engine.begin() as connection:
             await connection.run_sync(Base.metadata.create_all)
         app.state.sessions = async_sessionmaker(engine, expire_on_commit=False)
-        with listening("127.0.0.1", 0) as listener:
-            async with answering(app, listener) as serving:
+        with bind_socket("127.0.0.1", 0) as listener:
+            async with serve_app(app, listener) as serving:
                 print(listener.getsockname()[1], flush=True)
                 await serving
 

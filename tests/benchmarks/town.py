@@ -13,32 +13,33 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
-from reglament.demo.cast import SEATS
-from reglament.demo.driver import Driver
-from reglament.demo.people import MEMBERS, OFFICIALS
-from reglament.demo.stage import Stage
+from reglament.demo.driver import CaseDriver
+from reglament.demo.environment import DemoEnvironment
+from reglament.demo.people import MEMBER_HANDLES, OFFICIALS
+from reglament.demo.seed_data import SEAT_BY_HANDLE
 from reglament.demo.worked_case import WorkedCase
-from reglament.demo.worked_cases import load
-from reglament.door.front import Front
-from reglament.service_apps import BUILD, apps
+from reglament.demo.worked_cases import load_worked_case
+from reglament.gateway.router import PrefixRouter
+from reglament.service_apps import NODE_BUILDERS, build_service_apps
 from reglament.storage import stores
 from reglament.storage.home import Home
 from services.intake.main import publish_editions
 from shared.contracts.topics import READERS, SERVICES
 from shared.identity.roles import Grant, Role
-from shared.identity.tokens import Caller, issue
-from shared.kernel.log import Log
+from shared.identity.tokens import Caller, issue_token
 from shared.kernel.node import Node
-from shared.kernel.vault import Vault
-from shared.procedure.editions import load_all
-from shared.transport.copying import copying, watermarks
-from shared.transport.parked import Seal
+from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.vault import Vault
+from shared.procedure.editions import load_all_editions
+from shared.transport.copying import copy_events_forever, copy_watermarks_forever
+from shared.transport.dead_letters import DeadLetterCipher
 
-PROCEDURE, PROVIDER = "karaganda-2019/new-business-ideas", "karaganda-region"
+PROCEDURE = "karaganda-2019/new-business-ideas"
+PROVIDER = "karaganda-region"
 
 
 @dataclass
-class Hands:
+class ManualClock:
     """Legal time that stands until it is set; as cheap to read as the machine's."""
 
     at: datetime
@@ -48,7 +49,7 @@ class Hands:
 
 
 @dataclass(frozen=True)
-class Keys:
+class BenchmarkKeys:
     private_key: Ed25519PrivateKey = field(default_factory=Ed25519PrivateKey.generate)
     secret: bytes = b"a secret of the benchmarks"
 
@@ -56,7 +57,7 @@ class Keys:
     def public_key(self) -> Ed25519PublicKey:
         return self.private_key.public_key()
 
-    def keep(self, home: Home) -> None:
+    def save_to(self, home: Home) -> None:
         """Where other processes of the installation read them."""
         pem = self.private_key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
         (home.path / "signing-key.pem").write_bytes(pem)
@@ -64,47 +65,51 @@ class Keys:
 
 
 @dataclass
-class SetStage(Stage):
+class BenchmarkEnvironment(DemoEnvironment):
     """Its clock is set past HTTP."""
 
-    hands: Hands = field(default_factory=lambda: Hands(datetime.now().astimezone()))
+    hands: ManualClock = field(default_factory=lambda: ManualClock(datetime.now().astimezone()))
 
     async def move_clock(self, to: datetime) -> None:
         self.hands.at = to
 
 
 @dataclass
-class Town:
+class InProcessSystem:
     """The services with their loops running, and whoever acts."""
 
     postgres: EmbeddedPostgres
-    hands: Hands
-    keys: Keys
+    hands: ManualClock
+    keys: BenchmarkKeys
     nodes: dict[str, Node]
     vaults: dict[str, Vault]
     http: httpx.AsyncClient
-    stage: SetStage
+    stage: BenchmarkEnvironment
     worked: WorkedCase
 
-    def log(self, service: str) -> Log:
-        return self.nodes[service].log
+    def get_store(self, service: str) -> EventStore:
+        return self.nodes[service].store
 
-    async def case(self) -> UUID:
+    async def run_worked_case(self) -> UUID:
         """One worked case from its registration to the signed contract, over the interfaces."""
-        driver = Driver(self.stage, self.worked)
+        driver = CaseDriver(self.stage, self.worked)
         await driver.play()
         return UUID(driver.application)
 
     async def bodies(self, count: int) -> list[UUID]:
         """More bodies of the same people, so that not all sittings stand in one calendar."""
-        return [await self._body() for _ in range(count)]
+        return [await self._create_body() for _ in range(count)]
 
-    async def _body(self) -> UUID:
+    async def _create_body(self) -> UUID:
         path, day = "/api/commission/v1/bodies", self.hands.at - timedelta(days=365)
         kind = self.stage.published.edition.procedure.body.kind
         body = (await self.stage.operator.command(path, {"kind": kind, "provider": PROVIDER}))["id"]
-        for handle in (*MEMBERS, "secretary"):
-            seat = {"account": self.stage.accounts[handle], "seat": SEATS.get(handle, "member"), "name": handle}
+        for handle in (*MEMBER_HANDLES, "secretary"):
+            seat = {
+                "account": self.stage.accounts[handle],
+                "seat": SEAT_BY_HANDLE.get(handle, "member"),
+                "name": handle,
+            }
             await self.stage.operator.command(f"{path}/{body}/appointments", {**seat, "since": str(day.date())})
         return UUID(body)
 
@@ -113,7 +118,7 @@ class Town:
         for node in self.nodes.values():
             await node.stop()
 
-    def caller(self, handle: str) -> Caller:
+    def make_caller(self, handle: str) -> Caller:
         """An official as their token says it."""
         roles = next(p.roles for p in OFFICIALS if p.handle == handle)
         grants = tuple(Grant(role=role, provider=PROVIDER) for role in roles)
@@ -121,42 +126,47 @@ class Town:
 
 
 @asynccontextmanager
-async def town(postgres: EmbeddedPostgres) -> AsyncIterator[Town]:
+async def town(postgres: EmbeddedPostgres) -> AsyncIterator[InProcessSystem]:
     """Facts are copied log to log; it is 25 November 2019, 9:00 in Karaganda."""
-    published, worked = load(PROCEDURE, "granted")
-    keys, hands = Keys(), Hands(datetime.fromisoformat("2019-11-25T09:00:00+06:00"))
-    await stores.prepare(postgres, demonstration=False)
+    published, worked = load_worked_case(PROCEDURE, "granted")
+    keys, hands = BenchmarkKeys(), ManualClock(datetime.fromisoformat("2019-11-25T09:00:00+06:00"))
+    await stores.prepare_databases(postgres, demonstration=False)
     vaults = {service: await stores.open_vault(postgres, service) for service in SERVICES}
-    logs = {service: await stores.open_log(postgres, service) for service in SERVICES}
-    nodes = {service: BUILD[service](logs[service], vaults[service], hands) for service in SERVICES}
-    _copy_facts(nodes, Seal(keys.secret))
+    logs = {service: await stores.open_event_store(postgres, service) for service in SERVICES}
+    nodes = {service: NODE_BUILDERS[service](logs[service], vaults[service], hands) for service in SERVICES}
+    _add_copy_loops(nodes, DeadLetterCipher(keys.secret))
     for node in nodes.values():
         await node.start()
-    await publish_editions(nodes["intake"], load_all().values())
-    front = Front({path: app for node in nodes.values() for path, app in apps(node, keys).items()}, _nowhere)
+    await publish_editions(nodes["intake"], load_all_editions().values())
+    front = PrefixRouter(
+        {path: app for node in nodes.values() for path, app in build_service_apps(node, keys).items()},
+        _reject_unknown_path,
+    )
     async with httpx.AsyncClient(base_url="http://town", transport=httpx.ASGITransport(front), timeout=60) as http:
-        operator = Client(http, token(keys.private_key, UUID(int=1), Role.OPERATOR, Role.AUDITOR, provider=None))
-        stage = SetStage(http, operator, published, hands=hands)
-        await stage.set(hands.at)
-        yield Town(postgres, hands, keys, nodes, vaults, http, stage, worked)
+        operator = Client(
+            http, make_access_token(keys.private_key, UUID(int=1), Role.OPERATOR, Role.AUDITOR, provider=None)
+        )
+        stage = BenchmarkEnvironment(http, operator, published, hands=hands)
+        await stage.prepare(hands.at)
+        yield InProcessSystem(postgres, hands, keys, nodes, vaults, http, stage, worked)
     for node in nodes.values():
         await node.stop()
-        await node.log.close()
+        await node.store.close()
     for vault in vaults.values():
         await vault.close()
 
 
-def _copy_facts(nodes: dict[str, Node], seal: Seal) -> None:
+def _add_copy_loops(nodes: dict[str, Node], seal: DeadLetterCipher) -> None:
     for source, reader in [(s, r) for s in SERVICES for r in READERS[s]]:
-        logs = nodes[source].log, nodes[reader].log
-        nodes[reader].loops[f"copy:{source}"] = partial(copying, *logs, seal)
-        nodes[reader].loops[f"watermark:{source}"] = partial(watermarks, *logs)
+        logs = nodes[source].store, nodes[reader].store
+        nodes[reader].loops[f"copy:{source}"] = partial(copy_events_forever, *logs, seal)
+        nodes[reader].loops[f"watermark:{source}"] = partial(copy_watermarks_forever, *logs)
 
 
-async def _nowhere(*_: object) -> None:
+async def _reject_unknown_path(*_: object) -> None:
     raise RuntimeError("no such address")
 
 
-def token(key: Ed25519PrivateKey, account: UUID, *roles: Role, provider: str | None = PROVIDER) -> str:
+def make_access_token(key: Ed25519PrivateKey, account: UUID, *roles: Role, provider: str | None = PROVIDER) -> str:
     grants = tuple(Grant(role=role, provider=provider) for role in roles)
-    return issue(key, account=account, grants=grants, language="kk", lifetime=timedelta(hours=6))
+    return issue_token(key, account=account, grants=grants, language="kk", lifetime=timedelta(hours=6))

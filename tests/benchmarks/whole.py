@@ -16,39 +16,53 @@ import jwt
 import yaml
 
 from reglament.client.client import Client
-from reglament.demo.cast import engage
 from reglament.demo.people import OFFICIALS
+from reglament.demo.seed_data import create_accounts
 from reglament.storage.home import Home
 from shared.identity.roles import Role
 from tests.benchmarks import table
-from tests.benchmarks.costs import AT_ONCE, costs, play, playing
-from tests.benchmarks.frame import FLOOR, Goal, Line, Report, Scale, Side, take_turns
-from tests.benchmarks.postgres import home
-from tests.benchmarks.processes import started
-from tests.benchmarks.releases import CHECKOUT, released
-from tests.benchmarks.steps import BODIES, MEMBERS, newcomer, package
-from tests.benchmarks.town import token
+from tests.benchmarks.costs import CONCURRENCY_LEVELS, build_cost_metrics, make_cpu_measurer, run_cases
+from tests.benchmarks.framework import (
+    DEFAULT_BASELINE_NAME,
+    Goal,
+    Metric,
+    Report,
+    RoundRunner,
+    RunOptions,
+    run_alternating_rounds,
+)
+from tests.benchmarks.postgres import temporary_folder
+from tests.benchmarks.processes import start_process
+from tests.benchmarks.releases import CHECKOUT, extract_release
+from tests.benchmarks.steps import BODIES, VOTER_HANDLES, build_registration, next_unused_iin
+from tests.benchmarks.town import make_access_token
 
-ACT, PROCEDURE, PROVIDER = "benchmarks", "new-business-ideas", "benchmarks-region"
-INTAKE, COMMISSION, CABINET = "/api/intake/v1", "/api/commission/v1", "/api/notification/v1"
+ACT_CODE = "benchmarks"
+PROCEDURE = "new-business-ideas"
+PROVIDER = "benchmarks-region"
+INTAKE_API = "/api/intake/v1"
+COMMISSION_API = "/api/commission/v1"
+NOTIFICATION_API = "/api/notification/v1"
 SEATS = {"chair": "chair", "deputy": "deputy", "member-1": "member", "secretary": "secretary"}
 
 
-def ago(minutes: float) -> str:
+def minutes_ago(minutes: float) -> str:
     return (datetime.now(UTC) - timedelta(minutes=minutes)).isoformat()
 
 
-def given() -> dict[str, Any]:
+def build_registration_json() -> dict[str, Any]:
     """What a clerk types in today."""
-    typed = package(newcomer()).model_dump(mode="json", exclude_unset=True)  # earlier releases lack newer fields
-    return typed | {"procedure": f"{ACT}/{PROCEDURE}", "receipt": ago(15), "at": ago(12)}
+    payload = build_registration(next_unused_iin()).model_dump(
+        mode="json", exclude_unset=True
+    )  # earlier releases lack newer fields
+    return payload | {"procedure": f"{ACT_CODE}/{PROCEDURE}", "receipt": minutes_ago(15), "at": minutes_ago(12)}
 
 
 def write_act(release: Path, folder: Path) -> None:
     """The release's act of Karaganda as one that is in force today: a real installation takes nothing under others."""
-    theirs = release / "shared" / "regulations" / "karaganda-2019"
-    act, procedure = (yaml.safe_load((theirs / f"{name}.yaml").read_text()) for name in ("act", PROCEDURE))
-    act |= {"code": ACT, "in_force": {"since": "2020-01-01", "assumed": True}}
+    source_folder = release / "shared" / "regulations" / "karaganda-2019"
+    act, procedure = (yaml.safe_load((source_folder / f"{name}.yaml").read_text()) for name in ("act", PROCEDURE))
+    act |= {"code": ACT_CODE, "in_force": {"since": "2020-01-01", "assumed": True}}
     act["sections"] = [section for section in act["sections"] if section["procedure"] == PROCEDURE]
     del act["repealed_by"]
     procedure["provider"] |= {"code": PROVIDER, "number_prefix": "BEN"}
@@ -60,96 +74,105 @@ def write_act(release: Path, folder: Path) -> None:
 class Installation:
     """Officials of a running installation, who take one case after another."""
 
-    def __init__(self, http: httpx.AsyncClient, opened: Home) -> None:
-        self.http, self.opened = http, opened
-        self.operator = Client(http, opened.operator_token())
+    def __init__(self, http: httpx.AsyncClient, home: Home) -> None:
+        self.http, self.home = http, home
+        self.operator = Client(http, home.operator_token())
 
-    async def set(self, bodies: int) -> "Installation":
-        self.accounts = await engage(self.operator, OFFICIALS, [PROVIDER])
-        self.bodies = cycle([await self._body() for _ in range(bodies)])
-        self.clerk, self.executor = self._official("clerk", Role.CHANCELLERY), self._official("executor", Role.EXECUTOR)
-        self.secretary = self._official("secretary", Role.SECRETARY)
-        self.members = [self._official(handle, Role.MEMBER) for handle in MEMBERS]
+    async def prepare(self, bodies: int) -> "Installation":
+        self.accounts = await create_accounts(self.operator, OFFICIALS, [PROVIDER])
+        self.bodies = cycle([await self._create_body() for _ in range(bodies)])
+        self.clerk, self.executor = (
+            self._make_official_client("clerk", Role.CHANCELLERY),
+            self._make_official_client("executor", Role.EXECUTOR),
+        )
+        self.secretary = self._make_official_client("secretary", Role.SECRETARY)
+        self.members = [self._make_official_client(handle, Role.MEMBER) for handle in VOTER_HANDLES]
         return self
 
-    async def _body(self) -> str:
-        path = f"{COMMISSION}/bodies"
+    async def _create_body(self) -> str:
+        path = f"{COMMISSION_API}/bodies"
         body = (await self.operator.command(path, {"kind": "competition-commission", "provider": PROVIDER}))["id"]
         for handle, seat in SEATS.items():
-            held = {"account": self.accounts[handle], "seat": seat, "since": "2020-01-01", "name": handle}
-            await self.operator.command(f"{path}/{body}/appointments", held)
+            appointment = {"account": self.accounts[handle], "seat": seat, "since": "2020-01-01", "name": handle}
+            await self.operator.command(f"{path}/{body}/appointments", appointment)
         return str(body)
 
-    def _official(self, handle: str, role: Role) -> Client:
+    def _make_official_client(self, handle: str, role: Role) -> Client:
         account = UUID(self.accounts[handle])
-        return Client(self.http, token(self.opened.private_key, account, role, provider=PROVIDER))
+        return Client(self.http, make_access_token(self.home.private_key, account, role, provider=PROVIDER))
 
-    async def case(self) -> None:
-        case = (await self.clerk.command(f"{INTAKE}/applications", given()))["id"]
-        await self.executor.command(f"{INTAKE}/applications/{case}/admission", {"at": ago(10)})
-        called = {"starts_at": ago(5), "place": "3-кабинет", "agenda": [case], "at": ago(8)}
-        sitting = await self.executor.command(f"{COMMISSION}/sittings", {"body": next(self.bodies), **called})
-        path = f"{COMMISSION}/sittings/{sitting['id']}"
-        present = [self.accounts[handle] for handle in MEMBERS]
-        await self.secretary.command(f"{path}/roll-call", {"present": present, "at": ago(5)})
-        await self.secretary.command(f"{path}/items/{case}/note", {"note": "Жоба таныстырылды.", "at": ago(4)})
+    async def run_case(self) -> None:
+        case = (await self.clerk.command(f"{INTAKE_API}/applications", build_registration_json()))["id"]
+        await self.executor.command(f"{INTAKE_API}/applications/{case}/admission", {"at": minutes_ago(10)})
+        sitting_details = {"starts_at": minutes_ago(5), "place": "3-кабинет", "agenda": [case], "at": minutes_ago(8)}
+        sitting = await self.executor.command(
+            f"{COMMISSION_API}/sittings", {"body": next(self.bodies), **sitting_details}
+        )
+        path = f"{COMMISSION_API}/sittings/{sitting['id']}"
+        present = [self.accounts[handle] for handle in VOTER_HANDLES]
+        await self.secretary.command(f"{path}/roll-call", {"present": present, "at": minutes_ago(5)})
+        await self.secretary.command(f"{path}/items/{case}/note", {"note": "Жоба таныстырылды.", "at": minutes_ago(4)})
         for member in self.members:
             await member.command(f"{path}/items/{case}/votes", {"choice": "for"})
-        reasons = {"reasons": "Шарттарға сәйкес.", "at": ago(3)}
+        reasons = {"reasons": "Шарттарға сәйкес.", "at": minutes_ago(3)}
         decided = await self.secretary.command(f"{path}/items/{case}/decision", reasons)
-        state = await self.executor.get(f"{CABINET}/applications/{case}", after=decided["after"])
+        state = await self.executor.get(f"{NOTIFICATION_API}/applications/{case}", after=decided["after"])
         assert any(step["step"] == "draw-protocol" for step in state["open"])
 
 
-async def by_hand(http: httpx.AsyncClient) -> None:
+async def run_baseline_case(http: httpx.AsyncClient) -> None:
     """The same at the case table."""
-    package, officials = given(), [f"official {number}" for number in range(len(table.STEPS))]
+    package, officials = build_registration_json(), [f"official {number}" for number in range(len(table.STEPS))]
     headers = [{"Authorization": f"Bearer {jwt.encode({'sub': who}, table.SECRET)}"} for who in officials]
     registered = (await http.post("/cases", json=package, headers=headers[0])).raise_for_status()
     case = f"/cases/{registered.json()['id']}"
     for step, official in list(zip(table.STEPS, headers, strict=True))[1:]:
-        done = {"at": ago(5), "reasons": "Шарттарға сәйкес."}
-        (await http.post(f"{case}/{step}", json=done, headers=official)).raise_for_status()
+        step_body = {"at": minutes_ago(5), "reasons": "Шарттарға сәйкес."}
+        (await http.post(f"{case}/{step}", json=step_body, headers=official)).raise_for_status()
     state = (await http.get(case, headers=headers[0])).raise_for_status().json()
     assert len(state["steps"]) == len(table.STEPS)
 
 
-async def _table(stack: AsyncExitStack, count: int) -> Side:
-    process = await stack.enter_async_context(started("python", "-m", "tests.benchmarks.table", release=CHECKOUT))
+async def _start_baseline(stack: AsyncExitStack, count: int) -> RoundRunner:
+    process = await stack.enter_async_context(start_process("python", "-m", "tests.benchmarks.table", release=CHECKOUT))
     assert process.stdout
     url = f"http://127.0.0.1:{int(await process.stdout.readline())}"
     http = await stack.enter_async_context(httpx.AsyncClient(base_url=url, timeout=60))
-    return playing(process.pid, partial(play, lambda: by_hand(http)), count)
+    return make_cpu_measurer(process.pid, partial(run_cases, lambda: run_baseline_case(http)), count)
 
 
-async def _installation(stack: AsyncExitStack, count: int, bodies: int, release: Path) -> Side:
-    folder = stack.enter_context(home())
+async def _start_installation(stack: AsyncExitStack, count: int, bodies: int, release: Path) -> RoundRunner:
+    folder = stack.enter_context(temporary_folder())
     write_act(release, folder / "act")
-    given = {"REGLAMENT_HOME": str(folder / "home"), "REGLAMENT_REGULATIONS": str(folder / "act"), "PORT": "0"}
-    process = await stack.enter_async_context(started("reglament", "run", release=release, stdout=DEVNULL, **given))
+    environment = {"REGLAMENT_HOME": str(folder / "home"), "REGLAMENT_REGULATIONS": str(folder / "act"), "PORT": "0"}
+    process = await stack.enter_async_context(
+        start_process("reglament", "run", release=release, stdout=DEVNULL, **environment)
+    )
     serving = folder / "home" / "serving.json"
     while not serving.exists():
         assert process.returncode is None
         await asyncio.sleep(0.05)
     url = json.loads(serving.read_text())["url"]
     http = await stack.enter_async_context(httpx.AsyncClient(base_url=url, timeout=60))
-    installation = await Installation(http, Home.open(folder / "home")).set(bodies)
-    return playing(process.pid, partial(play, installation.case), count)
+    installation = await Installation(http, Home.open(folder / "home")).prepare(bodies)
+    return make_cpu_measurer(process.pid, partial(run_cases, installation.run_case), count)
 
 
-async def measure(scale: Scale) -> Report:
-    lines = [Line(f"{n} at once", "cases/s") for n in AT_ONCE]
-    lines += costs(scale, FLOOR, Goal(5, 3, fewer=True), Goal(3, 2, fewer=True))
-    count, bodies = scale.count(100, 16), scale.count(BODIES, 8)
+async def measure(scale: RunOptions) -> Report:
+    lines = [Metric(f"{n} at once", "cases/s") for n in CONCURRENCY_LEVELS]
+    lines += build_cost_metrics(
+        scale, DEFAULT_BASELINE_NAME, Goal(5, 3, lower_is_better=True), Goal(3, 2, lower_is_better=True)
+    )
+    count, bodies = scale.pick_int(100, 16), scale.pick_int(BODIES, 8)
     async with AsyncExitStack() as stack:
-        floor, subject = await _table(stack, count), await _installation(stack, count, bodies, CHECKOUT)
-        others = dict[str, Side]()
+        floor, subject = await _start_baseline(stack, count), await _start_installation(stack, count, bodies, CHECKOUT)
+        others = dict[str, RoundRunner]()
         if scale.beside:
-            earlier = stack.enter_context(released(scale.beside))
-            others[scale.beside] = await _installation(stack, count, bodies, earlier)
+            earlier = stack.enter_context(extract_release(scale.beside))
+            others[scale.beside] = await _start_installation(stack, count, bodies, earlier)
         for warm in (floor, subject, *others.values()):
             await warm()
-        await take_turns(scale.rounds, lines, floor, subject, **others)
+        await run_alternating_rounds(scale.rounds, lines, floor, subject, **others)
     return Report(
         "A whole case over HTTP",
         "A conventional FastAPI and SQLAlchemy application. For each step it checks the token and the body, locks "

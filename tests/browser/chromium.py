@@ -9,10 +9,10 @@ from contextlib import asynccontextmanager
 
 from playwright.async_api import Browser, async_playwright
 
-PACKAGE = "chromium-headless-shell"
-NAMES = (PACKAGE, "chromium", "chromium-browser", "google-chrome")
+DEBIAN_PACKAGE = "chromium-headless-shell"
+EXECUTABLE_NAMES = (DEBIAN_PACKAGE, "chromium", "chromium-browser", "google-chrome")
 """The first draws no windows that nobody sees, and is three times as quick as the others."""
-ALONE = (
+OFFLINE_FLAGS = (
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
     "--disable-domain-reliability",
     "--disable-quic",
@@ -21,16 +21,16 @@ ALONE = (
 """Beside what Playwright switches off by itself: it calls nobody, and finds nobody but this machine."""
 
 
-def executable() -> str | None:
+def find_chromium() -> str | None:
     """Where CHROMIUM says, else the first that is on PATH."""
-    return os.environ.get("CHROMIUM") or next(filter(None, map(shutil.which, NAMES)), None)
+    return os.environ.get("CHROMIUM") or next(filter(None, map(shutil.which, EXECUTABLE_NAMES)), None)
 
 
 @asynccontextmanager
-async def chromium(*options: str) -> AsyncIterator[Browser]:
+async def launch_chromium(*options: str) -> AsyncIterator[Browser]:
     """Launch the machine's Chromium, or else the one that `make browser` downloaded."""
     async with async_playwright() as playwright:
-        browser = await playwright.chromium.launch(executable_path=executable(), args=[*ALONE, *options])
+        browser = await playwright.chromium.launch(executable_path=find_chromium(), args=[*OFFLINE_FLAGS, *options])
         try:
             yield browser
         finally:
@@ -39,9 +39,9 @@ async def chromium(*options: str) -> AsyncIterator[Browser]:
 
 def download_if_missing() -> int:
     """Download Playwright's own Chromium if the machine has none, as on Ubuntu. Return an exit code."""
-    if executable():
+    if find_chromium():
         return 0
-    return subprocess.run([sys.executable, "-m", "playwright", "install", PACKAGE]).returncode
+    return subprocess.run([sys.executable, "-m", "playwright", "install", DEBIAN_PACKAGE]).returncode
 
 
 if __name__ == "__main__":

@@ -6,16 +6,16 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import Browser
 
-from tests.browser.chromium import chromium
-from tests.browser.scene import Place, places
+from tests.browser.chromium import launch_chromium
+from tests.browser.sample_pages import SamplePage, prepare_sample_pages
 from tests.browser.visitors import Visitors
-from tests.journeys.conftest import installed
-from tests.journeys.town import Town
+from tests.journeys.conftest import run_installation
+from tests.journeys.installation import Installation
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")
 async def browser() -> AsyncIterator[Browser]:
-    async with chromium() as browser:
+    async with launch_chromium() as browser:
         yield browser
 
 
@@ -30,18 +30,20 @@ def bootstrap(mode: str, request: pytest.FixtureRequest) -> str | None:
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")
-async def town(mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Town]:
-    async with installed(mode, bootstrap, tmp_path_factory.mktemp("pages")) as town:
+async def town(
+    mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
+) -> AsyncIterator[Installation]:
+    async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("pages")) as town:
         yield town
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")
-async def visitors(town: Town, browser: Browser) -> AsyncIterator[Visitors]:
+async def visitors(town: Installation, browser: Browser) -> AsyncIterator[Visitors]:
     visitors = Visitors(browser, town.url)
     yield visitors
-    await visitors.leave()
+    await visitors.close()
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")
-async def every_place(town: Town, visitors: Visitors) -> dict[str, Place]:
-    return await places(town, visitors.numbers)
+async def all_pages(town: Installation, visitors: Visitors) -> dict[str, SamplePage]:
+    return await prepare_sample_pages(town, visitors.numbers)

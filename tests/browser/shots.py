@@ -7,25 +7,25 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from shared.texts.languages import LANGUAGES, Language
-from tests.browser.chromium import chromium
-from tests.browser.scene import places
-from tests.browser.visitors import HEIGHTS, Look, Visitors
-from tests.journeys.conftest import installed
+from tests.browser.chromium import launch_chromium
+from tests.browser.sample_pages import prepare_sample_pages
+from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors
+from tests.journeys.conftest import run_installation
 
 
-async def take(folder: Path, languages: list[Language], only: str, home: Path) -> None:
-    async with installed("embedded", None, home) as town, chromium() as browser:
+async def take_screenshots(folder: Path, languages: list[Language], name_filter: str, home: Path) -> None:
+    async with run_installation("embedded", None, home) as town, launch_chromium() as browser:
         visitors = Visitors(browser, town.url)
-        for place in (await places(town, visitors.numbers)).values():
-            for language in languages if only in place.name else ():
-                for width in HEIGHTS:
-                    async with visitors.page(place.who, Look(language, width)) as page:
-                        begun = time.monotonic()
-                        await page.goto(place.address)
-                        taken = time.monotonic() - begun
-                        path = folder / f"{place.name}-{language}-{width}.png"
+        for sample_page in (await prepare_sample_pages(town, visitors.numbers)).values():
+            for language in languages if name_filter in sample_page.name else ():
+                for width in VIEWPORT_HEIGHT_BY_WIDTH:
+                    async with visitors.page(sample_page.visitor, DisplaySettings(language, width)) as page:
+                        started = time.monotonic()
+                        await page.goto(sample_page.address)
+                        elapsed = time.monotonic() - started
+                        path = folder / f"{sample_page.name}-{language}-{width}.png"
                         await page.screenshot(path=path, full_page=True)
-                    print(f"{path}  {taken * 1000:.0f} ms")
+                    print(f"{path}  {elapsed * 1000:.0f} ms")
 
 
 def main() -> None:
@@ -35,10 +35,12 @@ def main() -> None:
     parser.add_argument("folder", type=Path)
     parser.add_argument("--language", choices=LANGUAGES, action="append", help="else all three")
     parser.add_argument("--only", default="", help="pages whose name has this in it")
-    given = parser.parse_args()
-    given.folder.mkdir(parents=True, exist_ok=True)
+    arguments = parser.parse_args()
+    arguments.folder.mkdir(parents=True, exist_ok=True)
     with TemporaryDirectory(prefix="reglament-shots-") as home:
-        asyncio.run(take(given.folder, given.language or list(LANGUAGES), given.only, Path(home)))
+        asyncio.run(
+            take_screenshots(arguments.folder, arguments.language or list(LANGUAGES), arguments.only, Path(home))
+        )
 
 
 if __name__ == "__main__":

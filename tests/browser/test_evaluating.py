@@ -2,82 +2,89 @@
 
 from playwright.async_api import Browser, Page, expect
 
-from reglament.demo.evaluation import API, prepared
-from reglament.demo.people import PASSWORD, numbered
-from tests.browser.visitors import Look, Visitors
-from tests.journeys.town import Town
+from reglament.demo.evaluation import SCORING_API_PATH, load_sample_evaluations
+from reglament.demo.people import DEMO_PASSWORD, make_valid_number
+from tests.browser.visitors import DisplaySettings, Visitors
+from tests.journeys.installation import Installation
 
-NAME, BIN = "Sports department", numbered("99014000777")
-PEOPLE = {"evaluator": numbered("70010130599"), "evaluated-body": numbered("70010130699")}
-PHONE = Look("en", 360)
+BODY_NAME = "Sports department"
+BIN = make_valid_number("99014000777")
+PEOPLE = {"evaluator": make_valid_number("70010130599"), "evaluated-body": make_valid_number("70010130699")}
+PHONE = DisplaySettings("en", 360)
 
 
-async def test_a_year(town: Town, browser: Browser) -> None:
+async def test_evaluation_runs_from_a_new_body_to_the_comparison(town: Installation, browser: Browser) -> None:
     visitors = Visitors(browser, town.url, {"java_script_enabled": False}, PEOPLE)
     clock = town.system.nodes["intake"].clock
     before = await clock.now()
-    await town.at("2024-02-05 10:00")
+    await town.set_clock("2024-02-05 10:00")
     try:
-        await employed(town, "evaluator")
+        await create_user(town, "evaluator")
         async with visitors.page("evaluator", PHONE) as page:
-            await opened(page)
-            await imported(page)
+            await add_body_and_open_year(page)
+            await import_facts_table(page)
             for command in ("Close the reporting", "Compute the points", "Send the sheet to the body"):
-                await given(page, command)
-            [body] = [one["id"] for one in await town.operator.get(f"{API}/bodies") if one["bin"] == BIN]
-            await employed(town, "evaluated-body", body=body)
-            async with visitors.page("evaluated-body", PHONE) as theirs:
-                await theirs.goto("/")
-                await follow(theirs, "With the body")
-                await given(theirs, "Object", "A fact is wrong", words="The act was withdrawn.")
-                await given(theirs, "Agree")
+                await submit_command(page, command)
+            [body] = [
+                item["id"] for item in await town.operator.get(f"{SCORING_API_PATH}/bodies") if item["bin"] == BIN
+            ]
+            await create_user(town, "evaluated-body", body=body)
+            async with visitors.page("evaluated-body", PHONE) as body_page:
+                await body_page.goto("/")
+                await click_link(body_page, "With the body")
+                await submit_command(body_page, "Object", "A fact is wrong", words="The act was withdrawn.")
+                await submit_command(body_page, "Agree")
             await page.goto("/")
-            await follow(page, "An objection to answer")
-            await given(page, "Answer", "Reject the objection", words="It stands.")
-            await given(page, "Approve")
-            whole = await page.get_by_text("All parts").get_by_text("PDF").get_attribute("href")
-            assert (await (await page.request.get(whole)).body()).startswith(b"%PDF")
+            await click_link(page, "An objection to answer")
+            await submit_command(page, "Answer", "Reject the objection", words="It stands.")
+            await submit_command(page, "Approve")
+            pdf_url = await page.get_by_text("All parts").get_by_text("PDF").get_attribute("href")
+            assert (await (await page.request.get(pdf_url)).body()).startswith(b"%PDF")
             await page.goto("/")
-            await follow(page, "Compare bodies and years")
-            await expect(page.locator("li", has_text=NAME)).to_contain_text("6 / 10")
+            await click_link(page, "Compare bodies and years")
+            await expect(page.locator("li", has_text=BODY_NAME)).to_contain_text("6 / 10")
     finally:
         await clock.set_to(before)
-        await visitors.leave()
+        await visitors.close()
 
 
-async def opened(page: Page) -> None:
+async def add_body_and_open_year(page: Page) -> None:
     await page.goto("/")
-    await given(page, "Add a body", "Local executive body", bin=BIN, **{f"name.{c}": NAME for c in ("kk", "ru", "en")})
-    await given(page, "Open a year")
-    await page.locator("li", has_text=NAME).get_by_role("link", name="Institutions").click()
+    await submit_command(
+        page, "Add a body", "Local executive body", bin=BIN, **{f"name.{c}": BODY_NAME for c in ("kk", "ru", "en")}
+    )
+    await submit_command(page, "Open a year")
+    await page.locator("li", has_text=BODY_NAME).get_by_role("link", name="Institutions").click()
 
 
-async def imported(page: Page) -> None:
+async def import_facts_table(page: Page) -> None:
     """With a wrong cell, then with an empty one, which is told in the organisation's form."""
-    table = prepared()["evaluation-2022/state-institutions"].table.read_text().replace("2022", "2023")
-    await follow(page, "Import a table")
-    for cell, where, told in (("much", ".mistakes dt", "I4"), ("", ".lacking", "спорт бөлімі")):
-        await expect(page.locator("main form")).to_contain_text(NAME)
+    table = load_sample_evaluations()["evaluation-2022/state-institutions"].table.read_text().replace("2022", "2023")
+    await click_link(page, "Import a table")
+    for cell, selector, expected in (("much", ".mistakes dt", "I4"), ("", ".lacking", "спорт бөлімі")):
+        await expect(page.locator("main form")).to_contain_text(BODY_NAME)
         content = table.replace(";-2000;", f";{cell};").encode()
         await page.set_input_files("[type=file]", {"name": "facts.csv", "mimeType": "text/csv", "buffer": content})
         await page.get_by_role("button", name="Import a table").click()
-        await expect(page.locator(where)).to_contain_text(told)
+        await expect(page.locator(selector)).to_contain_text(expected)
     evaluation = page.url
-    await follow(page, "спорт бөлімі")
-    await given(page, "Report facts", "Document", **{"source.reference": "No. 5", "cells.net-result-before": "-2 000"})
+    await click_link(page, "спорт бөлімі")
+    await submit_command(
+        page, "Report facts", "Document", **{"source.reference": "No. 5", "cells.net-result-before": "-2 000"}
+    )
     await page.goto(evaluation)
 
 
-async def employed(town: Town, role: str, **where: str) -> None:
-    account = {"number": PEOPLE[role], "name": "Айгүл", "password": PASSWORD, "grants": [{"role": role, **where}]}
+async def create_user(town: Installation, role: str, **scope: str) -> None:
+    account = {"number": PEOPLE[role], "name": "Айгүл", "password": DEMO_PASSWORD, "grants": [{"role": role, **scope}]}
     await town.operator.command("/api/intake/v1/accounts", account)
 
 
-async def follow(page: Page, link: str) -> None:
+async def click_link(page: Page, link: str) -> None:
     await page.get_by_role("link", name=link).last.click()
 
 
-async def given(page: Page, command: str, *chosen: str, **typed: str) -> None:
+async def submit_command(page: Page, command: str, *chosen: str, **typed: str) -> None:
     await page.get_by_role("link", name=command, exact=True).click()
     for label in chosen:
         await page.get_by_label(label, exact=True).check()

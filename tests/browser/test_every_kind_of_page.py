@@ -10,14 +10,14 @@ from playwright.async_api import Page
 
 from services.portal import main as portal
 from shared.texts.languages import LANGUAGES
-from tests.browser.scene import PLACES, Place
-from tests.browser.visitors import HEIGHTS, Look, Visitors
+from tests.browser.sample_pages import SAMPLE_PAGES, SamplePage
+from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors
 
-WCAG = {
+AXE_OPTIONS = {
     "runOnly": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
     "resultTypes": ["violations"],
 }
-OVERFLOWING = """() => {
+FIND_OVERFLOW_JS = """() => {
   document.querySelectorAll('details').forEach(d => { d.open = true });
   const wide = [...document.querySelectorAll('body *')].filter(e => e.checkVisibility() && (
     e.scrollWidth > e.clientWidth + 1 && getComputedStyle(e).display !== 'inline' && e.clientWidth
@@ -27,55 +27,55 @@ OVERFLOWING = """() => {
 """What is wider than its box or than the screen."""
 
 
-NO_PAGES = (
+NON_PAGE_ROUTE_SUFFIXES = (
     *("/live", "/documents/{digest}", "/paper", "/papers/{paper:int}", "/file", "/password/code"),
     *(".zip", ".xlsx", "/sheet.{kind}"),
 )
 
 
-def test_no_page_is_left_out() -> None:
-    pages = [r for r in portal.app(httpx.AsyncClient(), b"").routes if "GET" in r.methods]
-    pages = [page for page in pages if not page.path.endswith(NO_PAGES)]
-    visited = [re.sub(r"{\w+}", str(uuid4()), place.address.partition("?")[0]) for place in PLACES]
+def test_sample_pages_cover_every_portal_page() -> None:
+    pages = [r for r in portal.create_portal_app(httpx.AsyncClient(), b"").routes if "GET" in r.methods]
+    pages = [page for page in pages if not page.path.endswith(NON_PAGE_ROUTE_SUFFIXES)]
+    visited = [re.sub(r"{\w+}", str(uuid4()), place.address.partition("?")[0]) for place in SAMPLE_PAGES]
     seen = {next(page.path for page in pages if page.path_regex.fullmatch(address)) for address in visited}
     assert seen == {page.path for page in pages}
 
 
 @pytest.fixture
-def place(every_place: dict[str, Place], kind: str) -> Place:
-    return every_place[kind]
+def sample_page(all_pages: dict[str, SamplePage], kind: str) -> SamplePage:
+    return all_pages[kind]
 
 
-@pytest.mark.parametrize("kind", [place.name for place in PLACES], scope="class")
-class TestAPage:
-    async def test_fits_its_width_in_every_language_and_has_no_barrier(
-        self, visitors: Visitors, place: Place, exhaustive: bool
+@pytest.mark.parametrize("kind", [place.name for place in SAMPLE_PAGES], scope="class")
+class TestEveryPage:
+    async def test_page_fits_the_screen_in_every_language_and_is_accessible(
+        self, visitors: Visitors, sample_page: SamplePage, exhaustive: bool
     ) -> None:
         """`make test` checks each page in one language, and its accessibility at one width. The choice varies by page."""
-        audited_language = LANGUAGES[len(place.name) % 3]
-        audited_width = list(HEIGHTS)[len(place.name) % len(HEIGHTS)]
+        audited_language = LANGUAGES[len(sample_page.name) % 3]
+        audited_width = list(VIEWPORT_HEIGHT_BY_WIDTH)[len(sample_page.name) % len(VIEWPORT_HEIGHT_BY_WIDTH)]
         for language in LANGUAGES if exhaustive else [audited_language]:
-            async with visitors.page(place.who, Look(language, 360)) as page:
-                await page.goto(place.address)
-                for width, height in HEIGHTS.items():
+            async with visitors.page(sample_page.visitor, DisplaySettings(language, 360)) as page:
+                await page.goto(sample_page.address)
+                for width, height in VIEWPORT_HEIGHT_BY_WIDTH.items():
                     await page.set_viewport_size({"width": width, "height": height})
-                    assert await page.evaluate(OVERFLOWING) == [], (language, width)
+                    assert await page.evaluate(FIND_OVERFLOW_JS) == [], (language, width)
                     if language == audited_language and (exhaustive or width == audited_width):
-                        assert await barriers(page) == [], (language, width)
+                        assert await find_accessibility_violations(page) == [], (language, width)
 
-    async def test_is_one_small_request(self, visitors: Visitors, place: Place) -> None:
-        asked: list[str] = []
-        async with visitors.page(place.who, Look()) as page:
-            page.on("request", lambda request: asked.append(request.resource_type))
-            answer = await page.goto(place.address)
-            assert answer
-            assert answer.ok or place.name in ("not-found", "no-such-case")
-            assert page.url.endswith(place.address)
-            assert len(await answer.body()) < 50_000
-            assert [kind for kind in asked if kind not in ("eventsource", "fetch")] == ["document"]
+    async def test_page_loads_with_one_small_request(self, visitors: Visitors, sample_page: SamplePage) -> None:
+        resource_types: list[str] = []
+        async with visitors.page(sample_page.visitor, DisplaySettings()) as page:
+            page.on("request", lambda request: resource_types.append(request.resource_type))
+            response = await page.goto(sample_page.address)
+            assert response
+            assert response.ok or sample_page.name in ("not-found", "no-such-case")
+            assert page.url.endswith(sample_page.address)
+            assert len(await response.body()) < 50_000
+            assert [kind for kind in resource_types if kind not in ("eventsource", "fetch")] == ["document"]
 
 
-async def barriers(page: Page) -> list[str]:
+async def find_accessibility_violations(page: Page) -> list[str]:
     """What axe-core finds against WCAG 2.2 AA."""
-    found = (await Axe().run(page, options=WCAG)).response["violations"]
-    return [f"{v['id']}: {node['target']} {node['html'][:120]}" for v in found for node in v["nodes"]]
+    violations = (await Axe().run(page, options=AXE_OPTIONS)).response["violations"]
+    return [f"{v['id']}: {node['target']} {node['html'][:120]}" for v in violations for node in v["nodes"]]

@@ -1,48 +1,52 @@
 """An open page changes when the case does, or the sitting."""
 
-from reglament.demo.driver import MEMBERS
-from reglament.demo.worked_cases import load
-from tests.browser.scene import REASONS, waiting_case
-from tests.browser.visitors import Look, Visitors
+from reglament.demo.driver import MEMBER_HANDLES
+from reglament.demo.worked_cases import load_worked_case
+from tests.browser.sample_pages import REFUSAL_REASONS, create_waiting_case
+from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.conftest import PROCEDURE
-from tests.journeys.town import Town
+from tests.journeys.installation import Installation
 
-LOOKED_AT = """there => {
+SET_VISIBILITY_JS = """there => {
   Object.defineProperty(document, "hidden", { value: !there, configurable: true });
   document.dispatchEvent(new Event("visibilitychange"));
 }"""
 
 
-async def test_an_applicant_reads_a_refusal_on_the_page_that_stood_open(town: Town, visitors: Visitors) -> None:
-    case = await waiting_case(town)
+async def test_refusal_appears_on_the_applicants_open_page(town: Installation, visitors: Visitors) -> None:
+    case = await create_waiting_case(town)
     visitors.numbers["refused"] = case.applicant.number
-    async with visitors.page("refused", Look("kk", 360)) as page:
+    async with visitors.page("refused", DisplaySettings("kk", 360)) as page:
         await page.goto(f"/cases/{case.application}")
-        refusal = {"ground": "incomplete-package", "reasons": REASONS}
-        await case.do("executor", f"/api/intake/v1/applications/{case.application}/refusal", refusal)
-        await page.locator(".now").get_by_text(REASONS).wait_for()
+        refusal = {"ground": "incomplete-package", "reasons": REFUSAL_REASONS}
+        await case.send_command("executor", f"/api/intake/v1/applications/{case.application}/refusal", refusal)
+        await page.locator(".now").get_by_text(REFUSAL_REASONS).wait_for()
 
 
-async def test_a_page_in_the_background_holds_no_connection_and_catches_up_when_one_comes_back(town, visitors):
-    case = await waiting_case(town)
-    async with visitors.page("executor", Look("kk", 360)) as page:
+async def test_hidden_page_disconnects_and_catches_up_when_shown_again(town, visitors):
+    case = await create_waiting_case(town)
+    async with visitors.page("executor", DisplaySettings("kk", 360)) as page:
         async with page.expect_request("**/live"):
             await page.goto(f"/cases/{case.application}")
         async with page.expect_event("requestfailed", lambda request: request.url.endswith("/live")):
-            await page.evaluate(LOOKED_AT, False)
-        refusal = {"ground": "incomplete-package", "reasons": REASONS}
-        await case.do("executor", f"/api/intake/v1/applications/{case.application}/refusal", refusal)
-        await page.evaluate(LOOKED_AT, True)
+            await page.evaluate(SET_VISIBILITY_JS, False)
+        refusal = {"ground": "incomplete-package", "reasons": REFUSAL_REASONS}
+        await case.send_command("executor", f"/api/intake/v1/applications/{case.application}/refusal", refusal)
+        await page.evaluate(SET_VISIBILITY_JS, True)
         await page.locator(".way .done").nth(1).wait_for()
 
 
-async def test_a_member_gets_the_ballot_on_the_page_that_stood_open_while_the_item_was_discussed(town, visitors):
-    case, (_, worked) = await waiting_case(town, acts=3), load(PROCEDURE, "granted")
-    await town.stage.move_clock(case.instant(worked.acts[3].at))
+async def test_ballot_appears_on_a_members_open_page_after_the_discussion(town, visitors):
+    case, (_, worked) = await create_waiting_case(town, acts=3), load_worked_case(PROCEDURE, "granted")
+    await town.stage.move_clock(case.parse_local_time(worked.acts[3].at))
     sitting = f"/api/commission/v1/sittings/{case.sitting}"
-    await case.do("secretary", f"{sitting}/roll-call", {"present": [town.stage.accounts[m] for m in MEMBERS]})
-    async with visitors.page("member-1", Look("kk", 360)) as page:
+    await case.send_command(
+        "secretary", f"{sitting}/roll-call", {"present": [town.stage.accounts[m] for m in MEMBER_HANDLES]}
+    )
+    async with visitors.page("member-1", DisplaySettings("kk", 360)) as page:
         await page.goto(f"/sittings/{case.sitting}")
         assert await page.locator(".ballot").count() == 0
-        await case.do("secretary", f"{sitting}/items/{case.application}/note", {"note": "Сұрақтарға жауап берілді."})
+        await case.send_command(
+            "secretary", f"{sitting}/items/{case.application}/note", {"note": "Сұрақтарға жауап берілді."}
+        )
         await page.locator(".ballot").wait_for()

@@ -12,20 +12,20 @@ import pytest_asyncio
 import websockets
 from playwright.async_api import Browser, BrowserContext, Page
 
-from reglament.demo.authority import DemonstrationAuthority
-from reglament.demo.ncalayer import HELLO, answer
-from reglament.demo.people import PEOPLE
-from services.portal.visit import NCALAYER
-from tests.browser.chromium import chromium
-from tests.journeys.town import Town
-from tests.support.certificates import certified
-from tests.support.tunnel import by_tls
+from reglament.demo.certificate_authority import DemonstrationAuthority
+from reglament.demo.ncalayer import GREETING, handle_message
+from reglament.demo.people import DEMO_USERS
+from services.portal.visit import NCALAYER_URL
+from tests.browser.chromium import launch_chromium
+from tests.journeys.installation import Installation
+from tests.support.certificates import create_self_signed_certificate
+from tests.support.tunnel import open_tls_tunnel
 
-ALLOWED = ["local-network-access"]
-Answer = Callable[[Any], Any]
+LOCAL_NETWORK_PERMISSIONS = ["local-network-access"]
+MessageHandler = Callable[[Any], Any]
 
 
-class FarAway(NamedTuple):
+class PublicSite(NamedTuple):
     """A browser, and the pages as if they came from the internet."""
 
     browser: Browser
@@ -34,24 +34,24 @@ class FarAway(NamedTuple):
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def far_away(town: Town, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[FarAway]:
-    _, tls = certified(tmp_path_factory.mktemp("tls"))
+async def public_site(town: Installation, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[PublicSite]:
+    _, tls = create_self_signed_certificate(tmp_path_factory.mktemp("tls"))
     async with (
-        by_tls(int(town.url.rsplit(":", 1)[1]), tls) as port,
-        chromium(f"--ip-address-space-overrides=127.0.0.1:{port}=public") as browser,
+        open_tls_tunnel(int(town.url.rsplit(":", 1)[1]), tls) as port,
+        launch_chromium(f"--ip-address-space-overrides=127.0.0.1:{port}=public") as browser,
     ):
-        yield FarAway(browser, f"https://127.0.0.1:{port}", tls)
+        yield PublicSite(browser, f"https://127.0.0.1:{port}", tls)
 
 
 @asynccontextmanager
-async def at_log_in(far_away: FarAway, *allowed: str) -> AsyncIterator[tuple[BrowserContext, Page]]:
+async def open_login_page(public_site: PublicSite, *permissions: str) -> AsyncIterator[tuple[BrowserContext, Page]]:
     """`allowed`: to this site by the visitor."""
-    context = await far_away.browser.new_context(base_url=far_away.address, ignore_https_errors=True, locale="ru")
-    await context.grant_permissions([*allowed])
+    context = await public_site.browser.new_context(base_url=public_site.address, ignore_https_errors=True, locale="ru")
+    await context.grant_permissions([*permissions])
     page = await context.new_page()
     await page.goto("/login")
-    await page.locator("[data-eds]").evaluate("(button, at) => { button.dataset.eds = at }", NCALAYER)
-    await page.fill("[name=number]", PEOPLE["executor"].number)
+    await page.locator("[data-eds]").evaluate("(button, at) => { button.dataset.eds = at }", NCALAYER_URL)
+    await page.fill("[name=number]", DEMO_USERS["executor"].number)
     try:
         yield context, page
     finally:
@@ -59,43 +59,46 @@ async def at_log_in(far_away: FarAway, *allowed: str) -> AsyncIterator[tuple[Bro
 
 
 @asynccontextmanager
-async def listening(far_away: FarAway, answered: Answer) -> AsyncIterator[None]:
+async def fake_ncalayer(public_site: PublicSite, handler: MessageHandler) -> AsyncIterator[None]:
     """Somebody where NCALayer would be."""
 
-    async def talk(socket: Any) -> None:
-        await socket.send(json.dumps(HELLO))
+    async def serve_socket(socket: Any) -> None:
+        await socket.send(json.dumps(GREETING))
         async for message in socket:
-            await socket.send(json.dumps(await answered(json.loads(message))))
+            await socket.send(json.dumps(await handler(json.loads(message))))
 
-    async with websockets.serve(talk, "127.0.0.1", 13579, ssl=far_away.tls):
+    async with websockets.serve(serve_socket, "127.0.0.1", 13579, ssl=public_site.tls):
         yield
 
 
-async def test_one_logs_in_with_a_key_of_the_own_machine(town: Town, far_away: FarAway) -> None:
+async def test_user_logs_in_through_ncalayer_on_their_own_machine(town: Installation, public_site: PublicSite) -> None:
     clock = town.system.nodes["intake"].clock
     authority = DemonstrationAuthority(town.home.secret, clock)
 
-    async def signs(message: Any) -> Any:
-        return answer(message, authority, await clock.now())
+    async def sign_message(message: Any) -> Any:
+        return handle_message(message, authority, await clock.now())
 
-    async with listening(far_away, signs), at_log_in(far_away, *ALLOWED) as (_, page):
+    async with (
+        fake_ncalayer(public_site, sign_message),
+        open_login_page(public_site, *LOCAL_NETWORK_PERMISSIONS) as (_, page),
+    ):
         await page.click("[data-eds]")
-        await page.get_by_text(PEOPLE["executor"].name).wait_for()
+        await page.get_by_text(DEMO_USERS["executor"].name).wait_for()
 
 
-class TestThePageSaysWhatToDo:
-    async def test_where_nobody_listens(self, far_away: FarAway) -> None:
-        async with at_log_in(far_away, *ALLOWED) as (_, page):
+class TestNcalayerErrorMessages:
+    async def test_page_explains_that_ncalayer_is_not_running(self, public_site: PublicSite) -> None:
+        async with open_login_page(public_site, *LOCAL_NETWORK_PERMISSIONS) as (_, page):
             await page.click("[data-eds]")
             await page.get_by_text("NCALayer не отвечает. Запустите программу").wait_for()
 
-    async def test_where_the_visitor_forbade_it(self, far_away: FarAway) -> None:
+    async def test_page_explains_that_the_browser_blocks_ncalayer(self, public_site: PublicSite) -> None:
         """Somebody listens, so it is the browser that stands between them."""
 
-        async def cancels(_: Any) -> Any:
+        async def cancel_signing(_: Any) -> Any:
             return {"status": True, "body": {}}
 
-        async with listening(far_away, cancels), at_log_in(far_away) as (context, page):
+        async with fake_ncalayer(public_site, cancel_signing), open_login_page(public_site) as (context, page):
             session = await context.new_cdp_session(page)
             denied = {"permission": {"name": "loopback-network"}, "setting": "denied"}
             await session.send("Browser.setPermission", denied)
@@ -103,16 +106,21 @@ class TestThePageSaysWhatToDo:
             await page.get_by_text("Браузер не пускает этот сайт к NCALayer").wait_for()
 
     @pytest.mark.parametrize(
-        ("said", "told"),
+        ("reply", "expected"),
         [
             ({"status": True, "body": {}}, "Вы не подписали, ничего не отправлено"),
             ({"status": False, "code": "INVOCATION_ERROR", "message": ""}, "NCALayer не смог подписать"),
         ],
     )
-    async def test_where_it_signs_nothing(self, far_away: FarAway, said: Any, told: str) -> None:
-        async def refuses(_: Any) -> Any:
-            return said
+    async def test_page_explains_that_signing_was_cancelled_or_failed(
+        self, public_site: PublicSite, reply: Any, expected: str
+    ) -> None:
+        async def send_reply(_: Any) -> Any:
+            return reply
 
-        async with listening(far_away, refuses), at_log_in(far_away, *ALLOWED) as (_, page):
+        async with (
+            fake_ncalayer(public_site, send_reply),
+            open_login_page(public_site, *LOCAL_NETWORK_PERMISSIONS) as (_, page),
+        ):
             await page.click("[data-eds]")
-            await page.get_by_text(told).wait_for()
+            await page.get_by_text(expected).wait_for()

@@ -8,42 +8,47 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import Browser
 
-from reglament.demo.played_case import differences, told
-from reglament.demo.worked_case import instant
-from reglament.demo.worked_cases import cases_of, load
-from shared.kernel.demonstration_clock import DemonstrationClock
-from shared.procedure.editions import load_all
+from reglament.demo.case_runner import build_case_report, compare_with_expected
+from reglament.demo.worked_case import parse_local_time
+from reglament.demo.worked_cases import find_case_files, load_worked_case
+from shared.kernel.runtime.demonstration_clock import DemonstrationClock
+from shared.procedure.editions import load_all_editions
 from shared.texts.languages import LANGUAGES
-from tests.browser.clicked import Clicked
-from tests.browser.hands import Hands, Keys
-from tests.browser.visitors import HEIGHTS, Look, Visitors
-from tests.browser.walker import Walker
-from tests.journeys.conftest import installed
-from tests.journeys.town import Town
+from tests.browser.case_player import BrowserCasePlayer
+from tests.browser.input_methods import KeyboardInput, PointerInput
+from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors
+from tests.browser.walker import PageWalker
+from tests.journeys.conftest import run_installation
+from tests.journeys.installation import Installation
 from tests.support.variations import exhaustive_case
 
 pytestmark = pytest.mark.own_installation
 
-EVERY = [
-    (code, name) for code in sorted(load_all()) for name in sorted(cases_of(code)) if not name.startswith("portal-")
+ALL_COUNTER_CASES = [
+    (code, name)
+    for code in sorted(load_all_editions())
+    for name in sorted(find_case_files(code))
+    if not name.startswith("portal-")
 ]
 """From the counter on; test_filing.py has the way from home."""
-WITH_AN_EXPERTISE = ("karaganda-2019/innovation-projects", "granted")
-WITHOUT_SCRIPT = ("karaganda-2019/new-business-ideas", "granted")
-BY_KEYBOARD = ("shymkent-2019/new-business-ideas", "granted")
+CASE_WITH_EXPERTISE = ("karaganda-2019/innovation-projects", "granted")
+CASE_WITHOUT_JAVASCRIPT = ("karaganda-2019/new-business-ideas", "granted")
+CASE_BY_KEYBOARD = ("shymkent-2019/new-business-ideas", "granted")
 ASSISTANCE = ("sozak-2015/hardship", "granted")
 REFUSED = ("karaganda-2019/new-business-ideas", "refused")
-EMBEDDED_SAMPLE = [WITHOUT_SCRIPT, BY_KEYBOARD, ASSISTANCE, REFUSED]
-KAFKA_SAMPLE = [WITH_AN_EXPERTISE]
+EMBEDDED_SAMPLE = [CASE_WITHOUT_JAVASCRIPT, CASE_BY_KEYBOARD, ASSISTANCE, REFUSED]
+KAFKA_SAMPLE = [CASE_WITH_EXPERTISE]
 """`make test` clicks through the two samples. `make test-all` clicks through every case in both modes."""
 
 
-def seen(sample: list[tuple[str, str]]) -> list[Any]:
+def with_display_settings(sample: list[tuple[str, str]]) -> list[Any]:
     """Return every case with a language and a screen width, taken in turn. Cases outside `sample` are exhaustive."""
-    widths = list(HEIGHTS)
-    ordered = [*sample, *(case for case in EVERY if case not in sample)]
-    looks = {case: Look(LANGUAGES[i % 3], widths[(i + i // 2) % 2]) for i, case in enumerate(ordered)}
-    return [(*case, looks[case]) if case in sample else exhaustive_case(*case, looks[case]) for case in EVERY]
+    widths = list(VIEWPORT_HEIGHT_BY_WIDTH)
+    ordered = [*sample, *(case for case in ALL_COUNTER_CASES if case not in sample)]
+    looks = {case: DisplaySettings(LANGUAGES[i % 3], widths[(i + i // 2) % 2]) for i, case in enumerate(ordered)}
+    return [
+        (*case, looks[case]) if case in sample else exhaustive_case(*case, looks[case]) for case in ALL_COUNTER_CASES
+    ]
 
 
 @pytest.fixture(scope="module")
@@ -66,47 +71,49 @@ def slow_time() -> Iterator[None]:
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def town(
     mode: str, bootstrap: str | None, slow_time: None, tmp_path_factory: pytest.TempPathFactory
-) -> AsyncIterator[Town]:
+) -> AsyncIterator[Installation]:
     """One whose clock the cases alone move."""
-    async with installed(mode, bootstrap, tmp_path_factory.mktemp("clicked")) as town:
+    async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("clicked")) as town:
         yield town
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def visitors(town: Town, browser: Browser) -> AsyncIterator[Visitors]:
+async def visitors(town: Installation, browser: Browser) -> AsyncIterator[Visitors]:
     """They log in once, with the roles that they have for every procedure."""
-    for code in load_all():
-        await town.stage_of(code, instant("2015-01-05 09:00", "Asia/Almaty"))  # before the first of their cases
+    for code in load_all_editions():
+        await town.get_stage(
+            code, parse_local_time("2015-01-05 09:00", "Asia/Almaty")
+        )  # before the first of their cases
     visitors = Visitors(browser, town.url)
     yield visitors
-    await visitors.leave()
+    await visitors.close()
 
 
-async def comes_out_as_worked(town: Town, visitors: Visitors, code: str, name: str, look: Look) -> None:
-    if (code, name) == WITHOUT_SCRIPT:
+async def play_and_compare(town: Installation, visitors: Visitors, code: str, name: str, look: DisplaySettings) -> None:
+    if (code, name) == CASE_WITHOUT_JAVASCRIPT:
         visitors = Visitors(visitors.browser, town.url, {"java_script_enabled": False})
-    hands = Keys() if (code, name) == BY_KEYBOARD else Hands()
-    published, worked = load(code, name)
+    hands = KeyboardInput() if (code, name) == CASE_BY_KEYBOARD else PointerInput()
+    published, worked = load_worked_case(code, name)
     first = worked.acts[0]
-    stage = await town.stage_of(code, instant(first.receipt or first.at, published.edition.act.zone))
-    state = await Clicked(town, stage, worked, Walker(visitors, look, hands)).play()
-    assert differences(told(state, published, seconds=0), published, worked) == []
+    stage = await town.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
+    state = await BrowserCasePlayer(town, stage, worked, PageWalker(visitors, look, hands)).play()
+    assert compare_with_expected(build_case_report(state, published, seconds=0), published, worked) == []
     assert state["status"]["code"] == worked.expect.outcome
 
 
 @pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
-class TestAWorkedCase:
-    @pytest.mark.parametrize(("code", "name", "look"), seen(EMBEDDED_SAMPLE), ids=str)
-    async def test_clicked_comes_out_as_worked_by_hand(
-        self, town: Town, visitors: Visitors, code: str, name: str, look: Look
+class TestWorkedCase:
+    @pytest.mark.parametrize(("code", "name", "look"), with_display_settings(EMBEDDED_SAMPLE), ids=str)
+    async def test_worked_case_played_in_a_browser_gives_the_expected_result(
+        self, town: Installation, visitors: Visitors, code: str, name: str, look: DisplaySettings
     ) -> None:
-        await comes_out_as_worked(town, visitors, code, name, look)
+        await play_and_compare(town, visitors, code, name, look)
 
 
 @pytest.mark.parametrize("mode", ["kafka"], indirect=True, scope="session")
-class TestAWorkedCaseOverKafka:
-    @pytest.mark.parametrize(("code", "name", "look"), seen(KAFKA_SAMPLE), ids=str)
-    async def test_clicked_comes_out_so_too(
-        self, town: Town, visitors: Visitors, code: str, name: str, look: Look
+class TestWorkedCaseOverKafka:
+    @pytest.mark.parametrize(("code", "name", "look"), with_display_settings(KAFKA_SAMPLE), ids=str)
+    async def test_worked_case_played_over_kafka_gives_the_expected_result(
+        self, town: Installation, visitors: Visitors, code: str, name: str, look: DisplaySettings
     ) -> None:
-        await comes_out_as_worked(town, visitors, code, name, look)
+        await play_and_compare(town, visitors, code, name, look)

@@ -8,16 +8,16 @@ from typing import Any
 
 from playwright.async_api import Browser, BrowserContext, Page
 
-from reglament.demo.people import OFFICIALS, PASSWORD
+from reglament.demo.people import DEMO_PASSWORD, OFFICIALS
 from shared.texts.languages import Language
 
-HEIGHTS = {360: 740, 1280: 900}
-CLOSES = 10
+VIEWPORT_HEIGHT_BY_WIDTH = {360: 740, 1280: 900}
+PAGE_CLOSE_TIMEOUT_SECONDS = 10
 """Seconds. Once in some hundred times Chromium never says that a page is closed; it then goes with its browser context."""
 
 
 @dataclass(frozen=True)
-class Look:
+class DisplaySettings:
     """How somebody sees the pages."""
 
     language: Language = "kk"
@@ -35,49 +35,49 @@ class Visitors:
     url: str
     options: dict[str, Any] = field(default_factory=dict)
     numbers: dict[str, str] = field(default_factory=lambda: {person.handle: person.number for person in OFFICIALS})
-    _known: dict[str, BrowserContext] = field(default_factory=dict)
+    _contexts: dict[str, BrowserContext] = field(default_factory=dict)
 
-    async def at(self, handle: str) -> BrowserContext:
+    async def get_context(self, handle: str) -> BrowserContext:
         """The browser of this person, logged in."""
         number = self.numbers.get(handle, "")
-        if number not in self._known:
-            self._known[number] = context = await self.browser.new_context(base_url=self.url, **self.options)
+        if number not in self._contexts:
+            self._contexts[number] = context = await self.browser.new_context(base_url=self.url, **self.options)
             context.set_default_timeout(20_000)
             if number:
                 page = await context.new_page()
                 await self.log_in(page, handle)
-                await closed(page)
-        return self._known[number]
+                await close_page(page)
+        return self._contexts[number]
 
     async def log_in(self, page: Page, handle: str) -> None:
         await page.goto("/login")
-        await self.enter(page, handle)
+        await self.submit_credentials(page, handle)
         await page.wait_for_url(lambda url: not url.endswith("/login"))
 
-    async def enter(self, page: Page, handle: str) -> None:
+    async def submit_credentials(self, page: Page, handle: str) -> None:
         """On a page that asks who is there."""
         await page.fill("[name=number]", self.numbers[handle])
-        await page.fill("[name=password]", PASSWORD)
+        await page.fill("[name=password]", DEMO_PASSWORD)
         await page.press("[name=password]", "Enter")
 
     @asynccontextmanager
-    async def page(self, handle: str, look: Look) -> AsyncIterator[Page]:
-        context = await self.at(handle)
+    async def page(self, handle: str, look: DisplaySettings) -> AsyncIterator[Page]:
+        context = await self.get_context(handle)
         await context.add_cookies([{"name": "lang", "value": look.language, "url": self.url}])
         page = await context.new_page()
-        await page.set_viewport_size({"width": look.width, "height": HEIGHTS[look.width]})
+        await page.set_viewport_size({"width": look.width, "height": VIEWPORT_HEIGHT_BY_WIDTH[look.width]})
         try:
             yield page
         finally:
-            await closed(page)
+            await close_page(page)
 
-    async def leave(self) -> None:
-        for context in self._known.values():
+    async def close(self) -> None:
+        for context in self._contexts.values():
             await context.close()
-        self._known.clear()
+        self._contexts.clear()
 
 
-async def closed(page: Page) -> None:
+async def close_page(page: Page) -> None:
     with suppress(TimeoutError):
-        async with asyncio.timeout(CLOSES):
+        async with asyncio.timeout(PAGE_CLOSE_TIMEOUT_SECONDS):
             await page.close()

@@ -11,125 +11,129 @@ from urllib.parse import urlsplit
 
 from playwright.async_api import FilePayload, Locator, Page
 
-from tests.browser.hands import Hands
-from tests.browser.visitors import Look, Visitors
+from tests.browser.input_methods import PointerInput
+from tests.browser.visitors import DisplaySettings, Visitors
 
-DOING = re.compile(r'class="(button|ballot)\b')
+ACTION_BUTTON_PATTERN = re.compile(r'class="(button|ballot)\b')
 """What waits for others too stands in one's work, with nothing to press yet."""
-QUESTIONS = """form => [...form.querySelectorAll('input, select, textarea')].filter(e => e.checkVisibility()).map(e => ({
+READ_FORM_FIELDS_JS = """form => [...form.querySelectorAll('input, select, textarea')].filter(e => e.checkVisibility()).map(e => ({
   name: e.name, value: e.value, ticked: e.checked, needed: e.required, label: e.closest('label')?.innerText ?? '',
   kind: e.type === 'text' ? e.inputMode || 'text' : e.type, options: [...e.options ?? []].map(o => o.value),
   paper: e.closest('.paper') && !e.closest('.paper').querySelector('.quiet') ? e.closest('.paper').innerText : null }))"""
 """What a form asks, as it is seen. A paper without a quiet "if you have it" is needed."""
-ANSWERS = {"number": "2", "text": "Наубайхана", "textarea": "Жоба шарттарға сәйкес келеді."}
+DEFAULT_ANSWERS = {"number": "2", "text": "Наубайхана", "textarea": "Жоба шарттарға сәйкес келеді."}
 """By what a field looks like; who applies adds the own number, phone and address."""
-ANSWERED = ".errors, [role=status]"
+RESULT_SELECTOR = ".errors, [role=status]"
 """What is wrong, or what was done."""
-Question = dict[str, Any]
+FormField = dict[str, Any]
 
 
-class Stuck(AssertionError):
+class WalkerStuck(AssertionError):
     """A page refused what it had offered, or offered nothing where somebody's work was."""
 
 
 @dataclass
-class Walker:
+class PageWalker:
     """`case`: the application that all of it is about. `minded`: what people have in mind, by the values or words of choices;
     where nothing of it is offered they take the first."""
 
     visitors: Visitors
-    look: Look
-    hands: Hands
+    look: DisplaySettings
+    input_method: PointerInput
     answers: dict[str, str] = field(default_factory=dict)
-    minded: tuple[str, ...] = ()
-    stated: bool = False
+    preferred_choices: tuple[str, ...] = ()
+    is_backdated: bool = False
     """Whether it was done on paper before, at the moment that they answer."""
     table: bytes = b""
     """The list of people that an organisation brought."""
     case: str = ""
-    done: list[str] = field(default_factory=list)
+    pressed_buttons: list[str] = field(default_factory=list)
     """What was pressed, in its order."""
 
-    async def work(self, who: str, kind: str) -> str | None:
+    async def find_task(self, handle: str, kind: str) -> str | None:
         """Where this person's own work leads for a step of this kind: to the application, or to a sitting about it."""
-        request = (await self.visitors.at(who)).request
+        request = (await self.visitors.get_context(handle)).request
         start = await (await request.get("/")).text()
         rows: list[str] = re.findall(rf'href="([^"]+)"[^>]*data-kind="{kind}"', start)
-        for place in rows:
-            page = await (await request.get(place)).text()
-            if self.case in place + page and DOING.search(page):
-                return place
+        for url in rows:
+            page = await (await request.get(url)).text()
+            if self.case in url + page and ACTION_BUTTON_PATTERN.search(page):
+                return url
         return None
 
-    async def take(self, who: str, place: str, button: int = 0) -> str:
+    async def do_task(self, handle: str, url: str, button: int = 0) -> str:
         """Does what is offered first there, or the alternative beside it; returns the page that it leads to."""
-        async with self.visitors.page(who, self.look) as page:
-            await page.goto(place)
+        async with self.visitors.page(handle, self.look) as page:
+            await page.goto(url)
             if not await (form := page.locator(".now form")).count():
                 offered = page.locator(".now a.button, main > .actions a.button")
                 if not (count := await offered.count()):
-                    raise Stuck(f"{who} finds nothing to press: {await page.locator('main').inner_text()}")
-                await self.hands.press(offered.nth(min(button, count - 1)))
+                    raise WalkerStuck(f"{handle} finds nothing to press: {await page.locator('main').inner_text()}")
+                await self.input_method.press(offered.nth(min(button, count - 1)))
                 form = page.locator("main form").last
-            await self.send(page, form)
+            await self.submit(page, form)
             return urlsplit(page.url).path
 
-    async def choose(self, who: str, command: str) -> None:
+    async def run_named_command(self, handle: str, command: str) -> None:
         """What isn't a step but may be done: it is found by its name."""
-        async with self.visitors.page(who, self.look) as page:
+        async with self.visitors.page(handle, self.look) as page:
             await page.goto(self.case)
-            await self.hands.press(page.locator(f'[data-command^="{command}"]').first)
-            await self.send(page, page.locator("main form").last)
+            await self.input_method.press(page.locator(f'[data-command^="{command}"]').first)
+            await self.submit(page, page.locator("main form").last)
 
-    async def send(self, page: Page, form: Locator) -> None:
+    async def submit(self, page: Page, form: Locator) -> None:
         await self.fill(form)
         button = form.locator("button").last
         name = await button.inner_text()
-        await self.hands.press(button)
-        await page.locator(ANSWERED).first.wait_for()
+        await self.input_method.press(button)
+        await page.locator(RESULT_SELECTOR).first.wait_for()
         if await page.locator(".errors").count():
-            raise Stuck(f"{name}: {await page.locator('main').inner_text()}")
-        self.done.append(name)
+            raise WalkerStuck(f"{name}: {await page.locator('main').inner_text()}")
+        self.pressed_buttons.append(name)
 
     async def fill(self, form: Locator) -> None:
         """What has to be answered and isn't; a moment as they know it."""
-        if self.stated:
-            await self.hands.press(form.locator("details:not([open]) > summary").first)
-        asked: list[Question] = await form.evaluate(QUESTIONS)
-        papers = {q["paper"] for q in asked if q["paper"]}
-        for name in dict.fromkeys(q["name"] for q in asked):
-            alike = [q for q in asked if q["name"] == name]
-            if alike[0]["kind"] in ("radio", "checkbox"):
-                await self._pick(form, alike)
-            elif alike[0]["paper"] in papers:
-                papers.remove(alike[0]["paper"])
-                await self._answer(form, alike[0])
-            elif alike[0]["kind"] == "datetime-local" or (alike[0]["needed"] and not alike[0]["value"]):
-                await self._answer(form, alike[0])
+        if self.is_backdated:
+            await self.input_method.press(form.locator("details:not([open]) > summary").first)
+        form_fields: list[FormField] = await form.evaluate(READ_FORM_FIELDS_JS)
+        required_documents = {q["paper"] for q in form_fields if q["paper"]}
+        for name in dict.fromkeys(q["name"] for q in form_fields):
+            same_name = [q for q in form_fields if q["name"] == name]
+            if same_name[0]["kind"] in ("radio", "checkbox"):
+                await self._tick_choices(form, same_name)
+            elif same_name[0]["paper"] in required_documents:
+                required_documents.remove(same_name[0]["paper"])
+                await self._fill_field(form, same_name[0])
+            elif same_name[0]["kind"] == "datetime-local" or (same_name[0]["needed"] and not same_name[0]["value"]):
+                await self._fill_field(form, same_name[0])
 
-    async def _pick(self, form: Locator, choices: list[Question]) -> None:
-        one = choices[0]["kind"] == "radio"
-        if one and any(c["ticked"] for c in choices):
+    async def _tick_choices(self, form: Locator, choices: list[FormField]) -> None:
+        is_radio = choices[0]["kind"] == "radio"
+        if is_radio and any(c["ticked"] for c in choices):
             return
-        meant = [c for c in choices if self._means(c["value"], c["label"])] or choices
-        for choice in meant[:1] if one else meant:
-            at = form.locator(f'[name="{choice["name"]}"][value="{choice["value"]}"]')
-            await self.hands.tick(at)
+        preferred = [c for c in choices if self._is_preferred(c["value"], c["label"])] or choices
+        for choice in preferred[:1] if is_radio else preferred:
+            locator = form.locator(f'[name="{choice["name"]}"][value="{choice["value"]}"]')
+            await self.input_method.tick(locator)
 
-    async def _answer(self, form: Locator, asked: Question) -> None:
-        at = form.locator(f'[name="{asked["name"]}"]')
-        if asked["kind"] == "file":
-            if asked["name"] == "table":
+    async def _fill_field(self, form: Locator, form_field: FormField) -> None:
+        locator = form.locator(f'[name="{form_field["name"]}"]')
+        if form_field["kind"] == "file":
+            if form_field["name"] == "table":
                 file = FilePayload(name="list.csv", mimeType="text/csv", buffer=self.table)
             else:
-                scan = f"%PDF-1.4\n% {self.case} {asked['name']}\n%%EOF\n".encode()
+                scan = f"%PDF-1.4\n% {self.case} {form_field['name']}\n%%EOF\n".encode()
                 file = FilePayload(name="scan.pdf", mimeType="application/pdf", buffer=scan)
-            await at.set_input_files(file)
-        elif asked["kind"] == "select-one":
-            values = [value for value in asked["options"] if value]
-            await self.hands.choose(at, next((v for v in values if self._means(v)), values[0]))
+            await locator.set_input_files(file)
+        elif form_field["kind"] == "select-one":
+            values = [value for value in form_field["options"] if value]
+            await self.input_method.choose(locator, next((v for v in values if self._is_preferred(v)), values[0]))
         else:
-            await self.hands.write(at, {**ANSWERS, **self.answers}[asked["kind"]])
+            await self.input_method.write(locator, {**DEFAULT_ANSWERS, **self.answers}[form_field["kind"]])
 
-    def _means(self, *words: str) -> bool:
-        return any(one == word or (len(one) > 9 and one in word) for one in self.minded for word in words)
+    def _is_preferred(self, *words: str) -> bool:
+        return any(
+            preference == word or (len(preference) > 9 and preference in word)
+            for preference in self.preferred_choices
+            for word in words
+        )

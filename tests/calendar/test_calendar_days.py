@@ -5,61 +5,61 @@ from importlib.metadata import version
 
 import pytest
 
-from shared.calendar.calendar import Calendar, UnknownZone, calendar
-from shared.calendar.days import YEARS, UnknownYear, read_year
-from shared.calendar.reason import texts
-from shared.calendar.rules import Correction, UnknownCalendar, rules
+from shared.calendar.calendar import Calendar, UnknownZone, get_calendar
+from shared.calendar.days import SUPPORTED_YEARS, UnknownYear, read_year
+from shared.calendar.reason import load_reason_texts
+from shared.calendar.rules import DayCorrection, UnknownCalendar, get_rules
 
-ALMATY = calendar("Asia/Almaty")
-
-
-def off_on_weekdays(year: int) -> list[str]:
-    return [f"{day:%m-%d}" for day in read_year(year, rules("kz-2015")).off if day.weekday() < 5]
+ALMATY = get_calendar("Asia/Almaty")
 
 
-class TestTheYear2019:
-    def test_has_these_days_off_from_monday_to_friday_and_no_others(self) -> None:
+def weekday_holidays(year: int) -> list[str]:
+    return [f"{day:%m-%d}" for day in read_year(year, get_rules("kz-2015")).days_off if day.weekday() < 5]
+
+
+class TestYear2019:
+    def test_weekday_holidays_of_2019_match_the_official_calendar(self) -> None:
         # Nauryz: Thu 21, Fri 22, and Sat 23 moved to Mon 25. Fri 10 May for Sat 4 May. Capital Day: Sat 6 July, to
         # Mon 8. First President: Sun 1 December, to Mon 2. Kurban Ait, Sun 11 August, isn't moved.
         first_half = ["01-01", "01-02", "01-07", "03-08", "03-21", "03-22", "03-25", "05-01", "05-07", "05-09", "05-10"]
         second_half = ["07-08", "08-30", "12-02", "12-16", "12-17"]
-        assert sorted(off_on_weekdays(2019)) == first_half + second_half
+        assert sorted(weekday_holidays(2019)) == first_half + second_half
 
-    def test_works_on_the_saturday_that_was_transferred(self) -> None:
+    def test_transferred_saturday_is_a_working_day(self) -> None:
         saturday = date(2019, 5, 4)
         assert ALMATY.is_working_day(saturday)
-        assert ALMATY.why_not(saturday) is None
-        worked = ALMATY.why_worked(saturday)
+        assert ALMATY.day_off_reason(saturday) is None
+        worked = ALMATY.extra_working_day_reason(saturday)
         assert worked is not None
         assert worked.code == "worked-instead"
 
-    def test_says_why_each_day_is_off(self) -> None:
-        def why(month: int, day: int) -> tuple[str, str | None]:
-            reason = ALMATY.why_not(date(2019, month, day))
+    def test_each_day_off_has_the_right_reason(self) -> None:
+        def reason_for(month: int, day: int) -> tuple[str, str | None]:
+            reason = ALMATY.day_off_reason(date(2019, month, day))
             assert reason is not None
             return reason.code, reason.params.get("holiday") or reason.params.get("worked")
 
-        assert why(3, 22) == ("holiday", "nauryz")
-        assert why(3, 23) == ("holiday", "nauryz")  # a Saturday, but the holiday says more
-        assert why(3, 24) == ("weekend", None)
-        assert why(3, 25) == ("holiday-moved", "nauryz")
-        assert why(5, 10) == ("day-off-transferred", "2019-05-04")
-        assert why(8, 11) == ("holiday", "kurban-ait")
+        assert reason_for(3, 22) == ("holiday", "nauryz")
+        assert reason_for(3, 23) == ("holiday", "nauryz")  # a Saturday, but the holiday says more
+        assert reason_for(3, 24) == ("weekend", None)
+        assert reason_for(3, 25) == ("holiday-moved", "nauryz")
+        assert reason_for(5, 10) == ("day-off-transferred", "2019-05-04")
+        assert reason_for(8, 11) == ("holiday", "kurban-ait")
 
 
-class TestTheLastYearsConfirmed:
+class TestLatestConfirmedYears:
     """From Monday to Friday, by the calendars on egov.kz."""
 
-    def test_2025(self) -> None:
+    def test_weekday_holidays_of_2025_match_the_official_calendar(self) -> None:
         # 8, 22 and 23 March, 6 July, 30 August and 25 October fell on weekends. Fri 3 January for Sun 5. Kurban Ait: 6 June.
         first_half = ["01-01", "01-02", "01-03", "01-07", "03-10", "03-21", "03-24", "03-25", "05-01", "05-07", "05-09"]
-        assert sorted(off_on_weekdays(2025)) == [*first_half, "06-06", "07-07", "09-01", "10-27", "12-16"]
+        assert sorted(weekday_holidays(2025)) == [*first_half, "06-06", "07-07", "09-01", "10-27", "12-16"]
 
-    def test_2026(self) -> None:
+    def test_weekday_holidays_of_2026_match_the_official_calendar(self) -> None:
         # 8, 21 and 22 March, 9 May and 25 October fell on weekends. Kurban Ait: 27 May. 31 August was announced as a day off
         # and wasn't one: 30 August was no longer Constitution Day.
         first_half = ["01-01", "01-02", "01-07", "03-09", "03-23", "03-24", "03-25", "05-01", "05-07", "05-11", "05-27"]
-        assert sorted(off_on_weekdays(2026)) == [*first_half, "07-06", "10-26", "12-16"]
+        assert sorted(weekday_holidays(2026)) == [*first_half, "07-06", "10-26", "12-16"]
 
 
 class TestDaysOffOfOtherYears:
@@ -77,7 +77,7 @@ class TestDaysOffOfOtherYears:
             date(2024, 3, 25),  # 23 March on a Saturday
         ],
     )
-    def test_are_non_working(self, day: date) -> None:
+    def test_moved_and_transferred_days_off_are_not_working_days(self, day: date) -> None:
         assert not ALMATY.is_working_day(day)
 
     @pytest.mark.parametrize(
@@ -94,39 +94,39 @@ class TestDaysOffOfOtherYears:
             date(2024, 5, 4),  # Saturday worked for Wednesday 8 May
         ],
     )
-    def test_and_days_that_only_look_like_them_are_working(self, day: date) -> None:
+    def test_days_that_only_look_like_days_off_are_working_days(self, day: date) -> None:
         assert ALMATY.is_working_day(day)
 
 
 class TestWorkingTime:
-    def test_is_half_past_nine_hours_less_the_break_in_the_zone_of_that_day(self) -> None:
+    def test_working_hours_use_the_utc_offset_of_that_day(self) -> None:
         # +06 on 29 February 2024, +05 from 1 March 2024
         before, after = ALMATY.working_time(date(2024, 2, 29)), ALMATY.working_time(date(2024, 3, 1))
         assert before[0] == (datetime(2024, 2, 29, 3, tzinfo=UTC), datetime(2024, 2, 29, 7, tzinfo=UTC))
         assert before[1] == (datetime(2024, 2, 29, 8, 30, tzinfo=UTC), datetime(2024, 2, 29, 12, 30, tzinfo=UTC))
         assert after[0] == (datetime(2024, 3, 1, 4, tzinfo=UTC), datetime(2024, 3, 1, 8, tzinfo=UTC))
 
-    def test_is_none_on_a_holiday(self) -> None:
+    def test_holiday_has_no_working_time(self) -> None:
         assert ALMATY.working_time(date(2019, 3, 22)) == ()
 
-    def test_is_marked_assumed_as_is_every_rule(self) -> None:
+    def test_working_hours_and_counting_rules_are_marked_assumed(self) -> None:
         assert ALMATY.rules.working_time.assumed
         assert all(rule.assumed for rule in ALMATY.rules.rules.values())
 
 
-class TestACorrection:
-    CORRECTED = ALMATY.rules.model_copy(
+class TestDayCorrection:
+    CORRECTED_RULES = ALMATY.rules.model_copy(
         update={
             "corrections": (
-                Correction(day=date(2019, 3, 22), working=True, source="no. 1"),
-                Correction(day=date(2019, 3, 26), working=False, source="no. 2"),
+                DayCorrection(day=date(2019, 3, 22), working=True, source="no. 1"),
+                DayCorrection(day=date(2019, 3, 26), working=False, source="no. 2"),
             )
         }
     )
 
-    def test_wins_over_the_library_and_names_its_act(self) -> None:
-        corrected = Calendar("test", ALMATY.zone, self.CORRECTED)
-        worked, off = corrected.why_worked(date(2019, 3, 22)), corrected.why_not(date(2019, 3, 26))
+    def test_correction_overrides_the_holidays_library_and_cites_its_source(self) -> None:
+        corrected = Calendar("test", ALMATY.zone, self.CORRECTED_RULES)
+        worked, off = corrected.extra_working_day_reason(date(2019, 3, 22)), corrected.day_off_reason(date(2019, 3, 26))
         assert corrected.is_working_day(date(2019, 3, 22))
         assert worked is not None
         assert worked.params["source"] == "no. 1"
@@ -134,36 +134,38 @@ class TestACorrection:
         assert (off.code, off.params["source"]) == ("corrected-day-off", "no. 2")
 
 
-class TestFindingACalendar:
-    def test_gives_one_and_the_same_for_a_zone(self) -> None:
-        assert calendar("Asia/Almaty") is ALMATY
+class TestGetCalendar:
+    def test_calendar_is_cached_per_zone(self) -> None:
+        assert get_calendar("Asia/Almaty") is ALMATY
 
-    def test_names_data_and_releases_in_its_version(self) -> None:
+    def test_calendar_version_names_data_revision_and_library_releases(self) -> None:
         assert ALMATY.version == f"kz-2015.1+holidays.0.108+tzdata.{version('tzdata')}"
 
-    def test_is_confirmed_from_2015_to_2026(self) -> None:
+    def test_calendar_is_confirmed_from_2015_to_2026(self) -> None:
         first, last = date(2015, 1, 1), date(2026, 12, 31)
-        assert ALMATY.confirmed == (first, last)
+        assert ALMATY.confirmed_period == (first, last)
         assert ALMATY.is_confirmed(first, last)
         assert not ALMATY.is_confirmed(date(2014, 12, 31), first)
         assert not ALMATY.is_confirmed(last, date(2027, 1, 1))
 
     @pytest.mark.parametrize("zone", ["Asia/Karaganda", "Asia", "", "../etc/passwd", "asia almaty"])
-    def test_refuses_a_zone_that_is_not_there(self, zone: str) -> None:
+    def test_unknown_time_zone_is_rejected(self, zone: str) -> None:
         with pytest.raises(UnknownZone, match="use a name of the tz database"):
-            calendar(zone)
+            get_calendar(zone)
 
-    def test_refuses_a_name_that_is_not_there_and_lists_those_that_are(self) -> None:
+    def test_unknown_calendar_error_lists_the_known_names(self) -> None:
         with pytest.raises(UnknownCalendar, match="known: kz-2015"):
-            calendar("Asia/Almaty", "kz-1015")
+            get_calendar("Asia/Almaty", "kz-1015")
 
-    def test_refuses_years_that_it_does_not_know(self) -> None:
+    def test_unsupported_year_is_rejected(self) -> None:
         with pytest.raises(UnknownYear, match="2000 to 2099, not 1999"):
             ALMATY.is_working_day(date(1999, 1, 4))
 
 
 class TestEveryYear:
-    def test_names_only_holidays_that_have_words_in_three_languages(self) -> None:
-        reasons = [reason for year in YEARS for reason in read_year(year, rules("kz-2015")).off.values()]
-        named = {reason.params["holiday"] for reason in reasons if "holiday" in reason.params}
-        assert named <= set(texts()["holidays"])
+    def test_every_holiday_of_every_year_has_translations(self) -> None:
+        reasons = [
+            reason for year in SUPPORTED_YEARS for reason in read_year(year, get_rules("kz-2015")).days_off.values()
+        ]
+        holiday_codes = {reason.params["holiday"] for reason in reasons if "holiday" in reason.params}
+        assert holiday_codes <= set(load_reason_texts()["holidays"])

@@ -9,9 +9,9 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from shared.calendar.clock import SystemClock
-from shared.kernel.demonstration_clock import DemonstrationClock
+from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 
-BEGINS = datetime(2019, 11, 25, 3, tzinfo=UTC)
+START_TIME = datetime(2019, 11, 25, 3, tzinfo=UTC)
 MARCH_2019 = datetime(2019, 3, 20, 4, tzinfo=UTC)
 DAY = timedelta(days=1)
 Pool: TypeAlias = "asyncpg.Pool[asyncpg.Record]"
@@ -31,56 +31,58 @@ async def pool(postgres: EmbeddedPostgres) -> AsyncIterator[Pool]:
 @pytest.fixture
 async def clock(pool: Pool) -> DemonstrationClock:
     clock = DemonstrationClock(pool)
-    await clock.ensure(BEGINS)
+    await clock.initialize(START_TIME)
     return clock
 
 
-class TestTheSystemClock:
-    async def test_tells_the_time_of_the_machine_in_utc(self) -> None:
+class TestSystemClock:
+    async def test_system_clock_returns_the_machine_time_in_utc(self) -> None:
         before, now, after = datetime.now(UTC), await SystemClock().now(), datetime.now(UTC)
         assert before <= now <= after
         assert now.tzinfo == UTC
 
 
-class TestTheDemonstrationClock:
-    async def test_runs_on_from_the_moment_that_it_begins_at(self, clock: DemonstrationClock) -> None:
+class TestDemonstrationClock:
+    async def test_demo_clock_runs_from_its_start_time(self, clock: DemonstrationClock) -> None:
         first, second = await clock.now(), await clock.now()
-        assert BEGINS <= first < second < BEGINS + DAY
+        assert START_TIME <= first < second < START_TIME + DAY
 
-    async def test_runs_on_from_the_moment_that_it_was_set_to(self, clock: DemonstrationClock) -> None:
+    async def test_demo_clock_keeps_running_after_it_is_set(self, clock: DemonstrationClock) -> None:
         await clock.set_to(MARCH_2019)
         first, second = await clock.now(), await clock.now()
         assert MARCH_2019 <= first < second < MARCH_2019 + DAY
 
-    async def test_moves_forwards_and_back(self, clock: DemonstrationClock) -> None:
+    async def test_demo_clock_can_be_set_forwards_and_back(self, clock: DemonstrationClock) -> None:
         await clock.set_to(MARCH_2019 + 20_000 * DAY)
         assert await clock.now() >= MARCH_2019 + 20_000 * DAY
         await clock.set_to(MARCH_2019)
         assert MARCH_2019 <= await clock.now() < MARCH_2019 + DAY
 
-    async def test_is_moved_for_every_reader_at_once(self, clock: DemonstrationClock, pool: Pool) -> None:
+    async def test_setting_the_demo_clock_affects_all_readers_at_once(
+        self, clock: DemonstrationClock, pool: Pool
+    ) -> None:
         reader = DemonstrationClock(pool)
         await reader.now()
         await clock.set_to(MARCH_2019)
         assert MARCH_2019 <= await reader.now() < MARCH_2019 + DAY
 
-    async def test_keeps_its_move_through_a_new_start(self, clock: DemonstrationClock, pool: Pool) -> None:
+    async def test_demo_clock_keeps_its_time_across_a_restart(self, clock: DemonstrationClock, pool: Pool) -> None:
         await clock.set_to(MARCH_2019)
         again = DemonstrationClock(pool)
-        await again.ensure(BEGINS)
+        await again.initialize(START_TIME)
         assert MARCH_2019 <= await again.now() < MARCH_2019 + DAY
 
-    async def test_stands_while_the_installation_is_off(self, clock: DemonstrationClock, pool: Pool) -> None:
+    async def test_demo_clock_pauses_while_the_installation_is_off(self, clock: DemonstrationClock, pool: Pool) -> None:
         await clock.now()
         await pool.execute("update clock set last_read = last_read - interval '14 days'")
         again = DemonstrationClock(pool)
-        await again.ensure(BEGINS)
-        assert BEGINS - 14 * DAY < await again.now() < BEGINS - 13 * DAY
+        await again.initialize(START_TIME)
+        assert START_TIME - 14 * DAY < await again.now() < START_TIME - 13 * DAY
 
-    async def test_is_made_once_by_starts_at_the_same_time(self, pool: Pool) -> None:
-        await asyncio.gather(*(DemonstrationClock(pool).ensure(BEGINS) for _ in range(4)))
+    async def test_concurrent_starts_create_one_demo_clock(self, pool: Pool) -> None:
+        await asyncio.gather(*(DemonstrationClock(pool).initialize(START_TIME) for _ in range(4)))
         assert await pool.fetchval("select count(*) from clock") == 1
 
-    async def test_refuses_a_moment_without_an_offset(self, clock: DemonstrationClock) -> None:
+    async def test_demo_clock_rejects_a_naive_datetime(self, clock: DemonstrationClock) -> None:
         with pytest.raises(ValueError, match="has no offset"):
             await clock.set_to(datetime(2019, 3, 20))  # noqa: DTZ001

@@ -6,38 +6,40 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from shared.calendar import because
-from shared.calendar.reason import Code, Locale, Reason, texts
+from shared.calendar import explanation
+from shared.calendar.reason import Locale, Reason, ReasonCode, load_reason_texts
 
 ALMATY = ZoneInfo("Asia/Almaty")
 LANGUAGES = {"kk", "ru", "en"}
 
 
-def told(reason: Reason, locale: Locale) -> str:
+def render_plain(reason: Reason, locale: Locale) -> str:
     """The sentence with plain spaces: Babel puts narrow ones that don't break before "г." and "ж."."""
     return reason.render(locale, ALMATY).replace("\u202f", " ")
 
 
-class TestEveryReason:
-    def test_has_a_sentence_for_each_code_and_for_no_other(self) -> None:
-        assert set(get_args(Code)) == set(texts()["sentences"])
+class TestReasonTexts:
+    def test_reason_codes_and_sentences_match_exactly(self) -> None:
+        assert set(get_args(ReasonCode)) == set(load_reason_texts()["sentences"])
 
     @pytest.mark.parametrize("part", ["sentences", "units", "holidays"])
-    def test_has_its_words_in_three_languages(self, part: str) -> None:
-        assert {name: set(words) for name, words in texts()[part].items()} == dict.fromkeys(texts()[part], LANGUAGES)
+    def test_reason_texts_exist_in_three_languages(self, part: str) -> None:
+        assert {name: set(words) for name, words in load_reason_texts()[part].items()} == dict.fromkeys(
+            load_reason_texts()[part], LANGUAGES
+        )
 
-    def test_asks_for_the_same_values_in_each_language(self) -> None:
-        for code, words in texts()["sentences"].items():
+    def test_reason_uses_the_same_placeholders_in_each_language(self) -> None:
+        for code, words in load_reason_texts()["sentences"].items():
             fields = {frozenset((f, s) for _, f, s, _ in Formatter().parse(text) if f) for text in words.values()}
             assert len(fields) == 1, code
 
-    def test_leaves_no_letter_next_to_a_value(self) -> None:
-        for words in texts()["sentences"].values():
+    def test_no_letter_is_attached_to_a_placeholder(self) -> None:
+        for words in load_reason_texts()["sentences"].values():
             for text in words.values():
                 assert not re.search(r"\}[\w'’-]|[\w'’-]\{", text), text
 
 
-class TestAReasonWithAnInstant:
+class TestReasonWithInstant:
     REASON = Reason(code="due", params={"at": "2019-03-14T12:30:00Z"})
 
     @pytest.mark.parametrize(
@@ -48,15 +50,15 @@ class TestAReasonWithAnInstant:
             ("en", "Due 14 March 2019, 18:30"),
         ],
     )
-    def test_is_told_in_civil_time_of_the_zone(self, locale: Locale, sentence: str) -> None:
-        assert told(self.REASON, locale) == sentence
+    def test_instant_is_rendered_in_local_time(self, locale: Locale, sentence: str) -> None:
+        assert render_plain(self.REASON, locale) == sentence
 
-    def test_shows_seconds_only_where_there_are_some(self) -> None:
+    def test_instant_shows_seconds_only_if_not_zero(self) -> None:
         reason = Reason(code="due", params={"at": "2019-03-14T12:30:05Z"})
-        assert told(reason, "en") == "Due 14 March 2019, 18:30:05"
+        assert render_plain(reason, "en") == "Due 14 March 2019, 18:30:05"
 
 
-class TestAReasonWithANumber:
+class TestReasonWithNumber:
     @pytest.mark.parametrize(
         ("count", "ru", "en"),
         [
@@ -65,26 +67,31 @@ class TestAReasonWithANumber:
             ("11", "11 рабочих дней", "11 working days"),
         ],
     )
-    def test_is_told_in_the_form_that_the_language_asks_for(self, count: str, ru: str, en: str) -> None:
+    def test_number_uses_the_plural_form_of_the_language(self, count: str, ru: str, en: str) -> None:
         reason = Reason(code="term-working-days", params={"count": count})
-        assert told(reason, "ru") == f"Срок: {ru}"
-        assert told(reason, "en") == f"Term: {en}"
-        assert told(reason, "kk") == f"Мерзімі: {count} жұмыс күні"
+        assert render_plain(reason, "ru") == f"Срок: {ru}"
+        assert render_plain(reason, "en") == f"Term: {en}"
+        assert render_plain(reason, "kk") == f"Мерзімі: {count} жұмыс күні"
 
 
-class TestAReasonWithAHoliday:
-    def test_is_told_by_its_name_in_each_language(self) -> None:
+class TestReasonWithHoliday:
+    def test_holiday_is_named_in_each_language(self) -> None:
         reason = Reason(code="holiday", params={"days": "2019-03-21/2019-03-23", "holiday": "nauryz"})
-        assert told(reason, "kk").endswith("2019 ж. 21 наурыз – 2019 ж. 23 наурыз, Наурыз мейрамы")
-        assert told(reason, "ru") == "Праздник не считается: 21 марта 2019 г. – 23 марта 2019 г., Наурыз мейрамы"
-        assert told(reason, "en") == "Holiday, not counted: 21 March 2019 – 23 March 2019, Nauryz"
+        assert render_plain(reason, "kk").endswith("2019 ж. 21 наурыз – 2019 ж. 23 наурыз, Наурыз мейрамы")
+        assert (
+            render_plain(reason, "ru") == "Праздник не считается: 21 марта 2019 г. – 23 марта 2019 г., Наурыз мейрамы"
+        )
+        assert render_plain(reason, "en") == "Holiday, not counted: 21 March 2019 – 23 March 2019, Nauryz"
 
 
-class TestAReasonThatIsKept:
-    def test_reads_as_it_was_written(self) -> None:
+class TestStoredReason:
+    def test_reason_round_trips_through_json(self) -> None:
         reason = Reason(code="first-day-not-counted", params={"days": "2019-03-20"})
         assert Reason.model_validate_json(reason.model_dump_json()) == reason
 
-    def test_keeps_instants_as_text_that_python_reads(self) -> None:
-        assert datetime.fromisoformat(because.utc(datetime(2019, 3, 14, 18, 30, tzinfo=ALMATY))).utcoffset() is not None
-        assert because.utc(datetime(2019, 3, 14, 18, 30, tzinfo=ALMATY)) == "2019-03-14T12:30:00Z"
+    def test_instants_are_stored_as_iso_text_in_utc(self) -> None:
+        assert (
+            datetime.fromisoformat(explanation.format_utc(datetime(2019, 3, 14, 18, 30, tzinfo=ALMATY))).utcoffset()
+            is not None
+        )
+        assert explanation.format_utc(datetime(2019, 3, 14, 18, 30, tzinfo=ALMATY)) == "2019-03-14T12:30:00Z"

@@ -2,135 +2,147 @@
 
 import pytest
 
-from shared.case.progress import progress
-from tests.procedure.invented import SHORT, START, Short, Told, action, codes, procedure
+from shared.case.progress import calculate_progress
+from tests.procedure.builders import (
+    SHORT_PROCEDURE,
+    START_TIME,
+    EventBuilder,
+    ShortCase,
+    build_action,
+    build_procedure,
+    done_and_open_codes,
+)
 
 
-class TestWhenAServiceHasHandedTheCaseOver:
-    def test_what_it_does_afterwards_is_later(self) -> None:
-        case = Short()
-        again = case.step("intake", "check", "refused", [case.registered])
-        stands = case.stands()
-        assert stands.later == {again}
-        assert stands.custodian == "commission"
-        assert codes(stands) == (["register", "check", "sit"], ["draw-protocol"])
+class TestAfterHandover:
+    def test_step_completed_after_handover_is_late(self) -> None:
+        case = ShortCase()
+        again = case.complete_step("intake", "check", "refused", [case.registered])
+        state = case.compute_progress()
+        assert state.late_events == {again}
+        assert state.custodian == "commission"
+        assert done_and_open_codes(state) == (["register", "check", "sit"], ["draw-protocol"])
 
-    def test_an_end_that_it_chooses_is_later_too(self) -> None:
-        case = Short()
-        withdrawn = case.ends("intake", "withdrawn")
-        assert case.stands().later == {withdrawn}
-        assert case.stands().ended is None
+    def test_ending_the_case_after_handover_is_late(self) -> None:
+        case = ShortCase()
+        withdrawn = case.end_case("intake", "withdrawn")
+        assert case.compute_progress().late_events == {withdrawn}
+        assert case.compute_progress().ended is None
 
-    def test_the_order_in_its_own_log_counts_not_the_clock(self) -> None:
-        case = Told()
-        registered = case.step("intake", "register")
-        withdrawn = case.ends("intake", "withdrawn")
-        case.step("intake", "check", "admitted", [registered], at=START)
-        stands = progress(SHORT, case.facts)
-        assert stands.ended
-        assert stands.ended.by == withdrawn
+    def test_event_store_order_decides_lateness_not_legal_time(self) -> None:
+        case = EventBuilder()
+        registered = case.complete_step("intake", "register")
+        withdrawn = case.end_case("intake", "withdrawn")
+        case.complete_step("intake", "check", "admitted", [registered], at=START_TIME)
+        state = calculate_progress(SHORT_PROCEDURE, case.events)
+        assert state.ended
+        assert state.ended.ending_event == withdrawn
 
 
 # The institute is asked, the commission sits, the institute is asked again on what the commission found.
-THERE_AND_BACK = procedure(
+RETURNING_CUSTODY_PROCEDURE = build_procedure(
     [
-        action("register", {"kind": "register", "role": "chancellery"}),
-        action("first", {"kind": "examine", "role": "institute-expert", "after": ["register"]}),
-        action("sitting", {"kind": "sit", "role": "secretary", "after": ["examine"]}),
-        action(
+        build_action("register", {"kind": "register", "role": "chancellery"}),
+        build_action("first", {"kind": "examine", "role": "institute-expert", "after": ["register"]}),
+        build_action("sitting", {"kind": "sit", "role": "secretary", "after": ["examine"]}),
+        build_action(
             "second", {"code": "examine-again", "kind": "examine", "role": "institute-expert", "after": ["sit"]}
         ),
-        action("notice", {"kind": "notify", "role": "chancellery", "after": ["examine-again"]}),
+        build_action("notice", {"kind": "notify", "role": "chancellery", "after": ["examine-again"]}),
     ]
 )  # fmt: skip
 
 
-class TestWhenTheCaseComesBackToAService:
-    def test_what_it_does_on_the_hand_over_counts(self) -> None:
-        case = Told()
-        registered = case.step("intake", "register")
-        examined = case.step("expertise", "examine", rests_on=[registered])
-        sat = case.step("commission", "sit", rests_on=[examined])
-        assert progress(THERE_AND_BACK, case.facts).custodian == "expertise"
-        case.step("expertise", "examine-again", rests_on=[sat])
-        stands = progress(THERE_AND_BACK, case.facts)
-        assert not stands.later
-        assert codes(stands)[1] == ["notify"]
+class TestCustodyReturns:
+    def test_step_depending_on_the_returning_handover_counts(self) -> None:
+        case = EventBuilder()
+        registered = case.complete_step("intake", "register")
+        examined = case.complete_step("expertise", "examine", rests_on=[registered])
+        sat = case.complete_step("commission", "sit", rests_on=[examined])
+        assert calculate_progress(RETURNING_CUSTODY_PROCEDURE, case.events).custodian == "expertise"
+        case.complete_step("expertise", "examine-again", rests_on=[sat])
+        state = calculate_progress(RETURNING_CUSTODY_PROCEDURE, case.events)
+        assert not state.late_events
+        assert done_and_open_codes(state)[1] == ["notify"]
 
-    def test_an_undoing_hands_nothing_over(self) -> None:
-        case = Told()
-        registered = case.step("intake", "register")
-        case.step("expertise", "examine", "undone", undone=True)
-        case.step("expertise", "examine", rests_on=[registered])
-        stands = progress(THERE_AND_BACK, case.facts)
-        assert not stands.later
-        assert codes(stands)[1] == ["sit"]
+    def test_undoing_a_step_is_not_a_handover(self) -> None:
+        case = EventBuilder()
+        registered = case.complete_step("intake", "register")
+        case.complete_step("expertise", "examine", "undone", undone=True)
+        case.complete_step("expertise", "examine", rests_on=[registered])
+        state = calculate_progress(RETURNING_CUSTODY_PROCEDURE, case.events)
+        assert not state.late_events
+        assert done_and_open_codes(state)[1] == ["sit"]
 
-    def test_what_it_does_resting_on_the_time_before_is_later(self) -> None:
-        case = Told()
-        registered = case.step("intake", "register")
-        examined = case.step("expertise", "examine", rests_on=[registered])
-        case.step("commission", "sit", rests_on=[examined])
-        again = case.step("expertise", "examine", rests_on=[registered])
-        assert progress(THERE_AND_BACK, case.facts).later == {again}
+    def test_step_depending_on_earlier_custody_is_late(self) -> None:
+        case = EventBuilder()
+        registered = case.complete_step("intake", "register")
+        examined = case.complete_step("expertise", "examine", rests_on=[registered])
+        case.complete_step("commission", "sit", rests_on=[examined])
+        again = case.complete_step("expertise", "examine", rests_on=[registered])
+        assert calculate_progress(RETURNING_CUSTODY_PROCEDURE, case.events).late_events == {again}
 
-    def test_an_end_that_it_chooses_on_the_hand_over_counts(self) -> None:
-        case = Told()
-        registered = case.step("intake", "register")
-        examined = case.step("expertise", "examine", rests_on=[registered])
-        sat = case.step("commission", "sit", rests_on=[examined])
-        assert progress(THERE_AND_BACK, case.facts).given == sat
-        withdrawn = case.ends("expertise", "withdrawn", [sat])
-        stands = progress(THERE_AND_BACK, case.facts)
-        assert not stands.later
-        assert stands.ended
-        assert (stands.ended.outcome, stands.ended.by) == ("withdrawn", withdrawn)
+    def test_end_depending_on_the_returning_handover_counts(self) -> None:
+        case = EventBuilder()
+        registered = case.complete_step("intake", "register")
+        examined = case.complete_step("expertise", "examine", rests_on=[registered])
+        sat = case.complete_step("commission", "sit", rests_on=[examined])
+        assert calculate_progress(RETURNING_CUSTODY_PROCEDURE, case.events).handover == sat
+        withdrawn = case.end_case("expertise", "withdrawn", [sat])
+        state = calculate_progress(RETURNING_CUSTODY_PROCEDURE, case.events)
+        assert not state.late_events
+        assert state.ended
+        assert (state.ended.outcome, state.ended.ending_event) == ("withdrawn", withdrawn)
 
-    def test_an_end_resting_on_the_time_before_is_later(self) -> None:
-        case = Told()
-        registered = case.step("intake", "register")
-        examined = case.step("expertise", "examine", rests_on=[registered])
-        case.step("commission", "sit", rests_on=[examined])
-        withdrawn = case.ends("expertise", "withdrawn", [registered])
-        stands = progress(THERE_AND_BACK, case.facts)
-        assert stands.later == {withdrawn}
-        assert stands.ended is None
+    def test_end_depending_on_earlier_custody_is_late(self) -> None:
+        case = EventBuilder()
+        registered = case.complete_step("intake", "register")
+        examined = case.complete_step("expertise", "examine", rests_on=[registered])
+        case.complete_step("commission", "sit", rests_on=[examined])
+        withdrawn = case.end_case("expertise", "withdrawn", [registered])
+        state = calculate_progress(RETURNING_CUSTODY_PROCEDURE, case.events)
+        assert state.late_events == {withdrawn}
+        assert state.ended is None
 
-    def test_the_first_custodian_was_given_it_by_nobody(self) -> None:
-        assert progress(SHORT, [Told().step("intake", "register")]).given is None
+    def test_first_custodian_has_no_handover_event(self) -> None:
+        assert (
+            calculate_progress(SHORT_PROCEDURE, [EventBuilder().complete_step("intake", "register")]).handover is None
+        )
 
 
 # Two of the institute examine side by side; the commission sits when both have answered.
-TWO_OPINIONS = procedure(
+TWO_OPINIONS_PROCEDURE = build_procedure(
     [
-        action("register", {"kind": "register", "role": "chancellery"}),
-        action("first", {"code": "first", "kind": "examine", "role": "institute-expert", "after": ["register"]}),
-        action("second", {"code": "second", "kind": "examine", "role": "institute-expert", "after": ["register"]}),
-        action("sitting", {"kind": "sit", "role": "secretary", "after": ["first", "second"]}),
+        build_action("register", {"kind": "register", "role": "chancellery"}),
+        build_action("first", {"code": "first", "kind": "examine", "role": "institute-expert", "after": ["register"]}),
+        build_action(
+            "second", {"code": "second", "kind": "examine", "role": "institute-expert", "after": ["register"]}
+        ),
+        build_action("sitting", {"kind": "sit", "role": "secretary", "after": ["first", "second"]}),
     ],
     ends=["sit"],
 )
 
 
-class TestWhenTheNextStepWaitsForTwo:
+class TestHandoverWithTwoPrerequisites:
     @pytest.mark.parametrize("order", [("first", "second"), ("second", "first")])
-    def test_the_case_is_handed_over_with_the_last_of_them(self, order: tuple[str, str]) -> None:
-        case = Told()
-        registered = case.step("intake", "register")
-        case.step("expertise", order[0], rests_on=[registered])
-        assert progress(TWO_OPINIONS, case.facts).custodian == "expertise"
-        case.step("expertise", order[1], rests_on=[registered])
-        stands = progress(TWO_OPINIONS, case.facts)
-        assert (stands.custodian, stands.later) == ("commission", frozenset())
-        assert [o.step.code for o in stands.open] == ["sit"]
+    def test_case_is_handed_over_with_the_last_prerequisite(self, order: tuple[str, str]) -> None:
+        case = EventBuilder()
+        registered = case.complete_step("intake", "register")
+        case.complete_step("expertise", order[0], rests_on=[registered])
+        assert calculate_progress(TWO_OPINIONS_PROCEDURE, case.events).custodian == "expertise"
+        case.complete_step("expertise", order[1], rests_on=[registered])
+        state = calculate_progress(TWO_OPINIONS_PROCEDURE, case.events)
+        assert (state.custodian, state.late_events) == ("commission", frozenset())
+        assert [o.step.code for o in state.open_steps] == ["sit"]
 
 
 # Two parties sign after the notice; the case ends when the notice is given and the contract signed.
-TOLD_THEN_SIGNED = procedure(
+NOTICE_THEN_CONTRACT_PROCEDURE = build_procedure(
     [
-        action("sitting", {"kind": "sit", "role": "secretary"}),
-        action("notice", {"kind": "notify", "role": "chancellery", "after": ["sit"]}),
-        action(
+        build_action("sitting", {"kind": "sit", "role": "secretary"}),
+        build_action("notice", {"kind": "notify", "role": "chancellery", "after": ["sit"]}),
+        build_action(
             "contract",
             {"kind": "sign-contract", "role": "head", "after": ["notify.granted"], "parts": ["provider", "applicant"]},
         ),
@@ -139,38 +151,44 @@ TOLD_THEN_SIGNED = procedure(
 )
 
 
-class TestWhenTheNoticeOpensTheNextStep:
-    def test_notification_never_has_custody_and_may_tell_again(self) -> None:
-        case = Told()
-        sat = case.step("commission", "sit")
-        case.step("notification", "notify", "refused", [sat])
-        again = case.step("notification", "notify", "granted", [sat])
-        stands = progress(TOLD_THEN_SIGNED, case.facts)
-        assert not stands.later
-        assert again in stands.counting
-        assert stands.custodian == "commission"
+class TestNoticeOpensNextStep:
+    def test_notification_never_has_custody_and_may_notify_again(self) -> None:
+        case = EventBuilder()
+        sat = case.complete_step("commission", "sit")
+        case.complete_step("notification", "notify", "refused", [sat])
+        again = case.complete_step("notification", "notify", "granted", [sat])
+        state = calculate_progress(NOTICE_THEN_CONTRACT_PROCEDURE, case.events)
+        assert not state.late_events
+        assert again in state.effective_events
+        assert state.custodian == "commission"
 
-    def test_a_notice_told_again_takes_the_place_of_the_first(self) -> None:
-        case = Told()
-        sat = case.step("commission", "sit")
-        case.step("notification", "notify", "granted", [sat])
-        case.step("notification", "notify", "refused", [sat])
-        assert codes(progress(TOLD_THEN_SIGNED, case.facts)) == (["sit", "notify"], [])
+    def test_second_notice_replaces_the_first(self) -> None:
+        case = EventBuilder()
+        sat = case.complete_step("commission", "sit")
+        case.complete_step("notification", "notify", "granted", [sat])
+        case.complete_step("notification", "notify", "refused", [sat])
+        assert done_and_open_codes(calculate_progress(NOTICE_THEN_CONTRACT_PROCEDURE, case.events)) == (
+            ["sit", "notify"],
+            [],
+        )
 
-    def test_answers_given_before_it_is_open_complete_nothing(self) -> None:
-        case = Told()
-        sat = case.step("commission", "sit")
-        case.step("commission", "sign-contract", rests_on=[sat], part="provider")
-        case.step("commission", "sign-contract", rests_on=[sat], part="applicant")
-        assert codes(progress(TOLD_THEN_SIGNED, case.facts)) == (["sit"], ["notify"])
+    def test_parts_done_before_the_step_opens_do_not_complete_it(self) -> None:
+        case = EventBuilder()
+        sat = case.complete_step("commission", "sit")
+        case.complete_step("commission", "sign-contract", rests_on=[sat], part="provider")
+        case.complete_step("commission", "sign-contract", rests_on=[sat], part="applicant")
+        assert done_and_open_codes(calculate_progress(NOTICE_THEN_CONTRACT_PROCEDURE, case.events)) == (
+            ["sit"],
+            ["notify"],
+        )
 
-    def test_an_end_of_two_completions_needs_both(self) -> None:
-        case = Told()
-        sat = case.step("commission", "sit")
-        notice = case.step("notification", "notify", "granted", [sat])
-        case.step("commission", "sign-contract", rests_on=[notice], part="provider")
-        assert progress(TOLD_THEN_SIGNED, case.facts).ended is None
-        last = case.step("commission", "sign-contract", rests_on=[notice], part="applicant")
-        ended = progress(TOLD_THEN_SIGNED, case.facts).ended
+    def test_end_that_requires_two_steps_waits_for_both(self) -> None:
+        case = EventBuilder()
+        sat = case.complete_step("commission", "sit")
+        notice = case.complete_step("notification", "notify", "granted", [sat])
+        case.complete_step("commission", "sign-contract", rests_on=[notice], part="provider")
+        assert calculate_progress(NOTICE_THEN_CONTRACT_PROCEDURE, case.events).ended is None
+        last = case.complete_step("commission", "sign-contract", rests_on=[notice], part="applicant")
+        ended = calculate_progress(NOTICE_THEN_CONTRACT_PROCEDURE, case.events).ended
         assert ended
-        assert ended.by == last
+        assert ended.ending_event == last

@@ -5,31 +5,31 @@ from datetime import timedelta
 import pytest
 
 from shared.case.refusals import BeforeItsGround, NotBegunYet
-from tests.case.test_deadline import assigned
+from tests.case.test_deadline import build_assigned_case
 
 
-class TestWhenTheExecutorWasNamed:
-    def test_undoing_that_before_it_happened_is_refused(self) -> None:
-        case = assigned()
-        named = case.progress.completion("assign")
-        assert named
+class TestLegalTimeAfterAssignment:
+    def test_undo_dated_before_the_assignment_is_refused(self) -> None:
+        case = build_assigned_case()
+        assignment = case.progress.get_completion("assign")
+        assert assignment
         with pytest.raises(BeforeItsGround):
-            case.undoes("assign", named.at - timedelta(seconds=1))
-        assert case.undoes("assign", named.at).undone
+            case.build_step_undone("assign", assignment.at - timedelta(seconds=1))
+        assert case.build_step_undone("assign", assignment.at).undone
 
-    def test_checking_before_it_happened_is_refused(self) -> None:
-        case = assigned()
-        named = case.progress.completion("assign")
-        assert named
+    def test_check_dated_before_the_assignment_is_refused(self) -> None:
+        case = build_assigned_case()
+        assignment = case.progress.get_completion("assign")
+        assert assignment
         with pytest.raises(BeforeItsGround):
-            case.open_for("check", None, named.at - timedelta(seconds=1), named.at)
+            case.require_open_step("check", None, assignment.at - timedelta(seconds=1), assignment.at)
 
-    def test_before_its_time_nothing_that_could_be_stated_would_do(self) -> None:
-        case = assigned()
-        named = case.progress.completion("assign")
-        assert named
-        before = named.at - timedelta(seconds=1)
+    def test_step_whose_start_is_in_the_future_is_refused_as_not_begun(self) -> None:
+        case = build_assigned_case()
+        assignment = case.progress.get_completion("assign")
+        assert assignment
+        before = assignment.at - timedelta(seconds=1)
         with pytest.raises(NotBegunYet) as refused:
-            case.open_for("check", None, before, before)
-        assert refused.value.waits
-        assert refused.value.params["begins"] == case.local(named.at)
+            case.require_open_step("check", None, before, before)
+        assert refused.value.is_temporary
+        assert refused.value.params["begins"] == case.format_local_time(assignment.at)

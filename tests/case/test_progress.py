@@ -2,240 +2,248 @@
 
 from datetime import timedelta
 
-from shared.case.progress import progress
-from tests.procedure.invented import SHORT, START, Short, Told, action, codes, procedure
+from shared.case.progress import calculate_progress
+from tests.procedure.builders import (
+    SHORT_PROCEDURE,
+    START_TIME,
+    EventBuilder,
+    ShortCase,
+    build_action,
+    build_procedure,
+    done_and_open_codes,
+)
 
 
-class TestWhenNothingHasHappened:
+class TestCaseWithoutEvents:
     def test_the_first_step_is_open_and_intake_has_the_case(self) -> None:
-        stands = progress(SHORT, [])
-        assert codes(stands) == ([], ["register"])
-        assert stands.custodian == "intake"
-        assert stands.ended is None
+        state = calculate_progress(SHORT_PROCEDURE, [])
+        assert done_and_open_codes(state) == ([], ["register"])
+        assert state.custodian == "intake"
+        assert state.ended is None
 
 
-class TestWhenAStepIsComplete:
-    def test_the_next_rests_on_it(self) -> None:
-        case = Short()
-        opened = case.stands().opened("draw-protocol")
-        assert opened
-        assert opened.rests_on == (case.sat,)
+class TestCompletedStep:
+    def test_next_step_depends_on_the_completed_step(self) -> None:
+        case = ShortCase()
+        open_step = case.compute_progress().get_open_step("draw-protocol")
+        assert open_step
+        assert open_step.dependencies == (case.sat,)
 
-    def test_another_outcome_opens_nothing_that_waits_for_this_one(self) -> None:
-        case = Told()
-        registered = case.step("intake", "register")
-        case.step("intake", "check", "refused", [registered])
-        stands = progress(SHORT, case.facts)
-        assert codes(stands) == (["register", "check"], [])
-        assert stands.custodian == "intake"
+    def test_step_waiting_for_a_different_outcome_stays_closed(self) -> None:
+        case = EventBuilder()
+        registered = case.complete_step("intake", "register")
+        case.complete_step("intake", "check", "refused", [registered])
+        state = calculate_progress(SHORT_PROCEDURE, case.events)
+        assert done_and_open_codes(state) == (["register", "check"], [])
+        assert state.custodian == "intake"
 
 
-class TestWhenAStepIsDoneAgain:
-    def test_the_latest_counts_and_what_rested_on_the_earlier_reopens(self) -> None:
-        case = Short()
-        case.drawn("a")
-        again = case.step("commission", "sit", rests_on=[case.checked])
-        stands = case.stands()
-        assert codes(stands) == (["register", "check", "sit"], ["draw-protocol"])
-        assert stands.reopened == ("draw-protocol",)
-        assert case.sat not in stands.counting
-        assert again in stands.counting
+class TestRepeatedStep:
+    def test_repeating_a_step_reopens_its_dependent_steps(self) -> None:
+        case = ShortCase()
+        case.draw_protocol("a")
+        again = case.complete_step("commission", "sit", rests_on=[case.checked])
+        state = case.compute_progress()
+        assert done_and_open_codes(state) == (["register", "check", "sit"], ["draw-protocol"])
+        assert state.reopened == ("draw-protocol",)
+        assert case.sat not in state.effective_events
+        assert again in state.effective_events
 
-    def test_a_term_from_the_previous_action_keeps_its_first_completion(self) -> None:
-        case = Short()
+    def test_time_limit_from_previous_action_uses_its_first_completion(self) -> None:
+        case = ShortCase()
         first = case.sat
-        case.sat = case.step("commission", "sit", rests_on=[case.checked])
-        case.drawn()
-        opened = case.stands().opened("notify")
-        assert opened
-        assert opened.since == first.at == START + timedelta(minutes=2)
+        case.sat = case.complete_step("commission", "sit", rests_on=[case.checked])
+        case.draw_protocol()
+        open_step = case.compute_progress().get_open_step("notify")
+        assert open_step
+        assert open_step.since == first.at == START_TIME + timedelta(minutes=2)
 
-    def test_a_term_from_a_named_moment_takes_the_latest(self) -> None:
-        case = Short()
-        case.sat = case.step("commission", "sit", rests_on=[case.checked])
-        case.drawn("a")
-        opened = case.stands().opened("sign-protocol")
-        assert opened
-        assert opened.since == case.sat.at == START + timedelta(minutes=3)
-
-
-class TestWhenAStepIsUndone:
-    def test_it_and_all_that_rested_on_it_reopen(self) -> None:
-        case = Short()
-        case.drawn("a")
-        case.signed("a")
-        case.step("commission", "sit", undone=True, rests_on=[case.checked])
-        stands = case.stands()
-        assert codes(stands) == (["register", "check"], ["sit"])
-        assert stands.reopened == ("sit", "draw-protocol", "sign-protocol")
-
-    def test_an_undoing_of_what_was_never_done_reopens_nothing(self) -> None:
-        case = Told()
-        registered = case.step("intake", "register")
-        case.step("intake", "check", "admitted", [registered])
-        case.step("commission", "sit", undone=True)
-        stands = progress(SHORT, case.facts)
-        assert codes(stands) == (["register", "check"], ["sit"])
-        assert stands.reopened == ()
-
-    def test_what_rests_on_the_undoing_counts_for_nothing(self) -> None:
-        case = Short()
-        undoing = case.step("commission", "sit", undone=True, rests_on=[case.checked])
-        case.step("commission", "draw-protocol", "granted", [undoing], parts={"sign-protocol": ()})
-        assert codes(case.stands()) == (["register", "check"], ["sit"])
+    def test_time_limit_from_a_named_moment_uses_the_latest_completion(self) -> None:
+        case = ShortCase()
+        case.sat = case.complete_step("commission", "sit", rests_on=[case.checked])
+        case.draw_protocol("a")
+        open_step = case.compute_progress().get_open_step("sign-protocol")
+        assert open_step
+        assert open_step.since == case.sat.at == START_TIME + timedelta(minutes=3)
 
 
-class TestWhenSeveralMustAnswer:
-    def test_those_who_have_not_are_missing(self) -> None:
-        case = Short()
-        case.drawn("a", "b", "c")
-        case.signed("b")
-        opened = case.stands().opened("sign-protocol")
-        assert opened
-        assert opened.missing == ("a", "c")
+class TestUndoneStep:
+    def test_undo_reopens_the_step_and_all_dependent_steps(self) -> None:
+        case = ShortCase()
+        case.draw_protocol("a")
+        case.sign_protocol("a")
+        case.complete_step("commission", "sit", undone=True, rests_on=[case.checked])
+        state = case.compute_progress()
+        assert done_and_open_codes(state) == (["register", "check"], ["sit"])
+        assert state.reopened == ("sit", "draw-protocol", "sign-protocol")
 
-    def test_it_is_complete_with_the_last_at_the_latest_answer(self) -> None:
-        case = Short()
-        case.drawn("a", "b")
-        case.signed("b")
-        case.signed("a")
-        signed = case.stands().completion("sign-protocol")
+    def test_undoing_a_step_that_was_never_done_reopens_nothing(self) -> None:
+        case = EventBuilder()
+        registered = case.complete_step("intake", "register")
+        case.complete_step("intake", "check", "admitted", [registered])
+        case.complete_step("commission", "sit", undone=True)
+        state = calculate_progress(SHORT_PROCEDURE, case.events)
+        assert done_and_open_codes(state) == (["register", "check"], ["sit"])
+        assert state.reopened == ()
+
+    def test_event_depending_on_an_undo_is_not_effective(self) -> None:
+        case = ShortCase()
+        undoing = case.complete_step("commission", "sit", undone=True, rests_on=[case.checked])
+        case.complete_step("commission", "draw-protocol", "granted", [undoing], parts={"sign-protocol": ()})
+        assert done_and_open_codes(case.compute_progress()) == (["register", "check"], ["sit"])
+
+
+class TestStepWithParts:
+    def test_unanswered_parts_are_listed_as_missing(self) -> None:
+        case = ShortCase()
+        case.draw_protocol("a", "b", "c")
+        case.sign_protocol("b")
+        open_step = case.compute_progress().get_open_step("sign-protocol")
+        assert open_step
+        assert open_step.missing_parts == ("a", "c")
+
+    def test_step_completes_at_the_time_of_its_last_part(self) -> None:
+        case = ShortCase()
+        case.draw_protocol("a", "b")
+        case.sign_protocol("b")
+        case.sign_protocol("a")
+        signed = case.compute_progress().get_completion("sign-protocol")
         assert signed
         assert signed.outcome == "signed"
-        assert signed.at == case.facts[-1].at
+        assert signed.at == case.events[-1].at
 
-    def test_one_who_can_not_sign_answers_too(self) -> None:
-        case = Short()
-        case.drawn("a", "b")
-        case.signed("a")
-        case.signed("b", "not-signed")
-        assert codes(case.stands())[1] == ["notify"]
+    def test_recorded_refusal_to_sign_completes_a_part(self) -> None:
+        case = ShortCase()
+        case.draw_protocol("a", "b")
+        case.sign_protocol("a")
+        case.sign_protocol("b", "not-signed")
+        assert done_and_open_codes(case.compute_progress())[1] == ["notify"]
 
-    def test_one_who_was_not_asked_does_not_matter(self) -> None:
-        case = Short()
-        case.drawn("a", "b")
-        case.signed("a")
-        case.signed("stranger")
-        opened = case.stands().opened("sign-protocol")
-        assert opened
-        assert opened.missing == ("b",)
+    def test_signature_of_a_non_signer_is_ignored(self) -> None:
+        case = ShortCase()
+        case.draw_protocol("a", "b")
+        case.sign_protocol("a")
+        case.sign_protocol("stranger")
+        open_step = case.compute_progress().get_open_step("sign-protocol")
+        assert open_step
+        assert open_step.missing_parts == ("b",)
 
-    def test_nobody_asked_means_nothing_to_wait_for(self) -> None:
-        case = Short()
-        case.drawn()
-        assert codes(case.stands())[1] == ["notify"]
+    def test_step_with_an_empty_list_of_parts_is_complete(self) -> None:
+        case = ShortCase()
+        case.draw_protocol()
+        assert done_and_open_codes(case.compute_progress())[1] == ["notify"]
 
 
-class TestWhenFactsAreOnTheirWay:
-    def test_what_rests_on_them_waits_and_says_for_which(self) -> None:
-        case = Short()
-        stands = progress(SHORT, [case.registered, case.sat])
-        assert codes(stands) == (["register"], ["check"])
-        assert stands.waiting == {case.sat.id: (case.checked.id,)}
+class TestMissingDependencies:
+    def test_event_waits_for_its_missing_dependency_and_names_it(self) -> None:
+        case = ShortCase()
+        state = calculate_progress(SHORT_PROCEDURE, [case.registered, case.sat])
+        assert done_and_open_codes(state) == (["register"], ["check"])
+        assert state.missing_dependencies == {case.sat.id: (case.checked.id,)}
 
-    def test_what_never_counted_has_not_reopened(self) -> None:
-        case = Short()
-        assert progress(SHORT, [case.registered, case.sat]).reopened == ()
+    def test_step_that_was_never_effective_is_not_reopened(self) -> None:
+        case = ShortCase()
+        assert calculate_progress(SHORT_PROCEDURE, [case.registered, case.sat]).reopened == ()
 
-    def test_what_rests_on_what_waits_has_not_reopened_either(self) -> None:
-        case = Short()
-        case.drawn("a")
-        stands = progress(SHORT, [case.registered, case.sat, case.protocol])
-        assert codes(stands) == (["register"], ["check"])
-        assert stands.reopened == ()
+    def test_step_depending_on_a_waiting_event_is_not_reopened(self) -> None:
+        case = ShortCase()
+        case.draw_protocol("a")
+        state = calculate_progress(SHORT_PROCEDURE, [case.registered, case.sat, case.protocol])
+        assert done_and_open_codes(state) == (["register"], ["check"])
+        assert state.reopened == ()
 
-    def test_facts_that_rest_on_each_other_count_for_nothing(self) -> None:
-        case = Told()
-        case.step("intake", "register")
-        ahead = Told()
-        ahead.facts = [*case.facts]
-        second = ahead.step("intake", "check", "admitted", [*case.facts])
-        third = ahead.step("commission", "sit", rests_on=[second])
+    def test_events_with_circular_dependencies_are_not_effective(self) -> None:
+        case = EventBuilder()
+        case.complete_step("intake", "register")
+        ahead = EventBuilder()
+        ahead.events = [*case.events]
+        second = ahead.complete_step("intake", "check", "admitted", [*case.events])
+        third = ahead.complete_step("commission", "sit", rests_on=[second])
         body = second.body.step
         assert body
         circular = second.body.model_copy(update={"step": body.model_copy(update={"rests_on": (third.id,)})})
-        case.facts += [type(second)(second.id, second.source, second.version, second.name, circular), third]
-        assert codes(progress(SHORT, case.facts)) == (["register"], ["check"])
+        case.events += [type(second)(second.id, second.source, second.version, second.name, circular), third]
+        assert done_and_open_codes(calculate_progress(SHORT_PROCEDURE, case.events)) == (["register"], ["check"])
 
 
-CALLED = procedure(
+CALL_CLOSE_PROCEDURE = build_procedure(
     [
-        action("register", {"kind": "register", "role": "chancellery"}),
-        action(
+        build_action("register", {"kind": "register", "role": "chancellery"}),
+        build_action(
             "agenda",
             {"kind": "convene", "role": "executor", "after": ["register"]},
             term={"working_days": 3},
             **{"from": {"moment": "call-close"}},
         ),
-        action("notice", {"kind": "notify", "role": "executor", "after": ["convene"]}),
+        build_action("notice", {"kind": "notify", "role": "executor", "after": ["convene"]}),
     ]
 )
 
 
-class TestWhenATermRunsFromTheCloseOfTheCall:
-    def test_the_step_is_open_without_a_since_until_a_fact_states_it(self) -> None:
-        case = Told()
-        case.step("intake", "register")
-        opened = progress(CALLED, case.facts).opened("convene")
-        assert opened
-        assert opened.since is None
+class TestTimeLimitFromCallClose:
+    def test_time_limit_has_no_start_until_an_event_states_it(self) -> None:
+        case = EventBuilder()
+        case.complete_step("intake", "register")
+        open_step = calculate_progress(CALL_CLOSE_PROCEDURE, case.events).get_open_step("convene")
+        assert open_step
+        assert open_step.since is None
 
-    def test_the_close_may_lie_in_the_future_and_may_move(self) -> None:
-        case = Told()
-        case.step("intake", "register")
-        case.states("intake", "call-close", START + timedelta(days=10))
-        case.states("intake", "call-close", START + timedelta(days=17))
-        opened = progress(CALLED, case.facts).opened("convene")
-        assert opened
-        assert opened.since == START + timedelta(days=17)
-
-
-class TestWhenTheCaseHasEnded:
-    def test_nothing_is_open(self) -> None:
-        case = Short()
-        ended = case.ends("commission", "withdrawn")
-        stands = case.stands()
-        assert stands.open == ()
-        assert stands.ended
-        assert (stands.ended.outcome, stands.ended.by) == ("withdrawn", ended)
-
-    def test_by_its_data_the_last_fact_ended_it(self) -> None:
-        case = Short()
-        case.drawn()
-        told = case.step("notification", "notify", "granted", [case.protocol])
-        stands = case.stands()
-        assert stands.ended
-        assert (stands.ended.outcome, stands.ended.by) == ("told", told)
-
-    def test_the_same_facts_twice_end_it_once(self) -> None:
-        case = Short()
-        case.ends("commission", "withdrawn")
-        assert progress(SHORT, [*case.facts, *case.facts]) == case.stands()
+    def test_call_close_may_be_in_the_future_and_may_move(self) -> None:
+        case = EventBuilder()
+        case.complete_step("intake", "register")
+        case.state_moment("intake", "call-close", START_TIME + timedelta(days=10))
+        case.state_moment("intake", "call-close", START_TIME + timedelta(days=17))
+        open_step = calculate_progress(CALL_CLOSE_PROCEDURE, case.events).get_open_step("convene")
+        assert open_step
+        assert open_step.since == START_TIME + timedelta(days=17)
 
 
-class TestFactsThatCarryNoStep:
-    def test_unmake_nothing(self) -> None:
-        case = Short()
-        before = codes(case.stands())
-        case.states("intake", "receipt", START)
-        case.states("expertise", "receipt", START)
-        assert codes(case.stands()) == before
-        assert not case.stands().later
+class TestEndedCase:
+    def test_ended_case_has_no_open_steps(self) -> None:
+        case = ShortCase()
+        ended = case.end_case("commission", "withdrawn")
+        state = case.compute_progress()
+        assert state.open_steps == ()
+        assert state.ended
+        assert (state.ended.outcome, state.ended.ending_event) == ("withdrawn", ended)
 
-    def test_can_be_rested_on(self) -> None:
-        case = Short()
-        noted = case.states("intake", "receipt", START)
-        case.sat = case.step("commission", "sit", rests_on=[case.checked, noted])
-        assert case.sat in case.stands().counting
+    def test_last_step_of_the_procedure_ends_the_case(self) -> None:
+        case = ShortCase()
+        case.draw_protocol()
+        notice = case.complete_step("notification", "notify", "granted", [case.protocol])
+        state = case.compute_progress()
+        assert state.ended
+        assert (state.ended.outcome, state.ended.ending_event) == ("told", notice)
+
+    def test_duplicate_events_do_not_change_the_end(self) -> None:
+        case = ShortCase()
+        case.end_case("commission", "withdrawn")
+        assert calculate_progress(SHORT_PROCEDURE, [*case.events, *case.events]) == case.compute_progress()
 
 
-REPORT = {"kind": "report", "role": "executor", "after": ["register"]}
-REPORTED = procedure(
+class TestEventsWithoutStep:
+    def test_event_without_a_step_changes_no_step(self) -> None:
+        case = ShortCase()
+        before = done_and_open_codes(case.compute_progress())
+        case.state_moment("intake", "receipt", START_TIME)
+        case.state_moment("expertise", "receipt", START_TIME)
+        assert done_and_open_codes(case.compute_progress()) == before
+        assert not case.compute_progress().late_events
+
+    def test_event_without_a_step_can_be_a_dependency(self) -> None:
+        case = ShortCase()
+        noted = case.state_moment("intake", "receipt", START_TIME)
+        case.sat = case.complete_step("commission", "sit", rests_on=[case.checked, noted])
+        assert case.sat in case.compute_progress().effective_events
+
+
+REPORT_STEP = {"kind": "report", "role": "executor", "after": ["register"]}
+TWO_REPORTS_PROCEDURE = build_procedure(
     [
-        action("register", {"kind": "register", "role": "chancellery"}),
-        action("inspection", {"code": "inspection", **REPORT}),
-        action("income", {"code": "income", **REPORT}),
-        action(
+        build_action("register", {"kind": "register", "role": "chancellery"}),
+        build_action("inspection", {"code": "inspection", **REPORT_STEP}),
+        build_action("income", {"code": "income", **REPORT_STEP}),
+        build_action(
             "decision",
             {"kind": "determine", "role": "head", "after": ["inspection", "income"]},
             {"kind": "notify", "role": "chancellery", "after": ["determine"]},
@@ -246,28 +254,28 @@ REPORTED = procedure(
 )
 
 
-class TestWhenATermRunsFromTheLastThatTheActionWaitsFor:
-    def told(self) -> Told:
+class TestTimeLimitFromLastPrerequisite:
+    def build_history(self) -> EventBuilder:
         """The income at minute 1, the inspection at minute 2."""
-        case = Told()
-        self.registered = case.step("intake", "register")
-        self.income = case.step("expertise", "income", "negative", [self.registered])
-        self.inspection = case.step("expertise", "inspection", "positive", [self.registered])
+        case = EventBuilder()
+        self.registered = case.complete_step("intake", "register")
+        self.income = case.complete_step("expertise", "income", "negative", [self.registered])
+        self.inspection = case.complete_step("expertise", "inspection", "positive", [self.registered])
         return case
 
-    def test_it_begins_with_the_later_one(self) -> None:
-        opened = progress(REPORTED, self.told().facts).opened("determine")
-        assert opened
-        assert opened.since == START + timedelta(minutes=2)
+    def test_time_limit_starts_with_the_later_prerequisite(self) -> None:
+        open_step = calculate_progress(TWO_REPORTS_PROCEDURE, self.build_history().events).get_open_step("determine")
+        assert open_step
+        assert open_step.since == START_TIME + timedelta(minutes=2)
 
-    def test_every_step_of_the_action_counts_from_there(self) -> None:
-        case = self.told()
-        case.step("commission", "determine", "granted", [self.income, self.inspection])
-        opened = progress(REPORTED, case.facts).opened("notify")
-        assert opened
-        assert opened.since == START + timedelta(minutes=2)
+    def test_all_steps_of_the_action_share_that_start(self) -> None:
+        case = self.build_history()
+        case.complete_step("commission", "determine", "granted", [self.income, self.inspection])
+        open_step = calculate_progress(TWO_REPORTS_PROCEDURE, case.events).get_open_step("notify")
+        assert open_step
+        assert open_step.since == START_TIME + timedelta(minutes=2)
 
-    def test_the_case_is_handed_over_with_the_later_one(self) -> None:
-        case = self.told()
-        assert progress(REPORTED, case.facts[:2]).custodian == "expertise"
-        assert progress(REPORTED, case.facts).custodian == "commission"
+    def test_case_is_handed_over_with_the_later_prerequisite(self) -> None:
+        case = self.build_history()
+        assert calculate_progress(TWO_REPORTS_PROCEDURE, case.events[:2]).custodian == "expertise"
+        assert calculate_progress(TWO_REPORTS_PROCEDURE, case.events).custodian == "commission"

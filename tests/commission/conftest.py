@@ -8,29 +8,29 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from services.commission.main import app, build
-from tests.commission.office import KEY, RECEIVED, SECRET, Office
-from tests.support.stores import FixedClock, fresh_log, fresh_vault
+from tests.commission.office import RECEIVED_AT, SECRET, TOKEN_SIGNING_KEY, CommissionDriver
+from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
 
 
 @pytest.fixture(scope="session")
-async def house(postgres: EmbeddedPostgres) -> AsyncIterator[Office]:
-    log, vault = await fresh_log(postgres, "commission"), await fresh_vault(postgres)
-    node = build(log, vault, FixedClock())
+async def shared_office(postgres: EmbeddedPostgres) -> AsyncIterator[CommissionDriver]:
+    store, vault = await open_empty_store(postgres, "commission"), await open_empty_vault(postgres)
+    node = build(store, vault, FixedClock())
     await node.start()
-    transport = httpx.ASGITransport(app(node, KEY.public_key(), SECRET))
+    transport = httpx.ASGITransport(app(node, TOKEN_SIGNING_KEY.public_key(), SECRET))
     async with httpx.AsyncClient(transport=transport, base_url="http://commission") as client:
-        office = Office(log, vault, node, client)
+        office = CommissionDriver(store, vault, node, client)
         await office.prepare()
         yield office
     await node.stop()
-    await log.close()
+    await store.close()
     await vault.pool.close()
 
 
 @pytest.fixture
-async def office(house: Office) -> Office:
+async def office(shared_office: CommissionDriver) -> CommissionDriver:
     """A day after the receipt, with a body of its own."""
-    house.clock.at = RECEIVED + timedelta(days=1, hours=1)
-    house.grants.clear()
-    await house.form_body()
-    return house
+    shared_office.clock.at = RECEIVED_AT + timedelta(days=1, hours=1)
+    shared_office.grants.clear()
+    await shared_office.form_body()
+    return shared_office

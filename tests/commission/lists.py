@@ -11,115 +11,125 @@ from shared.contracts.common import StepDone
 from shared.contracts.people import ListedPerson, PeopleListed, PeopleProposed, PersonStruck, part_of
 from shared.contracts.personal import Personal
 from shared.identity.roles import Grant, Role
-from shared.procedure.editions import Published, load_all, publish
-from shared.procedure.gives import Gives
-from tests.commission.office import HEAD, Office
+from shared.procedure.benefits import Gives
+from shared.procedure.editions import PublishedEdition, load_all_editions, to_published_edition
+from tests.commission.office import HEAD, CommissionDriver
 
-CODE = "sozak-2015/memorial-days"
-RECEIVED, CHECKED = datetime(2016, 4, 11, 5, tzinfo=UTC), datetime(2016, 4, 15, 9, tzinfo=UTC)
-APPROVED, VICTORY_DAY = datetime(2016, 4, 20, 5, tzinfo=UTC), datetime(2016, 5, 8, 18, tzinfo=UTC)
+MEMORIAL_DAYS_PROCEDURE = "sozak-2015/memorial-days"
+RECEIVED_AT = datetime(2016, 4, 11, 5, tzinfo=UTC)
+CHECKED_AT = datetime(2016, 4, 15, 9, tzinfo=UTC)
+APPROVED_AT = datetime(2016, 4, 20, 5, tzinfo=UTC)
+VICTORY_DAY = datetime(2016, 5, 8, 18, tzinfo=UTC)
 
 
-def memorial_days(**changed: Any) -> Published:
+def build_memorial_days_edition(**changed: Any) -> PublishedEdition:
     """The edition in use, or one whose act gives otherwise."""
-    edition = load_all()[CODE].edition
+    edition = load_all_editions()[MEMORIAL_DAYS_PROCEDURE].edition
     gives = edition.procedure.gives
     assert gives
     other = Gives.model_validate(gives.model_dump(exclude_unset=True) | changed)
-    return publish(edition.model_copy(update={"procedure": edition.procedure.model_copy(update={"gives": other})}))
+    return to_published_edition(
+        edition.model_copy(update={"procedure": edition.procedure.model_copy(update={"gives": other})})
+    )
 
 
 @dataclass
-class ListOf:
+class PeopleList:
     """People proposed to a provider, by their names; the same name is the same person there."""
 
-    office: Office
+    office: CommissionDriver
     provider: str
     names: tuple[str, ...]
     application: UUID
     people: dict[str, UUID]
 
     @classmethod
-    async def registered(cls, office: Office, provider: str, *names: str, edition: Published | None = None) -> "ListOf":
+    async def register(
+        cls, office: CommissionDriver, provider: str, *names: str, edition: PublishedEdition | None = None
+    ) -> "PeopleList":
         """Five MCI for everybody on 9 May 2016."""
-        published, application = edition or memorial_days(), uuid4()
-        said = intake.EditionPublished(happened_at=RECEIVED, procedure=CODE, edition=published.text)
-        if not await office.log.subjects([published.digest]):
-            await office.tell("intake", published.digest, said)
+        published, application = edition or build_memorial_days_edition(), uuid4()
+        intake_event = intake.EditionPublished(
+            happened_at=RECEIVED_AT, procedure=MEMORIAL_DAYS_PROCEDURE, edition=published.text
+        )
+        if not await office.store.read_subjects([published.digest]):
+            await office.deliver_event("intake", published.digest, intake_event)
         people = {name: uuid4() for name in names}
         for person in (application, *people.values()):
-            await office.vault.create(person)
-        await office.tell("intake", str(application), registration(application, provider, published.digest))
+            await office.vault.create_key(person)
+        await office.deliver_event(
+            "intake", str(application), build_list_registration(application, provider, published.digest)
+        )
         return cls(office, provider, names, application, people)
 
-    async def proposed(self) -> None:
-        said = PeopleProposed(happened_at=RECEIVED, people=len(self.names), parts=1)
-        await self.office.tell("intake", str(self.application), said)
+    async def deliver_proposal(self) -> None:
+        intake_event = PeopleProposed(happened_at=RECEIVED_AT, people=len(self.names), parts=1)
+        await self.office.deliver_event("intake", str(self.application), intake_event)
 
-    async def listed(self) -> None:
-        people = tuple(_listed(person, name, self.provider) for name, person in self.people.items())
-        said = PeopleListed(happened_at=RECEIVED, application=self.application, part=1, people=people)
-        await self.office.tell("intake", part_of(self.application, 1), said, *self.people.values())
+    async def deliver_people(self) -> None:
+        people = tuple(_build_listed_person(person, name, self.provider) for name, person in self.people.items())
+        intake_event = PeopleListed(happened_at=RECEIVED_AT, application=self.application, part=1, people=people)
+        await self.office.deliver_event("intake", part_of(self.application, 1), intake_event, *self.people.values())
 
-    async def struck(self, name: str) -> None:
-        said = PersonStruck(happened_at=CHECKED, person=self.people[name], ground="death")
-        await self.office.tell("intake", str(self.application), said)
+    async def strike_person(self, name: str) -> None:
+        intake_event = PersonStruck(happened_at=CHECKED_AT, person=self.people[name], ground="death")
+        await self.office.deliver_event("intake", str(self.application), intake_event)
 
-    async def admitted(self, people: int) -> None:
-        case = await self.office.case(self.application, "intake")
-        step = case.completes("check", outcome="admitted", at=CHECKED)
-        said = intake.ApplicationAdmitted(happened_at=CHECKED, step=step, people=people)
-        await self.office.tell("intake", str(self.application), said)
+    async def admit(self, people: int) -> None:
+        case = await self.office.load_case(self.application, "intake")
+        step = case.build_step_done("check", outcome="admitted", at=CHECKED_AT)
+        intake_event = intake.ApplicationAdmitted(happened_at=CHECKED_AT, step=step, people=people)
+        await self.office.deliver_event("intake", str(self.application), intake_event)
 
-    async def approved(self) -> None:
+    async def approve(self) -> None:
         """By the head of the akimat."""
-        self.office.clock.at = APPROVED
+        self.office.clock.at = APPROVED_AT
         self.office.grants[HEAD] = (Grant(role=Role.HEAD, provider="akimat"),)
-        await self.office.do(HEAD, f"/determinations/{self.application}/grant")
+        await self.office.post_ok(HEAD, f"/determinations/{self.application}/grant")
 
-    async def given(self) -> set[str] | None:
+    async def get_granted_names(self) -> set[str] | None:
         """Who was granted it; None while nobody knows."""
-        await self.office.settled()
-        rows = await self.office.log.stream(f"commission:{part_of(self.application, 1)}")
+        await self.office.wait_until_processed()
+        rows = await self.office.store.read_stream(f"commission:{part_of(self.application, 1)}")
         granted = json.loads(rows[0].data)["granted"] if rows else []
         return {name for name, person in self.people.items() if str(person) in granted} if rows else None
 
 
-async def budget(office: Office, provider: str, amount: str) -> None:
-    office.clock.at = RECEIVED
+async def set_budget(office: CommissionDriver, provider: str, amount: str) -> None:
+    office.clock.at = RECEIVED_AT
     office.grants[HEAD] = (Grant(role=Role.HEAD, provider=provider),)
-    answer = await office.put(HEAD, f"/budgets/{provider}/2016", amount=amount)
-    assert answer.is_success, answer.text
+    response = await office.put(HEAD, f"/budgets/{provider}/2016", amount=amount)
+    assert response.is_success, response.text
 
 
-async def left(office: Office, provider: str) -> str:
+async def get_remaining_budget(office: CommissionDriver, provider: str) -> str:
     office.grants[HEAD] = (Grant(role=Role.HEAD, provider=provider),)
-    return str((await office.get(HEAD, f"/budgets/{provider}/2016"))["left"])
+    return str((await office.get_json(HEAD, f"/budgets/{provider}/2016"))["left"])
 
 
-def _listed(person: UUID, name: str, provider: str) -> ListedPerson:
-    number, called = (Personal(person=person, text=text) for text in ("900101300017", name))
-    return ListedPerson(person=person, mark=f"{provider}:{name}", number=number, name=called)
+def _build_listed_person(person: UUID, name: str, provider: str) -> ListedPerson:
+    number, personal_name = (Personal(person=person, text=text) for text in ("900101300017", name))
+    return ListedPerson(person=person, mark=f"{provider}:{name}", number=number, name=personal_name)
 
 
-def registration(application: UUID, provider: str, digest: str) -> intake.AnyRegistered:
+def build_list_registration(application: UUID, provider: str, digest: str) -> intake.AnyRegistered:
     step = StepDone(
         step="register",
         action="register",
         paragraph="§12",
         outcome="done",
         role="chancellery",
-        happened_at=RECEIVED,
+        happened_at=RECEIVED_AT,
     )
     applicant = {name: Personal(person=application, text=name) for name in ("number", "name", "phone", "email")}
     return intake.AnyRegistered.model_validate(
         {
-            "happened_at": RECEIVED,
+            "happened_at": RECEIVED_AT,
             "step": step,
-            "moments": {"receipt": RECEIVED, "day": VICTORY_DAY},
+            "moments": {"receipt": RECEIVED_AT, "day": VICTORY_DAY},
             "number": f"SZK/2016/{application.hex[:6]}",
             "edition": digest,
-            "procedure": CODE,
+            "procedure": MEMORIAL_DAYS_PROCEDURE,
             "provider": provider,
             "channel": "paper",
             "applicant": {"kind": "legal-entity", "account": application, "person": application, "language": "ru"}

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from services.commission.body.domain import Composition
-from services.commission.sitting.agenda import common, must_be_ahead
+from services.commission.sitting.agenda import get_common_terms, validate_sitting_date
 from services.commission.sitting.refusals import (
     BodyWithoutChair,
     ItemDecided,
@@ -25,198 +25,202 @@ from tests.commission.sittings import (
     CHINGIZ,
     CONVENED_AT,
     FARIDA,
+    FULL_COMPOSITION,
     SAWMILL,
     STARTS_AT,
-    WHOLE,
-    begun,
-    convened,
-    decided,
-    entry,
-    new_facts,
-    terms,
+    build_agenda_entry,
+    build_begun_sitting,
+    build_convened_sitting,
+    build_decided_sitting,
+    build_terms,
+    collect_event_names,
 )
 
-LATER = STARTS_AT + timedelta(days=3)
-SMALLER = Composition(members=(ASEL, BOLAT, CHINGIZ), chair=ASEL, deputy=BOLAT)
+LATER_START = STARTS_AT + timedelta(days=3)
+SMALLER_COMPOSITION = Composition(members=(ASEL, BOLAT, CHINGIZ), chair=ASEL, deputy=BOLAT)
 
 
 class TestBeforeConvening:
-    def test_a_sitting_is_told_before_it_begins(self) -> None:
+    def test_sitting_must_start_after_it_is_convened(self) -> None:
         with pytest.raises(SittingNotAhead):
-            must_be_ahead(CONVENED_AT, WHOLE, CONVENED_AT)
+            validate_sitting_date(CONVENED_AT, FULL_COMPOSITION, CONVENED_AT)
 
-    def test_a_slip_in_its_year_is_refused(self) -> None:
+    def test_sitting_with_a_mistyped_year_is_refused(self) -> None:
         with pytest.raises(FarFromNow):
-            must_be_ahead(STARTS_AT.replace(year=2091), WHOLE, CONVENED_AT)
+            validate_sitting_date(STARTS_AT.replace(year=2091), FULL_COMPOSITION, CONVENED_AT)
 
     def test_a_body_without_a_chair_is_not_convened(self) -> None:
         with pytest.raises(BodyWithoutChair):
-            must_be_ahead(STARTS_AT, Composition(members=(BOLAT,)), CONVENED_AT)
+            validate_sitting_date(STARTS_AT, Composition(members=(BOLAT,)), CONVENED_AT)
 
     def test_applications_under_different_rules_need_sittings_of_their_own(self) -> None:
         with pytest.raises(RulesDiffer):
-            common([terms(), terms(signers="all")])
+            get_common_terms([build_terms(), build_terms(signers="all")])
 
-    def test_applications_under_the_same_rules_share_one(self) -> None:
-        assert common([terms(), terms()]) == terms()
+    def test_applications_under_the_same_rules_share_a_sitting(self) -> None:
+        assert get_common_terms([build_terms(), build_terms()]) == build_terms()
 
 
-class TestWhenConvened:
-    def test_it_takes_many_applications(self) -> None:
-        assert [i.application for i in convened(BAKERY, SAWMILL).live] == [BAKERY, SAWMILL]
+class TestConvenedSitting:
+    def test_agenda_holds_several_applications(self) -> None:
+        assert [i.application for i in build_convened_sitting(BAKERY, SAWMILL).active_items] == [BAKERY, SAWMILL]
 
-    def test_every_member_is_convened_and_the_secretary_is_not_one(self) -> None:
-        assert FARIDA not in convened().composition.members
+    def test_secretary_is_not_invited_as_a_member(self) -> None:
+        assert FARIDA not in build_convened_sitting().composition.members
 
     def test_another_application_can_be_added(self) -> None:
-        sitting = convened(BAKERY)
-        sitting.add(entry(SAWMILL), terms(), CONVENED_AT)
-        assert [i.application for i in sitting.live] == [BAKERY, SAWMILL]
+        sitting = build_convened_sitting(BAKERY)
+        sitting.add_item(build_agenda_entry(SAWMILL), build_terms(), CONVENED_AT)
+        assert [i.application for i in sitting.active_items] == [BAKERY, SAWMILL]
 
-    def test_one_under_other_rules_cannot(self) -> None:
+    def test_application_under_other_rules_cannot_be_added(self) -> None:
         with pytest.raises(RulesDiffer):
-            convened(BAKERY).add(entry(SAWMILL), terms(tie="against"), CONVENED_AT)
+            build_convened_sitting(BAKERY).add_item(
+                build_agenda_entry(SAWMILL), build_terms(tie="against"), CONVENED_AT
+            )
 
-    def test_adding_it_again_changes_nothing(self) -> None:
-        sitting = convened(BAKERY)
+    def test_adding_an_application_again_changes_nothing(self) -> None:
+        sitting = build_convened_sitting(BAKERY)
         sitting.collect_events()
-        sitting.add(entry(BAKERY), terms(), CONVENED_AT)
-        assert not new_facts(sitting)
+        sitting.add_item(build_agenda_entry(BAKERY), build_terms(), CONVENED_AT)
+        assert not collect_event_names(sitting)
 
-    def test_an_item_taken_off_is_on_it_no_more(self) -> None:
-        sitting = convened(BAKERY, SAWMILL)
+    def test_removed_item_is_no_longer_on_the_agenda(self) -> None:
+        sitting = build_convened_sitting(BAKERY, SAWMILL)
         sitting.take_off(BAKERY, "taken-off", CONVENED_AT)
-        assert [i.application for i in sitting.live] == [SAWMILL]
+        assert [i.application for i in sitting.active_items] == [SAWMILL]
         with pytest.raises(NotOnAgenda):
-            sitting.item(BAKERY)
+            sitting.get_item(BAKERY)
 
-    def test_taking_it_off_again_changes_nothing(self) -> None:
-        sitting = convened(BAKERY)
+    def test_removing_an_item_again_changes_nothing(self) -> None:
+        sitting = build_convened_sitting(BAKERY)
         sitting.take_off(BAKERY, "taken-off", CONVENED_AT)
         sitting.collect_events()
         sitting.take_off(BAKERY, "taken-off", CONVENED_AT)
-        assert not new_facts(sitting)
+        assert not collect_event_names(sitting)
 
-    def test_what_was_taken_off_can_come_back(self) -> None:
-        sitting = convened(BAKERY)
+    def test_removed_item_can_be_added_again(self) -> None:
+        sitting = build_convened_sitting(BAKERY)
         sitting.take_off(BAKERY, "taken-off", CONVENED_AT)
-        sitting.add(entry(BAKERY), terms(), CONVENED_AT)
-        assert [i.application for i in sitting.live] == [BAKERY]
+        sitting.add_item(build_agenda_entry(BAKERY), build_terms(), CONVENED_AT)
+        assert [i.application for i in sitting.active_items] == [BAKERY]
 
-    def test_what_is_not_on_it_cannot_be_taken_off(self) -> None:
+    def test_item_that_is_not_on_the_agenda_cannot_be_removed(self) -> None:
         with pytest.raises(NotOnAgenda):
-            convened(BAKERY).take_off(SAWMILL, "taken-off", CONVENED_AT)
+            build_convened_sitting(BAKERY).take_off(SAWMILL, "taken-off", CONVENED_AT)
 
 
-class TestWhenPostponed:
-    def test_to_a_date_the_agenda_stays_and_the_body_is_that_of_the_new_day(self) -> None:
-        sitting = convened(BAKERY)
-        sitting.postpone(LATER, SMALLER, "no heating", CONVENED_AT)
-        assert (sitting.starts_at, sitting.composition) == (LATER, SMALLER)
-        assert [i.application for i in sitting.live] == [BAKERY]
+class TestPostponedSitting:
+    def test_postponing_keeps_the_agenda_and_uses_the_new_days_members(self) -> None:
+        sitting = build_convened_sitting(BAKERY)
+        sitting.postpone(LATER_START, SMALLER_COMPOSITION, "no heating", CONVENED_AT)
+        assert (sitting.starts_at, sitting.composition) == (LATER_START, SMALLER_COMPOSITION)
+        assert [i.application for i in sitting.active_items] == [BAKERY]
 
-    def test_to_a_date_everybody_is_convened_anew(self) -> None:
-        sitting = convened(BAKERY)
-        sitting.open(ASEL)
-        sitting.postpone(LATER, WHOLE, "no heating", CONVENED_AT)
-        assert not sitting.shown | sitting.opened
+    def test_postponing_resets_all_convocations(self) -> None:
+        sitting = build_convened_sitting(BAKERY)
+        sitting.mark_convocation_read(ASEL)
+        sitting.postpone(LATER_START, FULL_COMPOSITION, "no heating", CONVENED_AT)
+        assert not sitting.delivered_to | sitting.read_by
 
-    def test_to_the_date_that_it_has_nothing_changes(self) -> None:
-        sitting = convened(BAKERY)
+    def test_postponing_to_the_same_date_changes_nothing(self) -> None:
+        sitting = build_convened_sitting(BAKERY)
         sitting.collect_events()
-        sitting.postpone(STARTS_AT, WHOLE, "no heating", CONVENED_AT)
-        assert not new_facts(sitting)
+        sitting.postpone(STARTS_AT, FULL_COMPOSITION, "no heating", CONVENED_AT)
+        assert not collect_event_names(sitting)
 
-    def test_without_a_date_nothing_is_left_on_the_agenda(self) -> None:
-        sitting = convened(BAKERY, SAWMILL)
-        sitting.postpone(None, WHOLE, "no heating", CONVENED_AT)
-        assert [i.off for i in sitting.items.values()] == ["postponed", "postponed"]
+    def test_postponing_without_a_date_empties_the_agenda(self) -> None:
+        sitting = build_convened_sitting(BAKERY, SAWMILL)
+        sitting.postpone(None, FULL_COMPOSITION, "no heating", CONVENED_AT)
+        assert [i.removal_reason for i in sitting.items.values()] == ["postponed", "postponed"]
 
-    def test_without_a_date_it_is_over(self) -> None:
-        sitting = convened(BAKERY)
-        sitting.postpone(None, WHOLE, "no heating", CONVENED_AT)
+    def test_postponing_without_a_date_ends_the_sitting(self) -> None:
+        sitting = build_convened_sitting(BAKERY)
+        sitting.postpone(None, FULL_COMPOSITION, "no heating", CONVENED_AT)
         with pytest.raises(SittingOver):
-            sitting.call_roll((ASEL,), WHOLE, STARTS_AT)
+            sitting.call_roll((ASEL,), FULL_COMPOSITION, STARTS_AT)
 
-    def test_to_a_date_that_has_passed_it_is_refused(self) -> None:
+    def test_postponing_to_a_past_date_is_refused(self) -> None:
         with pytest.raises(SittingNotAhead):
-            convened().postpone(CONVENED_AT, WHOLE, "no heating", CONVENED_AT)
+            build_convened_sitting().postpone(CONVENED_AT, FULL_COMPOSITION, "no heating", CONVENED_AT)
 
 
-class TestWhenCancelled:
-    def test_nothing_is_left_on_the_agenda(self) -> None:
-        sitting = convened(BAKERY)
+class TestCancelledSitting:
+    def test_cancelling_empties_the_agenda(self) -> None:
+        sitting = build_convened_sitting(BAKERY)
         sitting.cancel("quarantine", CONVENED_AT)
-        assert sitting.items[BAKERY].off == "cancelled"
+        assert sitting.items[BAKERY].removal_reason == "cancelled"
 
     def test_cancelling_again_changes_nothing(self) -> None:
-        sitting = convened(BAKERY)
+        sitting = build_convened_sitting(BAKERY)
         sitting.cancel("quarantine", CONVENED_AT)
         sitting.collect_events()
         sitting.cancel("quarantine", CONVENED_AT)
-        assert not new_facts(sitting)
+        assert not collect_event_names(sitting)
 
-    def test_nothing_can_be_added(self) -> None:
-        sitting = convened(BAKERY)
+    def test_no_item_can_be_added_to_a_cancelled_sitting(self) -> None:
+        sitting = build_convened_sitting(BAKERY)
         sitting.cancel("quarantine", CONVENED_AT)
         with pytest.raises(SittingOver):
-            sitting.add(entry(SAWMILL), terms(), CONVENED_AT)
+            sitting.add_item(build_agenda_entry(SAWMILL), build_terms(), CONVENED_AT)
 
 
 class TestConvocations:
-    def test_shown_is_evidence_once(self) -> None:
-        sitting = convened()
+    def test_convocation_delivery_is_recorded_once(self) -> None:
+        sitting = build_convened_sitting()
         sitting.collect_events()
-        sitting.show(ASEL)
-        sitting.show(ASEL)
-        assert new_facts(sitting) == ["ConvocationShown"]
+        sitting.mark_convocation_delivered(ASEL)
+        sitting.mark_convocation_delivered(ASEL)
+        assert collect_event_names(sitting) == ["ConvocationDelivered"]
 
-    def test_what_is_opened_was_delivered(self) -> None:
-        sitting = convened()
+    def test_reading_a_convocation_also_marks_it_delivered(self) -> None:
+        sitting = build_convened_sitting()
         sitting.collect_events()
-        sitting.open(ASEL)
-        assert new_facts(sitting) == ["ConvocationShown", "ConvocationOpened"]
+        sitting.mark_convocation_read(ASEL)
+        assert collect_event_names(sitting) == ["ConvocationDelivered", "ConvocationOpened"]
 
-    def test_who_was_not_convened_has_none(self) -> None:
+    def test_non_member_has_no_convocation(self) -> None:
         with pytest.raises(NotMember):
-            convened().show(FARIDA)
+            build_convened_sitting().mark_convocation_delivered(FARIDA)
 
-    def test_a_member_who_never_looked_holds_nothing_open(self) -> None:
-        sitting = convened()
-        sitting.call_roll((ASEL, BOLAT, CHINGIZ), WHOLE, STARTS_AT)
-        assert sitting.called.quorum
+    def test_unread_convocations_do_not_block_the_sitting(self) -> None:
+        sitting = build_convened_sitting()
+        sitting.call_roll((ASEL, BOLAT, CHINGIZ), FULL_COMPOSITION, STARTS_AT)
+        assert sitting.roll_call.quorum
 
     def test_a_member_who_joins_later_is_convened_at_once(self) -> None:
-        sitting = convened()
-        sitting.welcome(FARIDA)
-        sitting.show(FARIDA)
-        assert FARIDA in sitting.shown
+        sitting = build_convened_sitting()
+        sitting.invite_new_member(FARIDA)
+        sitting.mark_convocation_delivered(FARIDA)
+        assert FARIDA in sitting.delivered_to
 
     def test_joining_twice_changes_nothing(self) -> None:
-        sitting = convened()
+        sitting = build_convened_sitting()
         sitting.collect_events()
-        sitting.welcome(ASEL)
-        assert not new_facts(sitting)
+        sitting.invite_new_member(ASEL)
+        assert not collect_event_names(sitting)
 
 
-class TestWhenTheSittingHasBegun:
-    def test_it_cannot_be_postponed(self) -> None:
+class TestBegunSitting:
+    def test_begun_sitting_cannot_be_postponed(self) -> None:
         with pytest.raises(RollCallHeld):
-            begun().postpone(LATER, WHOLE, "no heating", STARTS_AT)
+            build_begun_sitting().postpone(LATER_START, FULL_COMPOSITION, "no heating", STARTS_AT)
 
-    def test_it_cannot_be_cancelled(self) -> None:
+    def test_begun_sitting_cannot_be_cancelled(self) -> None:
         with pytest.raises(RollCallHeld):
-            begun().cancel("quarantine", STARTS_AT)
+            build_begun_sitting().cancel("quarantine", STARTS_AT)
 
-    def test_nothing_can_be_added(self) -> None:
+    def test_no_item_can_be_added_to_a_begun_sitting(self) -> None:
         with pytest.raises(RollCallHeld):
-            begun(BAKERY).add(AgendaEntry(application=SAWMILL, person=FARIDA), terms(), STARTS_AT)
+            build_begun_sitting(BAKERY).add_item(
+                AgendaEntry(application=SAWMILL, person=FARIDA), build_terms(), STARTS_AT
+            )
 
     def test_an_undecided_item_can_still_go_to_another_sitting(self) -> None:
-        sitting = begun(BAKERY)
+        sitting = build_begun_sitting(BAKERY)
         sitting.take_off(BAKERY, "moved", STARTS_AT, moved_to=FARIDA)
-        assert not sitting.live
+        assert not sitting.active_items
 
-    def test_a_decided_one_cannot(self) -> None:
+    def test_decided_item_cannot_be_removed(self) -> None:
         with pytest.raises(ItemDecided):
-            decided(BAKERY).take_off(BAKERY, "taken-off", STARTS_AT)
+            build_decided_sitting(BAKERY).take_off(BAKERY, "taken-off", STARTS_AT)

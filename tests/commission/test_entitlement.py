@@ -11,8 +11,12 @@ from hypothesis import strategies as st
 from pydantic import ValidationError
 
 from services.commission.entitlement.budget import Budget
+from services.commission.entitlement.calculation import (
+    calculate_benefit,
+    find_missed_application_deadline,
+    validate_proposal,
+)
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.reckoning import giving, missed, proposed
 from services.commission.entitlement.refusals import (
     AmountMissing,
     AmountPrinted,
@@ -24,47 +28,48 @@ from services.commission.entitlement.refusals import (
     ReturnedTooMuch,
     UnknownHelp,
 )
+from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case
-from shared.case.facts import Fact
-from shared.case.giving import told
+from shared.case.events import CaseEvent
 from shared.contracts.commission import Giving, Proposed
 from shared.contracts.intake import RegistrationCorrected
 from shared.contracts.personal import Personal
-from shared.procedure.editions import load_all
-from shared.procedure.gives import Gives, What
-from tests.commission.lists import registration
+from shared.procedure.benefits import Gives, What
+from shared.procedure.editions import load_all_editions
+from tests.commission.lists import build_list_registration
 
-WHO, AT = UUID(int=1), datetime(2016, 1, 20, 5, tzinfo=UTC)
-WHY = Personal(person=WHO, text="Шот жабылған.")
+OFFICIAL = UUID(int=1)
+NOW = datetime(2016, 1, 20, 5, tzinfo=UTC)
+REASON = Personal(person=OFFICIAL, text="Шот жабылған.")
 
 
-def hardship() -> Gives:
-    gives = load_all()["sozak-2015/hardship"].edition.procedure.gives
+def load_hardship_benefits() -> Gives:
+    gives = load_all_editions()["sozak-2015/hardship"].edition.procedure.gives
     assert gives
     return gives
 
 
-def given_for(what: str, count: str | None, applied: date, decided: date) -> Giving:
-    said = proposed(hardship(), what, Decimal(count) if count else None)
-    return giving(hardship(), said, applied, decided)
+def calculate_hardship_benefit(what: str, count: str | None, applied: date, decided: date) -> Giving:
+    proposal = validate_proposal(load_hardship_benefits(), what, Decimal(count) if count else None)
+    return calculate_benefit(load_hardship_benefits(), proposal, applied, decided)
 
 
-class TestTheSum:
-    def test_counts_by_the_index_of_the_year_in_which_it_is_decided(self) -> None:
+class TestBenefitSum:
+    def test_sum_uses_the_index_of_the_decision_year(self) -> None:
         # 60 × 1 982 = 118 920; 60 × 2 121 = 127 260
-        assert given_for("hardship", "60", date(2015, 12, 28), date(2015, 12, 31)).total == "118920.00"
-        assert given_for("hardship", "60", date(2015, 12, 28), date(2016, 1, 12)).total == "127260.00"
+        assert calculate_hardship_benefit("hardship", "60", date(2015, 12, 28), date(2015, 12, 31)).total == "118920.00"
+        assert calculate_hardship_benefit("hardship", "60", date(2015, 12, 28), date(2016, 1, 12)).total == "127260.00"
 
-    def test_of_each_month_is_exact_to_the_tiyn(self) -> None:
+    def test_monthly_sum_is_exact_to_the_tiyn(self) -> None:
         # 21.9 × 2 121 = 46 449.90; from January to December
-        monthly = given_for("hiv", None, date(2016, 1, 11), date(2016, 1, 20))
+        monthly = calculate_hardship_benefit("hiv", None, date(2016, 1, 11), date(2016, 1, 20))
         assert (monthly.sum, monthly.payments, monthly.total) == ("46449.90", 12, "557398.80")
 
-    def test_is_given_three_times_from_the_month_of_the_application(self) -> None:
-        three = given_for("currency-fall", None, date(2015, 11, 23), date(2015, 12, 4))
+    def test_three_payments_start_in_the_month_of_the_application(self) -> None:
+        three = calculate_hardship_benefit("currency-fall", None, date(2015, 11, 23), date(2015, 12, 4))
         assert (three.first, three.payments, three.total) == (date(2015, 11, 1), 3, "5946.00")
 
-    def test_is_for_whoever_decides_to_say_only_where_the_act_says_up_to(self) -> None:
+    def test_official_chooses_the_amount_only_if_the_act_sets_a_maximum(self) -> None:
         for what, count, refused in (
             ("hardship", None, AmountMissing),
             ("hardship", "300.01", MoreThanAllowed),
@@ -72,17 +77,17 @@ class TestTheSum:
             ("holiday", "1", UnknownHelp),
         ):
             with pytest.raises(refused):
-                given_for(what, count, date(2015, 11, 23), date(2015, 12, 4))
+                calculate_hardship_benefit(what, count, date(2015, 11, 23), date(2015, 12, 4))
 
 
-class TestACitizenReads:
-    def read(self, what: str, count: str | None) -> dict[str, str]:
-        given = given_for(what, count, date(2015, 11, 23), date(2015, 12, 4))
-        said = told(load_all()["sozak-2015/hardship"].edition.procedure, given)
-        return {name: text["en"].replace("\N{NO-BREAK SPACE}", " ") for name, text in said.items()}
+class TestBenefitDescription:
+    def describe_in_english(self, what: str, count: str | None) -> dict[str, str]:
+        given = calculate_hardship_benefit(what, count, date(2015, 11, 23), date(2015, 12, 4))
+        texts = describe_benefit(load_all_editions()["sozak-2015/hardship"].edition.procedure, given)
+        return {name: text["en"].replace("\N{NO-BREAK SPACE}", " ") for name, text in texts.items()}
 
-    def test_for_which_months_it_is(self) -> None:
-        assert self.read("currency-fall", None)["months"] == "November 2015 – January 2016"
+    def test_description_names_the_paid_months(self) -> None:
+        assert self.describe_in_english("currency-fall", None)["months"] == "November 2015 – January 2016"
 
     @pytest.mark.parametrize(
         ("what", "count", "why"),
@@ -92,79 +97,84 @@ class TestACitizenReads:
             ("hardship", "300", "the most that the rules allow"),
         ],
     )
-    def test_why_it_is_not_more(self, what: str, count: str | None, why: str) -> None:
-        assert self.read(what, count)["limit"].endswith(why)
+    def test_description_explains_why_the_sum_is_not_higher(self, what: str, count: str | None, why: str) -> None:
+        assert self.describe_in_english(what, count)["limit"].endswith(why)
 
 
-def monthly() -> Entitlement:
+def build_monthly_entitlement() -> Entitlement:
     """21.9 MCI a month from January 2016 on."""
-    return Entitlement(uuid4(), given_for("hiv", None, date(2016, 1, 11), date(2016, 1, 20)), AT)
+    return Entitlement(uuid4(), calculate_hardship_benefit("hiv", None, date(2016, 1, 11), date(2016, 1, 20)), NOW)
 
 
 class TestPayments:
-    def test_are_due_for_each_month_that_has_begun_and_only_once(self) -> None:
-        found = monthly()
-        found.pay(date(2016, 3, 1), WHO, AT)
-        assert found.paid == (date(2016, 1, 1), date(2016, 2, 1), date(2016, 3, 1))
+    def test_each_started_month_is_paid_exactly_once(self) -> None:
+        entitlement = build_monthly_entitlement()
+        entitlement.pay(date(2016, 3, 1), OFFICIAL, NOW)
+        assert entitlement.paid_months == (date(2016, 1, 1), date(2016, 2, 1), date(2016, 3, 1))
         with pytest.raises(NothingDue):
-            found.pay(date(2016, 3, 31), WHO, AT)
+            entitlement.pay(date(2016, 3, 31), OFFICIAL, NOW)
 
-    def test_stop_from_the_month_in_which_the_ground_arose_and_what_was_overpaid_comes_back(self) -> None:
+    def test_payments_stop_from_the_grounds_month_and_overpayment_is_repaid(self) -> None:
         """Paid to May; left on 17 April, known on 20 May: April and May were too much, 2 × 46 449.90."""
-        found = monthly()
-        found.pay(date(2016, 5, 20), WHO, AT)
-        found.stop("moved-away", date(2016, 4, 17), WHO, AT, UTC)
-        assert found.overpaid == Decimal("92899.80")
-        assert found.due(date(2016, 6, 30)) == ()
-        found.give_back(Decimal("50000.00"), WHO, AT)
+        entitlement = build_monthly_entitlement()
+        entitlement.pay(date(2016, 5, 20), OFFICIAL, NOW)
+        entitlement.stop("moved-away", date(2016, 4, 17), OFFICIAL, NOW, UTC)
+        assert entitlement.overpaid == Decimal("92899.80")
+        assert entitlement.get_due_months(date(2016, 6, 30)) == ()
+        entitlement.record_repayment(Decimal("50000.00"), OFFICIAL, NOW)
         with pytest.raises(ReturnedTooMuch) as refused:
-            found.give_back(Decimal("42899.81"), WHO, AT)
+            entitlement.record_repayment(Decimal("42899.81"), OFFICIAL, NOW)
         assert refused.value.params == {"owed": "42899.80"}
-        found.give_back(Decimal("42899.80"), WHO, AT)
-        assert found.overpaid == 0
+        entitlement.record_repayment(Decimal("42899.80"), OFFICIAL, NOW)
+        assert entitlement.overpaid == 0
 
-    def test_that_the_bank_sends_back_are_due_again(self) -> None:
-        found = monthly()
-        found.pay(date(2016, 2, 1), WHO, AT)
-        found.send_back(date(2016, 1, 1), WHY, WHO, AT)
-        assert found.due(date(2016, 2, 29)) == (date(2016, 1, 1),)
+    def test_payment_sent_back_by_the_bank_is_due_again(self) -> None:
+        entitlement = build_monthly_entitlement()
+        entitlement.pay(date(2016, 2, 1), OFFICIAL, NOW)
+        entitlement.send_back(date(2016, 1, 1), REASON, OFFICIAL, NOW)
+        assert entitlement.get_due_months(date(2016, 2, 29)) == (date(2016, 1, 1),)
 
-    def test_cannot_come_back_from_the_bank_and_from_the_recipient_too(self) -> None:
+    def test_payment_cannot_be_both_sent_back_and_repaid(self) -> None:
         """Paid for January and February, stopped from February: 46 449.90 were too much, of which 40 000 came back."""
-        found = monthly()
-        found.pay(date(2016, 2, 1), WHO, AT)
-        found.stop("death", date(2016, 2, 1), WHO, AT, UTC)
-        found.give_back(Decimal("40000.00"), WHO, AT)
+        entitlement = build_monthly_entitlement()
+        entitlement.pay(date(2016, 2, 1), OFFICIAL, NOW)
+        entitlement.stop("death", date(2016, 2, 1), OFFICIAL, NOW, UTC)
+        entitlement.record_repayment(Decimal("40000.00"), OFFICIAL, NOW)
         with pytest.raises(ReturnedTooMuch) as refused:
-            found.send_back(date(2016, 2, 1), WHY, WHO, AT)
+            entitlement.send_back(date(2016, 2, 1), REASON, OFFICIAL, NOW)
         assert refused.value.params == {"owed": "6449.90"}
-        found.send_back(date(2016, 1, 1), WHY, WHO, AT)
+        entitlement.send_back(date(2016, 1, 1), REASON, OFFICIAL, NOW)
 
     @given(st.lists(st.tuples(st.sampled_from(["pay", "stop", "back"]), st.integers(1, 12)), max_size=20))
-    def test_never_pay_a_month_twice_nor_one_after_a_stop_that_was_known(self, said: list[tuple[str, int]]) -> None:
-        found = monthly()
-        for what, month in said:
-            day, before = date(2016, month, 15), set(found.paid)
-            if what == "pay" and found.due(day):
-                found.pay(day, WHO, AT)
-                assert not found.stopped or max({*found.paid} - before) < found.stopped
-            elif what == "stop" and not (found.stopped and found.stopped <= day.replace(day=1)):
-                found.stop("death", day, WHO, AT, UTC)
-            elif what == "back" and found.paid:
-                found.send_back(found.paid[0], WHY, WHO, AT)
-            assert len(set(found.paid)) == len(found.paid)
-            assert found.overpaid >= 0
+    def test_no_month_is_paid_twice_or_after_a_known_stop(self, operations: list[tuple[str, int]]) -> None:
+        entitlement = build_monthly_entitlement()
+        for operation, month in operations:
+            day, before = date(2016, month, 15), set(entitlement.paid_months)
+            if operation == "pay" and entitlement.get_due_months(day):
+                entitlement.pay(day, OFFICIAL, NOW)
+                assert (
+                    not entitlement.stopped_since
+                    or max({*entitlement.paid_months} - before) < entitlement.stopped_since
+                )
+            elif operation == "stop" and not (
+                entitlement.stopped_since and entitlement.stopped_since <= day.replace(day=1)
+            ):
+                entitlement.stop("death", day, OFFICIAL, NOW, UTC)
+            elif operation == "back" and entitlement.paid_months:
+                entitlement.send_back(entitlement.paid_months[0], REASON, OFFICIAL, NOW)
+            assert len(set(entitlement.paid_months)) == len(entitlement.paid_months)
+            assert entitlement.overpaid >= 0
 
 
-def certificate(valid: dict[str, int], decided: date) -> Giving:
+def build_certificate_benefit(valid: dict[str, int], decided: date) -> Giving:
     """Of a kind that can be renewed in its last 30 days."""
     names = dict.fromkeys(("kk", "ru", "en"), "-")
     what = {"code": "certificate", "title": names, "assumed": True, "valid": valid, "renew": {"days": 30}}
     gives = Gives.model_validate({"what": [what]})
-    return giving(gives, proposed(gives, "certificate", None), decided, decided)
+    return calculate_benefit(gives, validate_proposal(gives, "certificate", None), decided, decided)
 
 
-class TestARightForATime:
+class TestTimeLimitedRight:
     @pytest.mark.parametrize(
         ("valid", "decided", "last"),
         [
@@ -174,24 +184,26 @@ class TestARightForATime:
             ({"days": 90}, date(2024, 3, 1), date(2024, 5, 29)),  # 31 + 30 + 29
         ],
     )
-    def test_ends_the_day_before_it_began_so_much_later(self, valid: dict[str, int], decided: date, last: date) -> None:
-        assert certificate(valid, decided).last == last
+    def test_right_ends_the_day_before_its_period_has_elapsed(
+        self, valid: dict[str, int], decided: date, last: date
+    ) -> None:
+        assert build_certificate_benefit(valid, decided).last == last
 
-    def test_can_be_applied_for_again_in_its_last_thirty_days(self) -> None:
+    def test_right_can_be_renewed_in_its_last_thirty_days(self) -> None:
         # 24 to 28 February are 5 of them, 1 to 25 March 25
-        assert certificate({"months": 36}, date(2024, 3, 26)).renew == date(2027, 2, 24)
+        assert build_certificate_benefit({"months": 36}, date(2024, 3, 26)).renew == date(2027, 2, 24)
 
-    def test_is_never_paid_and_stops_on_the_very_day(self) -> None:
-        found = Entitlement(uuid4(), certificate({"months": 36}, date(2024, 3, 26)), AT)
+    def test_right_is_never_paid_and_stops_on_the_exact_day(self) -> None:
+        entitlement = Entitlement(uuid4(), build_certificate_benefit({"months": 36}, date(2024, 3, 26)), NOW)
         with pytest.raises(NothingDue):
-            found.pay(date(2027, 3, 25), WHO, AT)
+            entitlement.pay(date(2027, 3, 25), OFFICIAL, NOW)
         with pytest.raises(NothingToStop):
-            found.stop("closed", date(2027, 3, 26), WHO, AT, UTC)
-        found.stop("closed", date(2025, 5, 20), WHO, AT, UTC)
-        assert (found.stopped, found.overpaid) == (date(2025, 5, 20), Decimal(0))
+            entitlement.stop("closed", date(2027, 3, 26), OFFICIAL, NOW, UTC)
+        entitlement.stop("closed", date(2025, 5, 20), OFFICIAL, NOW, UTC)
+        assert (entitlement.stopped_since, entitlement.overpaid) == (date(2025, 5, 20), Decimal(0))
 
     @pytest.mark.parametrize(
-        ("said", "why"),
+        ("fields", "why"),
         [
             ({"valid": {"months": 1}, "mci": "1"}, "state the amount"),
             ({"valid": {"hours": 5}}, "in months or days"),
@@ -199,43 +211,50 @@ class TestARightForATime:
             ({"mci": "1", "renew": {"days": 5}}, "renew is for a right"),
         ],
     )
-    def test_is_not_mixed_with_money(self, said: dict[str, Any], why: str) -> None:
+    def test_benefit_definition_cannot_mix_a_right_with_money(self, fields: dict[str, Any], why: str) -> None:
         names = dict.fromkeys(("kk", "ru", "en"), "-")
         with pytest.raises(ValidationError, match=why):
-            What.model_validate({"code": "it", "title": names, "assumed": True, **said})
+            What.model_validate({"code": "it", "title": names, "assumed": True, **fields})
 
 
-class TestWhoAppliedTooLate:
+class TestLateApplication:
     @pytest.mark.parametrize(
         ("happened", "last"),
         [("01.03.2016", date(2016, 4, 1)), ("11.04.2016", None), ("31.02.2016", None)],  # there was no 31 February
     )
-    def test_is_told_with_the_last_day_on_which_they_could(self, happened: str, last: date | None) -> None:
+    def test_late_application_reports_the_missed_deadline(self, happened: str, last: date | None) -> None:
         """Received on 11 April 2016; within a month of the event."""
-        published = load_all()["sozak-2015/hardship"]
-        said = registration(uuid4(), "sozak-social", published.digest)
-        project = said.project.model_copy(update={"other": {"happened_on": happened}})
-        case = Case("commission", str(uuid4()), [], said.model_copy(update={"project": project}), published)
-        assert missed(case, hardship(), Proposed(what="hardship", count="60")) == last
-
-    def test_counts_from_the_day_as_it_was_corrected(self) -> None:
-        """The clerk had typed March; it was 1 February."""
-        published, person = load_all()["sozak-2015/hardship"], uuid4()
-        said = registration(uuid4(), "sozak-social", published.digest)
-        project = said.project.model_copy(update={"other": {"happened_on": "01.03.2016"}})
-        was, now = (Personal(person=person, text=text) for text in ("01.03.2016", "01.02.2016"))
-        put_right = RegistrationCorrected(
-            happened_at=AT, field="project.happened_on", was=was, now=now, reason="a slip of the pen"
+        published = load_all_editions()["sozak-2015/hardship"]
+        registered = build_list_registration(uuid4(), "sozak-social", published.digest)
+        project = registered.project.model_copy(update={"other": {"happened_on": happened}})
+        case = Case("commission", str(uuid4()), [], registered.model_copy(update={"project": project}), published)
+        assert (
+            find_missed_application_deadline(case, load_hardship_benefits(), Proposed(what="hardship", count="60"))
+            == last
         )
-        corrected = Fact(uuid4(), "intake", 2, put_right.name(), put_right)
-        case = Case("commission", str(uuid4()), [corrected], said.model_copy(update={"project": project}), published)
-        assert missed(case, hardship(), Proposed(what="hardship", count="60")) == date(2016, 3, 1)
+
+    def test_application_deadline_counts_from_the_corrected_event_date(self) -> None:
+        """The clerk had typed March; it was 1 February."""
+        published, person = load_all_editions()["sozak-2015/hardship"], uuid4()
+        registered = build_list_registration(uuid4(), "sozak-social", published.digest)
+        project = registered.project.model_copy(update={"other": {"happened_on": "01.03.2016"}})
+        was, now = (Personal(person=person, text=text) for text in ("01.03.2016", "01.02.2016"))
+        correction = RegistrationCorrected(
+            happened_at=NOW, field="project.happened_on", was=was, now=now, reason="a slip of the pen"
+        )
+        corrected = CaseEvent(uuid4(), "intake", 2, correction.name(), correction)
+        case = Case(
+            "commission", str(uuid4()), [corrected], registered.model_copy(update={"project": project}), published
+        )
+        assert find_missed_application_deadline(
+            case, load_hardship_benefits(), Proposed(what="hardship", count="60")
+        ) == date(2016, 3, 1)
 
 
-class TestABudget:
-    def test_gives_thirty_three_times_and_then_says_what_is_left(self) -> None:
+class TestBudget:
+    def test_exhausted_budget_refuses_and_reports_the_remainder(self) -> None:
         """4 000 000: 33 × 118 920 = 3 924 360, which leaves 75 640."""
-        budget = Budget("sozak-social", 2015, "4000000.00", WHO, AT)
+        budget = Budget("sozak-social", 2015, "4000000.00", OFFICIAL, NOW)
         for _ in range(33):
             budget.reserve(uuid4(), Decimal("118920.00"))
         with pytest.raises(BudgetSpent) as refused:
@@ -243,10 +262,10 @@ class TestABudget:
         assert refused.value.params == {"year": 2015, "left": "75640.00", "needed": "118920.00"}
         budget.reserve(uuid4(), Decimal("75640.00"))
 
-    def test_is_never_set_below_what_was_granted_from_it(self) -> None:
-        budget = Budget("sozak-social", 2015, "200000.00", WHO, AT)
+    def test_budget_cannot_be_set_below_the_reserved_amount(self) -> None:
+        budget = Budget("sozak-social", 2015, "200000.00", OFFICIAL, NOW)
         budget.reserve(uuid4(), Decimal("118920.00"))
         with pytest.raises(LessThanReserved):
-            budget.change(Decimal("118919.99"), WHO, AT)
-        budget.change(Decimal("118920.00"), WHO, AT)
-        assert budget.left == 0
+            budget.change(Decimal("118919.99"), OFFICIAL, NOW)
+        budget.change(Decimal("118920.00"), OFFICIAL, NOW)
+        assert budget.remaining == 0

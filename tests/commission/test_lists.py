@@ -6,100 +6,118 @@ from uuid import uuid4
 import pytest
 from openpyxl import load_workbook
 
-from services.commission.people.pay_list import drawn
+from services.commission.people.pay_list import render_pay_list
 from shared.identity.roles import Grant, Role
-from tests.commission.lists import APPROVED, ListOf, budget, left, memorial_days
-from tests.commission.office import EXECUTOR, HEAD, Office
+from tests.commission.lists import (
+    APPROVED_AT,
+    PeopleList,
+    build_memorial_days_edition,
+    get_remaining_budget,
+    set_budget,
+)
+from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 
 
 @pytest.fixture
-async def provider(house: Office) -> str:
+async def provider(shared_office: CommissionDriver) -> str:
     """With a budget of 100 000 tenge."""
-    house.grants.clear()
+    shared_office.grants.clear()
     name = f"district-{uuid4().hex[:8]}"
-    await budget(house, name, "100000.00")
+    await set_budget(shared_office, name, "100000.00")
     return name
 
 
-async def test_a_list_is_given_although_it_came_after_its_approval(house: Office, provider: str) -> None:
-    people = await ListOf.registered(house, provider, "aigul", "bekzat")
-    await people.admitted(2)
-    await people.approved()
-    assert await people.given() is None
-    await people.listed()
-    await people.proposed()
-    assert await people.given() == {"aigul", "bekzat"}
+async def test_list_is_granted_even_if_its_people_arrive_after_the_approval(
+    shared_office: CommissionDriver, provider: str
+) -> None:
+    people = await PeopleList.register(shared_office, provider, "aigul", "bekzat")
+    await people.admit(2)
+    await people.approve()
+    assert await people.get_granted_names() is None
+    await people.deliver_people()
+    await people.deliver_proposal()
+    assert await people.get_granted_names() == {"aigul", "bekzat"}
 
 
-async def test_a_bank_is_given_no_empty_table_while_the_list_is_on_its_way(house: Office, provider: str) -> None:
-    people = await ListOf.registered(house, provider, "aigul")
-    await people.admitted(1)
-    await people.approved()
-    house.grants[EXECUTOR] = (Grant(role=Role.EXECUTOR, provider=provider),)
-    assert await house.unseen(EXECUTOR, f"/lists/{people.application}/pay-list.xlsx") == "not-paid-yet"
+async def test_bank_table_is_refused_while_the_list_has_not_arrived(
+    shared_office: CommissionDriver, provider: str
+) -> None:
+    people = await PeopleList.register(shared_office, provider, "aigul")
+    await people.admit(1)
+    await people.approve()
+    shared_office.grants[EXECUTOR] = (Grant(role=Role.EXECUTOR, provider=provider),)
+    assert await shared_office.get_refused(EXECUTOR, f"/lists/{people.application}/pay-list.xlsx") == "not-paid-yet"
 
 
-def test_what_begins_like_a_formula_stays_text_in_the_banks_table() -> None:
+def test_formula_like_text_stays_text_in_the_bank_table() -> None:
     line = (1, "900101300017", "=1+1", "KZ86125KZT5004100100", "10605.00", "=A2")
-    sheet = load_workbook(BytesIO(drawn([line], "en"))).worksheets[0]
+    sheet = load_workbook(BytesIO(render_pay_list([line], "en"))).worksheets[0]
     assert [(cell.value, cell.data_type) for cell in (sheet["C2"], sheet["F2"])] == [("=1+1", "s"), ("=A2", "s")]
 
 
-async def test_nobody_is_given_anything_whose_striking_came_after_the_approval(house: Office, provider: str) -> None:
-    people = await ListOf.registered(house, provider, "aigul", "bekzat")
-    await people.proposed()
-    await people.listed()
-    await people.admitted(1)
-    await people.approved()
-    assert await people.given() is None
-    await people.struck("bekzat")
-    assert await people.given() == {"aigul"}
+async def test_person_whose_strike_out_arrives_after_the_approval_gets_nothing(
+    shared_office: CommissionDriver, provider: str
+) -> None:
+    people = await PeopleList.register(shared_office, provider, "aigul", "bekzat")
+    await people.deliver_proposal()
+    await people.deliver_people()
+    await people.admit(1)
+    await people.approve()
+    assert await people.get_granted_names() is None
+    await people.strike_person("bekzat")
+    assert await people.get_granted_names() == {"aigul"}
 
 
-async def test_a_double_frees_nothing_where_the_act_knows_no_budget(house: Office, provider: str) -> None:
+async def test_duplicate_person_releases_no_money_if_the_act_has_no_budget(
+    shared_office: CommissionDriver, provider: str
+) -> None:
     """Another procedure's money lies in the same provider's budget: 5 × 2 121 = 10 605 would be given twice."""
-    edition = memorial_days(budget=None)
+    edition = build_memorial_days_edition(budget=None)
     for _ in range(2):
-        people = await ListOf.registered(house, provider, "aigul", edition=edition)
-        await people.proposed()
-        await people.listed()
-        await people.admitted(1)
-        await people.approved()
-        given = await people.given()
+        people = await PeopleList.register(shared_office, provider, "aigul", edition=edition)
+        await people.deliver_proposal()
+        await people.deliver_people()
+        await people.admit(1)
+        await people.approve()
+        given = await people.get_granted_names()
     assert given == set()
-    assert await left(house, provider) == "100000.00"
+    assert await get_remaining_budget(shared_office, provider) == "100000.00"
 
 
-async def test_who_is_on_two_lists_is_given_both_where_the_act_does_not_forbid_it(house: Office, provider: str) -> None:
-    edition = memorial_days(once_a_year=None)
+async def test_person_on_two_lists_gets_both_unless_the_act_forbids_it(
+    shared_office: CommissionDriver, provider: str
+) -> None:
+    edition = build_memorial_days_edition(once_a_year=None)
     for _ in range(2):
-        people = await ListOf.registered(house, provider, "aigul", edition=edition)
-        await people.proposed()
-        await people.listed()
-        await people.admitted(1)
-        await people.approved()
-        assert await people.given() == {"aigul"}
+        people = await PeopleList.register(shared_office, provider, "aigul", edition=edition)
+        await people.deliver_proposal()
+        await people.deliver_people()
+        await people.admit(1)
+        await people.approve()
+        assert await people.get_granted_names() == {"aigul"}
     # 100 000 − 2 × 10 605
-    assert await left(house, provider) == "78790.00"
+    assert await get_remaining_budget(shared_office, provider) == "78790.00"
 
 
-async def test_whoever_approves_a_list_is_not_asked_again_what_it_is_for(house: Office, provider: str) -> None:
-    people = await ListOf.registered(house, provider, "aigul")
-    await people.admitted(1)
-    house.clock.at = APPROVED
-    house.grants[HEAD] = (Grant(role=Role.HEAD, provider="akimat"),)
-    offered = await house.get(HEAD, f"/applications/{people.application}/commands")
-    [grant] = [one for one in offered if one["name"] == "grant-service"]
+async def test_approver_of_a_list_is_not_asked_to_choose_the_benefit(
+    shared_office: CommissionDriver, provider: str
+) -> None:
+    people = await PeopleList.register(shared_office, provider, "aigul")
+    await people.admit(1)
+    shared_office.clock.at = APPROVED_AT
+    shared_office.grants[HEAD] = (Grant(role=Role.HEAD, provider="akimat"),)
+    offered = await shared_office.get_json(HEAD, f"/applications/{people.application}/commands")
+    [grant] = [command for command in offered if command["name"] == "grant-service"]
     assert grant["form"]["properties"]["what"] == {"const": None}
 
 
-async def test_nothing_is_granted_but_what_the_list_is_for(house: Office, provider: str) -> None:
+async def test_list_can_only_be_granted_its_own_benefit(shared_office: CommissionDriver, provider: str) -> None:
     """Five MCI for those equated to participants of the war, which the head can repeat and not change."""
-    people = await ListOf.registered(house, provider, "aigul")
-    await people.admitted(1)
-    house.clock.at = APPROVED
-    house.grants[HEAD] = (Grant(role=Role.HEAD, provider="akimat"),)
+    people = await PeopleList.register(shared_office, provider, "aigul")
+    await people.admit(1)
+    shared_office.clock.at = APPROVED_AT
+    shared_office.grants[HEAD] = (Grant(role=Role.HEAD, provider="akimat"),)
     grant = f"/determinations/{people.application}/grant"
-    assert await house.refused(HEAD, grant, what="mothers") == "unknown-help"
-    assert await house.refused(HEAD, grant, count="2") == "amount-printed"
-    await house.do(HEAD, grant, what="war-equated", count="5.00")
+    assert await shared_office.post_refused(HEAD, grant, what="mothers") == "unknown-help"
+    assert await shared_office.post_refused(HEAD, grant, count="2") == "amount-printed"
+    await shared_office.post_ok(HEAD, grant, what="war-equated", count="5.00")

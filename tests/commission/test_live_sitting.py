@@ -7,15 +7,15 @@ import pytest
 
 from services.commission.main import app as commission
 from shared.identity.roles import Grant, Role
-from shared.identity.tokens import issue
-from shared.web.live import LiveSettings
-from tests.commission.office import CLERK, EXECUTOR, KEY, MEMBERS, PREFIX, PROVIDER, SECRET
-from tests.support.sockets import closed, frame, watching
+from shared.identity.tokens import issue_token
+from shared.web.live_socket import LiveSettings
+from tests.commission.office import CLERK, EXECUTOR, MEMBERS, PREFIX, PROVIDER, SECRET, TOKEN_SIGNING_KEY
+from tests.support.sockets import open_live_socket, receive_frame, wait_for_close
 
 
-def token(account, role, provider=PROVIDER):
-    return issue(
-        KEY,
+def make_role_token(account, role, provider=PROVIDER):
+    return issue_token(
+        TOKEN_SIGNING_KEY,
         account=account,
         grants=(Grant(role=role, provider=provider),),
         language="ru",
@@ -25,31 +25,35 @@ def token(account, role, provider=PROVIDER):
 
 @pytest.fixture
 def app(office):
-    made = commission(office.node, KEY.public_key(), SECRET)
-    made.state.sockets = LiveSettings(heartbeat_seconds=60)
-    return made
+    application = commission(office.node, TOKEN_SIGNING_KEY.public_key(), SECRET)
+    application.state.sockets = LiveSettings(heartbeat_seconds=60)
+    return application
 
 
-async def test_a_member_sees_the_sitting_begin_and_what_is_said_there(office, app):
-    application = await office.admitted()
-    sitting = await office.convened(application)
-    async with watching(app, f"{PREFIX}/sittings/{sitting}/live", token=token(MEMBERS[2], Role.MEMBER)) as socket:
-        first = await frame(socket)
+async def test_member_sees_the_roll_call_and_discussion_live(office, app):
+    application = await office.create_admitted_application()
+    sitting = await office.convene_sitting(application)
+    async with open_live_socket(
+        app, f"{PREFIX}/sittings/{sitting}/live", token=make_role_token(MEMBERS[2], Role.MEMBER)
+    ) as socket:
+        first = await receive_frame(socket)
         assert (first["state"], first["items"][0]["note"]) == ("scheduled", None)
-        await office.begun(sitting)
-        assert (await frame(socket))["state_name"] == "идёт"
-        await office.discussed(sitting, application)
-        assert (await frame(socket))["items"][0]["note"] == "heard"
+        await office.begin_sitting(sitting)
+        assert (await receive_frame(socket))["state_name"] == "идёт"
+        await office.discuss_item(sitting, application)
+        assert (await receive_frame(socket))["items"][0]["note"] == "heard"
 
 
-async def test_who_opened_it_is_recorded_once(office, app):
-    application, watcher = await office.admitted(), EXECUTOR
-    sitting = await office.convened(application)
-    async with watching(app, f"{PREFIX}/sittings/{sitting}/live", token=token(watcher, Role.EXECUTOR)) as socket:
-        await frame(socket)
-    opened = "select account, route from openings where subject = $1"
-    [noted] = await office.log.pool.fetch(opened, str(application))
-    assert tuple(noted) == (watcher, "WEBSOCKET /sittings/{sitting}/live")
+async def test_watcher_is_recorded_once_in_the_access_log(office, app):
+    application, watcher = await office.create_admitted_application(), EXECUTOR
+    sitting = await office.convene_sitting(application)
+    async with open_live_socket(
+        app, f"{PREFIX}/sittings/{sitting}/live", token=make_role_token(watcher, Role.EXECUTOR)
+    ) as socket:
+        await receive_frame(socket)
+    query = "select account, route from openings where subject = $1"
+    [log_entry] = await office.store.pool.fetch(query, str(application))
+    assert tuple(log_entry) == (watcher, "WEBSOCKET /sittings/{sitting}/live")
 
 
 @pytest.mark.parametrize(
@@ -59,12 +63,16 @@ async def test_who_opened_it_is_recorded_once(office, app):
         (Role.MEMBER, "elsewhere", (4403, "not-your-body")),
     ],
 )
-async def test_who_may_not_read_it_may_not_watch_it(office, app, role, provider, why):
-    sitting = await office.convened(await office.admitted())
-    async with watching(app, f"{PREFIX}/sittings/{sitting}/live", token=token(UUID(int=99), role, provider)) as socket:
-        assert await closed(socket) == why
+async def test_caller_without_read_access_cannot_watch_the_sitting(office, app, role, provider, why):
+    sitting = await office.convene_sitting(await office.create_admitted_application())
+    async with open_live_socket(
+        app, f"{PREFIX}/sittings/{sitting}/live", token=make_role_token(UUID(int=99), role, provider)
+    ) as socket:
+        assert await wait_for_close(socket) == why
 
 
-async def test_a_sitting_that_there_isnt_cant_be_watched(app):
-    async with watching(app, f"{PREFIX}/sittings/{uuid4()}/live", token=token(CLERK, Role.CHANCELLERY)) as socket:
-        assert await closed(socket) == (4404, "not-found")
+async def test_unknown_sitting_cannot_be_watched(app):
+    async with open_live_socket(
+        app, f"{PREFIX}/sittings/{uuid4()}/live", token=make_role_token(CLERK, Role.CHANCELLERY)
+    ) as socket:
+        assert await wait_for_close(socket) == (4404, "not-found")

@@ -8,7 +8,7 @@ from typing import cast
 import pytest
 
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.protocol import content, text
+from services.commission.sitting.protocol_text import build_protocol_content, build_protocol_text
 from services.commission.sitting.refusals import (
     ItemsUndecided,
     NoProtocol,
@@ -25,8 +25,8 @@ from services.commission.sitting.refusals import (
     SignedAlready,
     SittingOver,
 )
-from services.commission.sitting.signing import Signing
-from shared.kernel.events import DomainEvent, replay
+from services.commission.sitting.signing import ProtocolSigning
+from shared.kernel.commands.aggregate import DomainEvent, replay_events
 from tests.commission.sittings import (
     ABSTAIN,
     AGAINST,
@@ -38,382 +38,395 @@ from tests.commission.sittings import (
     DECIDED_AT,
     DRAWN_AT,
     ERLAN,
-    FILES,
     FOR,
     HELD_AT,
     MEMBERS,
+    PROTOCOL_FILE_DIGESTS,
     SAWMILL,
     SIGNED_AT,
     STARTS_AT,
-    about,
-    approved,
-    begun,
-    convened,
-    decided,
-    discussed,
-    drawn,
-    new_facts,
-    of,
-    signed,
-    terms,
+    applicant_text,
+    build_approved_sitting,
+    build_begun_sitting,
+    build_convened_sitting,
+    build_decided_sitting,
+    build_discussed_sitting,
+    build_drafted_sitting,
+    build_signed_sitting,
+    build_terms,
+    collect_event_names,
+    member_text,
 )
 
 
-class TestDrawing:
-    def test_needs_the_roll_call(self) -> None:
+class TestProtocolDrafting:
+    def test_drafting_needs_the_roll_call(self) -> None:
         with pytest.raises(NoRollCall):
-            convened().draw_protocol("1/2019", FILES, DRAWN_AT)
+            build_convened_sitting().draft_protocol("1/2019", PROTOCOL_FILE_DIGESTS, DRAWN_AT)
 
-    def test_waits_until_every_item_is_decided(self) -> None:
+    def test_drafting_waits_until_every_item_is_decided(self) -> None:
         with pytest.raises(ItemsUndecided) as refused:
-            discussed(BAKERY, SAWMILL).draw_protocol("1/2019", FILES, DRAWN_AT)
+            build_discussed_sitting(BAKERY, SAWMILL).draft_protocol("1/2019", PROTOCOL_FILE_DIGESTS, DRAWN_AT)
         assert refused.value.params == {"undecided": 2}
 
-    def test_an_item_taken_off_holds_nothing_up(self) -> None:
-        sitting = discussed(BAKERY, SAWMILL)
+    def test_removed_item_does_not_block_drafting(self) -> None:
+        sitting = build_discussed_sitting(BAKERY, SAWMILL)
         sitting.take_off(SAWMILL, "taken-off", HELD_AT)
         for member in MEMBERS:
             sitting.vote(BAKERY, member, FOR)
-        sitting.close_vote(BAKERY, about(BAKERY, "feasible"), DECIDED_AT)
-        sitting.draw_protocol("1/2019", FILES, DRAWN_AT)
-        assert json.loads(text(sitting, sitting.drawn))["taken_off"] == [str(SAWMILL)]
+        sitting.close_vote(BAKERY, applicant_text(BAKERY, "feasible"), DECIDED_AT)
+        sitting.draft_protocol("1/2019", PROTOCOL_FILE_DIGESTS, DRAWN_AT)
+        assert json.loads(build_protocol_text(sitting, sitting.drafted_protocol))["taken_off"] == [str(SAWMILL)]
 
-    def test_needs_a_decision(self) -> None:
-        sitting = begun(BAKERY)
+    def test_drafting_needs_at_least_one_decision(self) -> None:
+        sitting = build_begun_sitting(BAKERY)
         sitting.take_off(BAKERY, "taken-off", HELD_AT)
         with pytest.raises(NothingDecided):
-            sitting.draw_protocol("1/2019", FILES, DRAWN_AT)
+            sitting.draft_protocol("1/2019", PROTOCOL_FILE_DIGESTS, DRAWN_AT)
 
-    def test_without_a_quorum_there_is_none(self) -> None:
+    def test_sitting_without_a_quorum_has_no_protocol(self) -> None:
         with pytest.raises(SittingOver):
-            begun(present=(ASEL,)).draw_protocol("1/2019", FILES, DRAWN_AT)
+            build_begun_sitting(present=(ASEL,)).draft_protocol("1/2019", PROTOCOL_FILE_DIGESTS, DRAWN_AT)
 
-    def test_its_digest_is_sha_256_of_its_canonical_text(self) -> None:
-        sitting = drawn()
-        assert sitting.drawn.digest == hashlib.sha256(text(sitting, sitting.drawn).encode()).hexdigest()
+    def test_protocol_digest_is_sha_256_of_its_canonical_text(self) -> None:
+        sitting = build_drafted_sitting()
+        assert (
+            sitting.drafted_protocol.digest
+            == hashlib.sha256(build_protocol_text(sitting, sitting.drafted_protocol).encode()).hexdigest()
+        )
 
-    def test_its_text_says_what_was_decided_and_why(self) -> None:
-        sitting = drawn(BAKERY)
-        said = content(sitting, sitting.drawn)
-        assert said["present"] == [str(m) for m in MEMBERS]
-        assert said["decided"][0]["reasons"] == "feasible plan"
-        assert said["decided"][0]["votes"][str(ASEL)] == "for"
-        assert said["decided"][0]["count"]["outcome"] == "granted"
+    def test_protocol_content_has_decisions_and_reasons(self) -> None:
+        sitting = build_drafted_sitting(BAKERY)
+        protocol_content = build_protocol_content(sitting, sitting.drafted_protocol)
+        assert protocol_content["present"] == [str(m) for m in MEMBERS]
+        assert protocol_content["decided"][0]["reasons"] == "feasible plan"
+        assert protocol_content["decided"][0]["votes"][str(ASEL)] == "for"
+        assert protocol_content["decided"][0]["count"]["outcome"] == "granted"
 
-    def test_again_changes_nothing(self) -> None:
-        sitting = drawn()
+    def test_drafting_again_changes_nothing(self) -> None:
+        sitting = build_drafted_sitting()
         sitting.collect_events()
-        sitting.draw_protocol("1/2019", FILES, DRAWN_AT)
-        assert not new_facts(sitting)
+        sitting.draft_protocol("1/2019", PROTOCOL_FILE_DIGESTS, DRAWN_AT)
+        assert not collect_event_names(sitting)
 
-    def test_those_present_sign_and_who_presided_approves(self) -> None:
-        protocol = drawn(present=(ASEL, BOLAT, CHINGIZ)).drawn
+    def test_present_members_sign_and_the_presiding_member_approves(self) -> None:
+        protocol = build_drafted_sitting(present=(ASEL, BOLAT, CHINGIZ)).drafted_protocol
         assert (protocol.signers, protocol.approver) == ((BOLAT, CHINGIZ), ASEL)
 
-    def test_all_members_sign_where_the_reading_in_use_says_all(self) -> None:
-        protocol = drawn(present=(ASEL, BOLAT, CHINGIZ), said=terms(signers="all")).drawn
+    def test_absent_members_sign_too_if_the_rules_say_all(self) -> None:
+        protocol = build_drafted_sitting(
+            present=(ASEL, BOLAT, CHINGIZ), terms=build_terms(signers="all")
+        ).drafted_protocol
         assert protocol.signers == (BOLAT, CHINGIZ, DANA, ERLAN)
 
     def test_the_deputy_approves_for_an_absent_chair(self) -> None:
-        protocol = drawn(present=(BOLAT, CHINGIZ, DANA)).drawn
+        protocol = build_drafted_sitting(present=(BOLAT, CHINGIZ, DANA)).drafted_protocol
         assert (protocol.signers, protocol.approver) == ((CHINGIZ, DANA), BOLAT)
 
-    def test_the_chair_approves_when_neither_was_there(self) -> None:
-        protocol = drawn(present=(CHINGIZ, DANA, ERLAN)).drawn
+    def test_chair_approves_when_chair_and_deputy_were_both_absent(self) -> None:
+        protocol = build_drafted_sitting(present=(CHINGIZ, DANA, ERLAN)).drafted_protocol
         assert (protocol.signers, protocol.approver) == ((CHINGIZ, DANA, ERLAN), ASEL)
 
 
-class TestWhenTheProtocolIsDrawn:
-    def test_a_member_signs_over_its_digest(self) -> None:
-        sitting = drawn()
-        sitting.sign(BOLAT, sitting.drawn.digest, SIGNED_AT)
-        assert sitting.drawn.answers[BOLAT].signed
+class TestProtocolSigning:
+    def test_member_signs_the_protocol_by_its_digest(self) -> None:
+        sitting = build_drafted_sitting()
+        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
+        assert sitting.drafted_protocol.answers[BOLAT].signed
 
-    def test_another_digest_is_refused(self) -> None:
+    def test_signature_of_another_digest_is_refused(self) -> None:
         with pytest.raises(ProtocolTextChanged):
-            drawn().sign(BOLAT, "0" * 64, SIGNED_AT)
+            build_drafted_sitting().sign(BOLAT, "0" * 64, SIGNED_AT)
 
     def test_signing_again_changes_nothing(self) -> None:
-        sitting = drawn()
-        sitting.sign(BOLAT, sitting.drawn.digest, SIGNED_AT)
+        sitting = build_drafted_sitting()
+        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
         sitting.collect_events()
-        sitting.sign(BOLAT, sitting.drawn.digest, SIGNED_AT)
-        assert not new_facts(sitting)
+        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
+        assert not collect_event_names(sitting)
 
-    def test_who_was_absent_does_not_sign(self) -> None:
-        sitting = drawn(present=(ASEL, BOLAT, CHINGIZ))
+    def test_absent_member_cannot_sign(self) -> None:
+        sitting = build_drafted_sitting(present=(ASEL, BOLAT, CHINGIZ))
         with pytest.raises(NotSigner):
-            sitting.sign(DANA, sitting.drawn.digest, SIGNED_AT)
+            sitting.sign(DANA, sitting.drafted_protocol.digest, SIGNED_AT)
 
-    def test_who_approves_is_no_signer(self) -> None:
-        sitting = drawn()
+    def test_approver_is_not_a_signer(self) -> None:
+        sitting = build_drafted_sitting()
         with pytest.raises(NotSigner):
-            sitting.sign(ASEL, sitting.drawn.digest, SIGNED_AT)
+            sitting.sign(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
 
-    def test_a_dissenting_opinion_may_stand_beside_a_signature(self) -> None:
-        sitting = drawn()
-        sitting.sign(BOLAT, sitting.drawn.digest, SIGNED_AT, of(BOLAT, "the market is too small"))
-        assert sitting.drawn.answers[BOLAT].dissent == of(BOLAT, "the market is too small")
+    def test_signature_may_include_a_dissenting_opinion(self) -> None:
+        sitting = build_drafted_sitting()
+        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT, member_text(BOLAT, "the market is too small"))
+        assert sitting.drafted_protocol.answers[BOLAT].dissent == member_text(BOLAT, "the market is too small")
 
-    def test_who_refuses_is_recorded_with_the_reason(self) -> None:
-        sitting = drawn()
-        sitting.record_not_signed(BOLAT, of(BOLAT, "on sick leave"), SIGNED_AT)
-        assert BOLAT not in sitting.drawn.unanswered
-        assert sitting.drawn.answers[BOLAT].reason == of(BOLAT, "on sick leave")
+    def test_refusal_to_sign_is_recorded_with_its_reason(self) -> None:
+        sitting = build_drafted_sitting()
+        sitting.record_not_signed(BOLAT, member_text(BOLAT, "on sick leave"), SIGNED_AT)
+        assert BOLAT not in sitting.drafted_protocol.pending_signers
+        assert sitting.drafted_protocol.answers[BOLAT].reason == member_text(BOLAT, "on sick leave")
 
-    def test_who_was_recorded_may_still_sign(self) -> None:
-        sitting = drawn()
-        sitting.record_not_signed(BOLAT, of(BOLAT, "on sick leave"), SIGNED_AT)
-        sitting.sign(BOLAT, sitting.drawn.digest, SIGNED_AT)
-        assert sitting.drawn.answers[BOLAT].signed
+    def test_member_recorded_as_not_signing_can_still_sign(self) -> None:
+        sitting = build_drafted_sitting()
+        sitting.record_not_signed(BOLAT, member_text(BOLAT, "on sick leave"), SIGNED_AT)
+        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
+        assert sitting.drafted_protocol.answers[BOLAT].signed
 
-    def test_who_has_signed_is_not_recorded_as_refusing(self) -> None:
-        sitting = drawn()
-        sitting.sign(BOLAT, sitting.drawn.digest, SIGNED_AT)
+    def test_member_who_signed_cannot_be_recorded_as_refusing(self) -> None:
+        sitting = build_drafted_sitting()
+        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
         with pytest.raises(SignedAlready):
-            sitting.record_not_signed(BOLAT, of(BOLAT, "on sick leave"), SIGNED_AT)
+            sitting.record_not_signed(BOLAT, member_text(BOLAT, "on sick leave"), SIGNED_AT)
 
     def test_the_chair_does_not_approve_before_everybody_has_answered(self) -> None:
-        sitting = drawn(present=(ASEL, BOLAT, CHINGIZ))
-        sitting.sign(BOLAT, sitting.drawn.digest, SIGNED_AT)
+        sitting = build_drafted_sitting(present=(ASEL, BOLAT, CHINGIZ))
+        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
         with pytest.raises(SignaturesMissing) as refused:
-            sitting.approve(ASEL, sitting.drawn.digest, SIGNED_AT)
+            sitting.approve(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
         assert refused.value.params == {"missing": 1}
 
 
-class TestWhenProtocolIsSigned:
+class TestProtocolApproval:
     def test_chair_approves_last(self) -> None:
-        sitting = signed()
-        sitting.approve(ASEL, sitting.drawn.digest, SIGNED_AT)
-        assert sitting.drawn.approved
+        sitting = build_signed_sitting()
+        sitting.approve(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
+        assert sitting.drafted_protocol.approved
 
-    def test_nobody_else_approves(self) -> None:
-        sitting = signed()
+    def test_only_the_presiding_member_can_approve(self) -> None:
+        sitting = build_signed_sitting()
         with pytest.raises(NotPresiding):
-            sitting.approve(BOLAT, sitting.drawn.digest, SIGNED_AT)
+            sitting.approve(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
 
-    def test_another_text_is_not_approved(self) -> None:
+    def test_approval_of_another_digest_is_refused(self) -> None:
         with pytest.raises(ProtocolTextChanged):
-            signed().approve(ASEL, "0" * 64, SIGNED_AT)
+            build_signed_sitting().approve(ASEL, "0" * 64, SIGNED_AT)
 
     def test_without_a_protocol_there_is_nothing_to_approve(self) -> None:
         with pytest.raises(NoProtocol):
-            decided().approve(ASEL, "0" * 64, SIGNED_AT)
+            build_decided_sitting().approve(ASEL, "0" * 64, SIGNED_AT)
 
-    def test_one_who_could_not_sign_holds_nothing_up(self) -> None:
-        sitting = drawn(present=(ASEL, BOLAT, CHINGIZ))
-        sitting.sign(BOLAT, sitting.drawn.digest, SIGNED_AT)
-        sitting.record_not_signed(CHINGIZ, of(CHINGIZ, "refuses"), SIGNED_AT)
-        sitting.approve(ASEL, sitting.drawn.digest, SIGNED_AT)
-        assert sitting.drawn.approved
+    def test_recorded_refusal_to_sign_does_not_block_the_approval(self) -> None:
+        sitting = build_drafted_sitting(present=(ASEL, BOLAT, CHINGIZ))
+        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
+        sitting.record_not_signed(CHINGIZ, member_text(CHINGIZ, "refuses"), SIGNED_AT)
+        sitting.approve(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
+        assert sitting.drafted_protocol.approved
 
 
 CORRECTIONS = {
     "roll call": lambda s: s.correct_roll_call(MEMBERS[:4], "Erlan had left", SIGNED_AT),
-    "note": lambda s: s.correct_note(BAKERY, about(BAKERY, "heard the applicant"), "left out", SIGNED_AT),
+    "note": lambda s: s.correct_note(BAKERY, applicant_text(BAKERY, "heard the applicant"), "left out", SIGNED_AT),
     "vote": lambda s: s.correct_vote(BAKERY, DANA, ABSTAIN, "misheard", SIGNED_AT),
-    "reasons": lambda s: s.correct_reasons(BAKERY, about(BAKERY, "sound plan"), "wording", SIGNED_AT),
+    "reasons": lambda s: s.correct_reasons(BAKERY, applicant_text(BAKERY, "sound plan"), "wording", SIGNED_AT),
 }
 
 
-@pytest.mark.parametrize("what", CORRECTIONS)
-class TestACorrection:
-    def test_before_the_approval_drops_all_signatures_visibly(self, what: str) -> None:
-        sitting = signed()
+@pytest.mark.parametrize("correction", CORRECTIONS)
+class TestAnyCorrection:
+    def test_correction_before_the_approval_reopens_the_protocol(self, correction: str) -> None:
+        sitting = build_signed_sitting()
         sitting.collect_events()
-        CORRECTIONS[what](sitting)
-        assert new_facts(sitting)[0] == "ProtocolReopened"
+        CORRECTIONS[correction](sitting)
+        assert collect_event_names(sitting)[0] == "ProtocolReopened"
         with pytest.raises(NoProtocol):
             sitting.sign(BOLAT, "0" * 64, SIGNED_AT)
 
-    def test_has_everybody_sign_anew(self, what: str) -> None:
-        sitting = signed()
-        CORRECTIONS[what](sitting)
-        sitting.draw_protocol("1/2019", FILES, SIGNED_AT)
-        assert not sitting.drawn.answers
+    def test_everybody_must_sign_again_after_a_correction(self, correction: str) -> None:
+        sitting = build_signed_sitting()
+        CORRECTIONS[correction](sitting)
+        sitting.draft_protocol("1/2019", PROTOCOL_FILE_DIGESTS, SIGNED_AT)
+        assert not sitting.drafted_protocol.answers
 
-    def test_again_changes_nothing(self, what: str) -> None:
-        sitting = signed()
-        CORRECTIONS[what](sitting)
+    def test_repeated_correction_changes_nothing(self, correction: str) -> None:
+        sitting = build_signed_sitting()
+        CORRECTIONS[correction](sitting)
         sitting.collect_events()
-        CORRECTIONS[what](sitting)
-        assert not new_facts(sitting)
+        CORRECTIONS[correction](sitting)
+        assert not collect_event_names(sitting)
 
-    def test_before_the_drawing_reopens_nothing(self, what: str) -> None:
-        sitting = decided(votes=[FOR] * 5)
+    def test_correction_before_drafting_reopens_nothing(self, correction: str) -> None:
+        sitting = build_decided_sitting(votes=[FOR] * 5)
         sitting.collect_events()
-        CORRECTIONS[what](sitting)
-        assert "ProtocolReopened" not in new_facts(sitting)
+        CORRECTIONS[correction](sitting)
+        assert "ProtocolReopened" not in collect_event_names(sitting)
 
-    def test_after_the_approval_is_refused(self, what: str) -> None:
+    def test_correction_after_the_approval_is_refused(self, correction: str) -> None:
         with pytest.raises(ProtocolFinal):
-            CORRECTIONS[what](approved())
+            CORRECTIONS[correction](build_approved_sitting())
 
 
-class TestACorrectionOfTheVote:
-    def test_that_turns_the_outcome_round_needs_new_reasons(self) -> None:
+class TestVoteCorrection:
+    def test_vote_correction_that_reverses_the_outcome_needs_new_reasons(self) -> None:
         # 3 for, 1 against, 1 abstained; with Chingiz and the abstaining Erlan against it would be 2 to 3
-        sitting = decided()
+        sitting = build_decided_sitting()
         sitting.correct_vote(BAKERY, ERLAN, AGAINST, "misheard", SIGNED_AT)  # 3 to 2: still granted
         with pytest.raises(ReasonsNeeded):
             sitting.correct_vote(BAKERY, CHINGIZ, AGAINST, "misheard", SIGNED_AT)
 
-    def test_counts_the_decision_again(self) -> None:
-        sitting = decided()
+    def test_vote_correction_recounts_the_decision(self) -> None:
+        sitting = build_decided_sitting()
         sitting.correct_vote(BAKERY, ERLAN, AGAINST, "misheard", SIGNED_AT)
-        sitting.correct_vote(BAKERY, CHINGIZ, AGAINST, "misheard", SIGNED_AT, about(BAKERY, "not feasible"))
-        item = sitting.item(BAKERY)
-        assert item.count is not None
-        assert (item.count.outcome, item.count.in_favour, item.count.against) == ("refused", 2, 3)
-        assert item.reasons == about(BAKERY, "not feasible")
+        sitting.correct_vote(BAKERY, CHINGIZ, AGAINST, "misheard", SIGNED_AT, applicant_text(BAKERY, "not feasible"))
+        item = sitting.get_item(BAKERY)
+        assert item.vote_count is not None
+        assert (item.vote_count.outcome, item.vote_count.in_favour, item.vote_count.against) == ("refused", 2, 3)
+        assert item.reasons == applicant_text(BAKERY, "not feasible")
 
-    def test_leaves_the_instant_of_the_decision(self) -> None:
-        sitting = decided()
+    def test_vote_correction_keeps_the_decision_time(self) -> None:
+        sitting = build_decided_sitting()
         sitting.correct_vote(BAKERY, ERLAN, AGAINST, "misheard", SIGNED_AT)
-        assert sitting.item(BAKERY).decided_at == DECIDED_AT
+        assert sitting.get_item(BAKERY).decided_at == DECIDED_AT
 
-    def test_before_the_vote_is_closed_decides_nothing(self) -> None:
-        sitting = discussed()
+    def test_vote_correction_before_closing_decides_nothing(self) -> None:
+        sitting = build_discussed_sitting()
         sitting.vote(BAKERY, ASEL, FOR)
         sitting.correct_vote(BAKERY, ASEL, AGAINST, "misheard", HELD_AT)
-        assert sitting.item(BAKERY).votes == {ASEL: AGAINST}
-        assert sitting.item(BAKERY).count is None
+        assert sitting.get_item(BAKERY).votes == {ASEL: AGAINST}
+        assert sitting.get_item(BAKERY).vote_count is None
 
-    def test_is_only_of_who_may_vote(self) -> None:
+    def test_vote_of_an_absent_member_cannot_be_corrected(self) -> None:
         with pytest.raises(NotPresent):
-            decided(present=MEMBERS[:3], votes=(FOR, FOR, AGAINST)).correct_vote(BAKERY, ERLAN, FOR, "x", SIGNED_AT)
+            build_decided_sitting(present=MEMBERS[:3], votes=(FOR, FOR, AGAINST)).correct_vote(
+                BAKERY, ERLAN, FOR, "x", SIGNED_AT
+            )
 
-    def test_needs_the_discussion(self) -> None:
+    def test_vote_correction_needs_the_discussion(self) -> None:
         with pytest.raises(NotDiscussed):
-            begun().correct_vote(BAKERY, ASEL, FOR, "misheard", HELD_AT)
+            build_begun_sitting().correct_vote(BAKERY, ASEL, FOR, "misheard", HELD_AT)
 
 
-class TestACorrectionOfTheRollCall:
-    def test_drops_the_votes_of_who_was_not_there(self) -> None:
+class TestRollCallCorrection:
+    def test_roll_call_correction_drops_the_votes_of_absent_members(self) -> None:
         # votes for: Asel, Bolat, Chingiz; against: Dana; abstained: Erlan. Without Bolat: 2 to 1
-        sitting = decided()
+        sitting = build_decided_sitting()
         sitting.correct_roll_call((ASEL, CHINGIZ, DANA, ERLAN), "Bolat was ill", SIGNED_AT)
-        count = sitting.item(BAKERY).count
+        count = sitting.get_item(BAKERY).vote_count
         assert count is not None
         assert (count.outcome, count.in_favour, count.against, count.abstained) == ("granted", 2, 1, 1)
 
-    def test_that_turns_an_outcome_round_needs_new_reasons(self) -> None:
+    def test_roll_call_correction_that_reverses_an_outcome_needs_new_reasons(self) -> None:
         # for: Asel, Bolat; against: Chingiz, Dana; Erlan abstained; Asel breaks the tie. Without Asel it is 1 to 2
-        sitting = decided(votes=(FOR, FOR, AGAINST, AGAINST, ABSTAIN))
-        there = MEMBERS[1:]
+        sitting = build_decided_sitting(votes=(FOR, FOR, AGAINST, AGAINST, ABSTAIN))
+        attendees = MEMBERS[1:]
         with pytest.raises(ReasonsNeeded):
-            sitting.correct_roll_call(there, "Asel was ill", SIGNED_AT)
-        sitting.correct_roll_call(there, "Asel was ill", SIGNED_AT, {BAKERY: about(BAKERY, "not feasible")})
-        count = sitting.item(BAKERY).count
+            sitting.correct_roll_call(attendees, "Asel was ill", SIGNED_AT)
+        sitting.correct_roll_call(
+            attendees, "Asel was ill", SIGNED_AT, {BAKERY: applicant_text(BAKERY, "not feasible")}
+        )
+        count = sitting.get_item(BAKERY).vote_count
         assert count is not None
         assert count.outcome == "refused"
 
-    def test_that_leaves_no_quorum_leaves_no_decision(self) -> None:
-        sitting = signed(BAKERY, SAWMILL)
+    def test_roll_call_correction_without_a_quorum_voids_all_decisions(self) -> None:
+        sitting = build_signed_sitting(BAKERY, SAWMILL)
         sitting.collect_events()
         sitting.correct_roll_call((ASEL, BOLAT), "three had left", SIGNED_AT)
-        assert new_facts(sitting) == ["ProtocolReopened", "RollCallCorrected"]
-        assert [i.off for i in sitting.items.values()] == ["no-quorum", "no-quorum"]
+        assert collect_event_names(sitting) == ["ProtocolReopened", "RollCallCorrected"]
+        assert [i.removal_reason for i in sitting.items.values()] == ["no-quorum", "no-quorum"]
 
-    def test_who_was_there_after_all_can_have_their_vote_recorded(self) -> None:
-        sitting = decided(present=MEMBERS[:3], votes=(FOR, FOR, AGAINST))
+    def test_member_added_to_the_roll_call_can_have_a_vote_recorded(self) -> None:
+        sitting = build_decided_sitting(present=MEMBERS[:3], votes=(FOR, FOR, AGAINST))
         sitting.correct_roll_call(MEMBERS[:4], "Dana came in time", SIGNED_AT)
         sitting.correct_vote(BAKERY, DANA, AGAINST, "Dana voted", SIGNED_AT)
-        count = sitting.item(BAKERY).count
+        count = sitting.get_item(BAKERY).vote_count
         assert count is not None
         assert (count.outcome, count.chair_broke_tie) == ("granted", True)  # 2 to 2, Asel is for
 
-    def test_who_was_there_after_all_and_has_no_vote_abstained(self) -> None:
+    def test_member_added_to_the_roll_call_without_a_vote_abstains(self) -> None:
         # Asel and Bolat for, Chingiz against; Dana was there and is recorded with no vote: 2 to 1, one abstained
-        sitting = decided(present=MEMBERS[:3], votes=(FOR, FOR, AGAINST))
+        sitting = build_decided_sitting(present=MEMBERS[:3], votes=(FOR, FOR, AGAINST))
         sitting.correct_roll_call(MEMBERS[:4], "Dana came in time", SIGNED_AT)
-        item = sitting.item(BAKERY)
-        assert item.count is not None
-        assert (item.count.in_favour, item.count.against, item.count.abstained) == (2, 1, 1)
+        item = sitting.get_item(BAKERY)
+        assert item.vote_count is not None
+        assert (item.vote_count.in_favour, item.vote_count.against, item.vote_count.abstained) == (2, 1, 1)
         assert item.votes[DANA] == ABSTAIN
 
-    def test_who_was_there_after_all_has_no_vote_yet_where_nobody_abstains(self) -> None:
-        sitting = decided(present=MEMBERS[:3], votes=(FOR, FOR, AGAINST), said=terms(abstention=False))
+    def test_member_added_to_the_roll_call_has_no_vote_if_abstaining_is_forbidden(self) -> None:
+        sitting = build_decided_sitting(
+            present=MEMBERS[:3], votes=(FOR, FOR, AGAINST), terms=build_terms(abstention=False)
+        )
         sitting.correct_roll_call(MEMBERS[:4], "Dana came in time", SIGNED_AT)
-        assert DANA not in sitting.item(BAKERY).votes
+        assert DANA not in sitting.get_item(BAKERY).votes
 
-    def test_keeps_the_members_of_that_day(self) -> None:
-        sitting = decided()
+    def test_roll_call_correction_keeps_the_composition_and_time(self) -> None:
+        sitting = build_decided_sitting()
         sitting.correct_roll_call(MEMBERS[:4], "Erlan had left", SIGNED_AT)
-        assert sitting.called.composition.members == MEMBERS
-        assert sitting.called.at == STARTS_AT
+        assert sitting.roll_call.composition.members == MEMBERS
+        assert sitting.roll_call.at == STARTS_AT
 
 
-class TestACorrectionOfTheReasons:
-    def test_of_an_item_not_decided_yet_is_refused(self) -> None:
+class TestReasonsCorrection:
+    def test_reasons_of_an_undecided_item_cannot_be_corrected(self) -> None:
         with pytest.raises(ItemsUndecided):
-            discussed().correct_reasons(BAKERY, about(BAKERY, "sound plan"), "wording", SIGNED_AT)
+            build_discussed_sitting().correct_reasons(
+                BAKERY, applicant_text(BAKERY, "sound plan"), "wording", SIGNED_AT
+            )
 
-    def test_keeps_the_count(self) -> None:
-        sitting = decided()
-        before = sitting.item(BAKERY).count
-        sitting.correct_reasons(BAKERY, about(BAKERY, "sound plan"), "wording", SIGNED_AT)
-        assert sitting.item(BAKERY).count == before
+    def test_reasons_correction_keeps_the_vote_count(self) -> None:
+        sitting = build_decided_sitting()
+        before = sitting.get_item(BAKERY).vote_count
+        sitting.correct_reasons(BAKERY, applicant_text(BAKERY, "sound plan"), "wording", SIGNED_AT)
+        assert sitting.get_item(BAKERY).vote_count == before
 
 
 class TestReplay:
-    def test_gives_the_same_sitting_from_its_facts(self) -> None:
-        source = signed(BAKERY, SAWMILL)
-        sitting = replay(Sitting, cast("list[DomainEvent]", source.collect_events()))
+    def test_replaying_events_gives_the_same_sitting(self) -> None:
+        source = build_signed_sitting(BAKERY, SAWMILL)
+        sitting = replay_events(Sitting, cast("list[DomainEvent]", source.collect_events()))
         assert sitting is not None
-        assert sitting.drawn == source.drawn
+        assert sitting.drafted_protocol == source.drafted_protocol
         assert sitting.items == source.items
 
 
-class TestTheFirstForm:
+class TestProtocolFormat1:
     """What was signed once has to come out the same for ever, to the byte."""
 
-    MEMBER = "00000000-0000-0000-0000-00000000000"
-    TEXT = (
+    MEMBER_ID_PREFIX = "00000000-0000-0000-0000-00000000000"
+    EXPECTED_TEXT = (
         '{"body":"00000000-0000-0000-0000-00000000003c","decided":[{"application":"00000000-0000-0000-0000-000000000047",'
         '"count":{"abstained":0,"against":0,"chair_broke_tie":false,"in_favour":3,"outcome":"granted"},'
         '"decided_at":"2019-12-10T04:40:00Z","discussed_at":"2019-12-10T04:20:00Z","note":"heard",'
-        f'"presided_by":"{MEMBER}1","reasons":"feasible plan","recused":{{}},'
-        f'"votes":{{"{MEMBER}1":"for","{MEMBER}2":"for","{MEMBER}3":"for"}}}}],'
-        f'"members":["{MEMBER}1","{MEMBER}2","{MEMBER}3","{MEMBER}4","{MEMBER}5"],"number":"1/2019",'
-        f'"place":"Karaganda, room 3","present":["{MEMBER}1","{MEMBER}2","{MEMBER}3"],"presided_by":"{MEMBER}1",'
-        f'"roll_called_at":"2019-12-10T04:00:00Z","secretary":"{MEMBER}6",'
+        f'"presided_by":"{MEMBER_ID_PREFIX}1","reasons":"feasible plan","recused":{{}},'
+        f'"votes":{{"{MEMBER_ID_PREFIX}1":"for","{MEMBER_ID_PREFIX}2":"for","{MEMBER_ID_PREFIX}3":"for"}}}}],'
+        f'"members":["{MEMBER_ID_PREFIX}1","{MEMBER_ID_PREFIX}2","{MEMBER_ID_PREFIX}3","{MEMBER_ID_PREFIX}4","{MEMBER_ID_PREFIX}5"],"number":"1/2019",'
+        f'"place":"Karaganda, room 3","present":["{MEMBER_ID_PREFIX}1","{MEMBER_ID_PREFIX}2","{MEMBER_ID_PREFIX}3"],"presided_by":"{MEMBER_ID_PREFIX}1",'
+        f'"roll_called_at":"2019-12-10T04:00:00Z","secretary":"{MEMBER_ID_PREFIX}6",'
         '"sitting":"00000000-0000-0000-0000-000000000032","starts_at":"2019-12-10T04:00:00Z","taken_off":[]}'
     )
 
-    def test_has_this_text(self) -> None:
-        assert in_form(1, drawn(present=(ASEL, BOLAT, CHINGIZ))) == self.TEXT
+    def test_format_1_text_is_unchanged(self) -> None:
+        assert build_text_in_format(1, build_drafted_sitting(present=(ASEL, BOLAT, CHINGIZ))) == self.EXPECTED_TEXT
 
-    def test_has_this_digest(self) -> None:
+    def test_format_1_digest_is_unchanged(self) -> None:
         # sha256sum of the text above
         digest = "094a3bcebd99210d2cc1025150e1e32f3c66388e13610984572e59ef9af9816c"
-        assert hashlib.sha256(self.TEXT.encode()).hexdigest() == digest
-        said = in_form(1, drawn(present=(ASEL, BOLAT, CHINGIZ)))
-        assert hashlib.sha256(said.encode()).hexdigest() == digest
+        assert hashlib.sha256(self.EXPECTED_TEXT.encode()).hexdigest() == digest
+        protocol_text = build_text_in_format(1, build_drafted_sitting(present=(ASEL, BOLAT, CHINGIZ)))
+        assert hashlib.sha256(protocol_text.encode()).hexdigest() == digest
 
-    def test_of_a_drawing_that_names_no_form_is_meant(self) -> None:
+    def test_event_without_a_format_number_means_format_1(self) -> None:
         # so were drawings written before there was a second form
-        assert Signing.ProtocolDrawn.model_fields["form"].default == 1
+        assert ProtocolSigning.ProtocolDrawn.model_fields["form"].default == 1
 
 
-class TestTheSecondForm:
-    def test_is_the_first_with_the_conclusion_that_lay_before_the_body(self) -> None:
-        sitting = drawn()
-        first, second = (json.loads(in_form(form, sitting)) for form in (1, 2))
-        assert second == {**first, "decided": [{**said, "conclusion": None} for said in first["decided"]]}
+class TestProtocolFormat2:
+    def test_format_2_adds_the_expert_conclusion_to_format_1(self) -> None:
+        sitting = build_drafted_sitting()
+        first, second = (json.loads(build_text_in_format(form, sitting)) for form in (1, 2))
+        assert second == {**first, "decided": [{**decision, "conclusion": None} for decision in first["decided"]]}
 
 
-class TestTheThirdForm:
-    def test_names_the_papers_in_place_of_what_was_said_about_anybody(self) -> None:
-        sitting = drawn()
-        second, third = (json.loads(in_form(form, sitting)) for form in (2, 3))
+class TestProtocolFormat3:
+    def test_format_3_replaces_personal_texts_with_document_digests(self) -> None:
+        sitting = build_drafted_sitting()
+        second, third = (json.loads(build_text_in_format(form, sitting)) for form in (2, 3))
         [decision] = second["decided"]
-        kept = {name: said for name, said in decision.items() if name not in ("note", "reasons")}
+        kept = {name: value for name, value in decision.items() if name not in ("note", "reasons")}
         assert third == {**second, "decided": [{**kept, "recused": [], "annex": "bb" * 32}], "file": "aa" * 32}
 
-    def test_is_named_by_the_drawing(self) -> None:
-        assert drawn().drawn.form == 3
+    def test_new_protocols_use_format_3(self) -> None:
+        assert build_drafted_sitting().drafted_protocol.form == 3
 
 
-def in_form(form: int, sitting: Sitting) -> str:
-    return text(sitting, replace(sitting.drawn, form=form))
+def build_text_in_format(form: int, sitting: Sitting) -> str:
+    return build_protocol_text(sitting, replace(sitting.drafted_protocol, form=form))

@@ -5,12 +5,12 @@ from pathlib import Path
 
 import yaml
 
-FILE = Path(__file__).parents[2] / "shared/texts/problems/commission.yaml"
+MESSAGES_FILE = Path(__file__).parents[2] / "shared/texts/problems/commission.yaml"
 
 
-def test_no_word_of_ours_stands_in_them() -> None:
+def test_error_messages_contain_no_internal_names() -> None:
     """In Kazakh and Russian that is any word in Latin letters."""
-    texts = [part for text in yaml.safe_load(FILE.read_text()).values() for part in text.values()]
-    told = [re.sub(r"{[\w:]+}", "", text[language]) for text in texts for language in ("kk", "ru")]
-    assert len(told) > 100
-    assert [text for text in told if re.search("[A-Za-z]", text)] == []
+    texts = [part for text in yaml.safe_load(MESSAGES_FILE.read_text()).values() for part in text.values()]
+    messages = [re.sub(r"{[\w:]+}", "", text[language]) for text in texts for language in ("kk", "ru")]
+    assert len(messages) > 100
+    assert [text for text in messages if re.search("[A-Za-z]", text)] == []

@@ -10,16 +10,17 @@ import pytest
 
 from services.commission.result.domain import Result
 from services.commission.result.refusals import PapersChanged
-from services.commission.result.texts import ResultTerms, digests, papers_of, texts
+from services.commission.result.signed_texts import ResultTerms, build_signed_texts, hash_texts, select_result_documents
 from shared.contracts.personal import Personal
 
-AT = datetime(2019, 11, 29, 6, tzinfo=UTC)
-HEAD, PERSON = UUID(int=14), UUID(int=2)
+NOW = datetime(2019, 11, 29, 6, tzinfo=UTC)
+HEAD = UUID(int=14)
+PERSON = UUID(int=2)
 REASONS = Personal(person=PERSON, text="feasible plan")
 
 
-def terms(*papers: str, **other: Any) -> ResultTerms:
-    said = {
+def build_terms(*papers: str, **overrides: Any) -> ResultTerms:
+    defaults = {
         "application": UUID(int=1),
         "number": "KRG/2019/000001",
         "papers": papers or ("extract", "cover-letter"),
@@ -31,15 +32,15 @@ def terms(*papers: str, **other: Any) -> ResultTerms:
         "amount": "3000000.00",
         "edition": "e" * 64,
     }
-    return ResultTerms.model_validate(said | other)
+    return ResultTerms.model_validate(defaults | overrides)
 
 
-def prepared() -> Result:
-    said = terms()
-    return Result(said, REASONS, digests(texts(said, REASONS.text)), AT, {})
+def build_prepared_result() -> Result:
+    terms = build_terms()
+    return Result(terms, REASONS, hash_texts(build_signed_texts(terms, REASONS.text)), NOW, {})
 
 
-class TestWhatIsGiven:
+class TestResultDocumentSelection:
     @pytest.mark.parametrize(
         ("given", "outcome", "papers"),
         [
@@ -50,56 +51,60 @@ class TestWhatIsGiven:
             (("contract", "extract"), "refused", ("refusal",)),
         ],
     )
-    def test_follows_from_the_data_and_the_decision(
+    def test_result_documents_follow_from_procedure_and_outcome(
         self, given: tuple[str, ...], outcome: str, papers: tuple[str, ...]
     ) -> None:
-        assert papers_of(given, outcome) == papers
+        assert select_result_documents(given, outcome) == papers
 
 
-class TestThePapers:
-    def test_the_extract_tells_the_decision_with_its_reasons(self) -> None:
-        extract = json.loads(texts(terms(), "feasible plan")["extract"])
+class TestSignedTexts:
+    def test_extract_contains_the_decision_and_its_reasons(self) -> None:
+        extract = json.loads(build_signed_texts(build_terms(), "feasible plan")["extract"])
         assert (extract["outcome"], extract["protocol_number"], extract["reasons"]) == (
             "granted",
             "3/2019",
             "feasible plan",
         )
 
-    def test_the_cover_letter_names_it_by_its_digest(self) -> None:
-        said = texts(terms(), "feasible plan")
-        expected = hashlib.sha256(said["extract"].encode()).hexdigest()
-        assert json.loads(said["cover-letter"])["encloses"] == {"extract": expected}
+    def test_cover_letter_refers_to_the_extract_by_digest(self) -> None:
+        signed_texts = build_signed_texts(build_terms(), "feasible plan")
+        expected = hashlib.sha256(signed_texts["extract"].encode()).hexdigest()
+        assert json.loads(signed_texts["cover-letter"])["encloses"] == {"extract": expected}
 
-    def test_other_reasons_are_another_text_and_another_letter(self) -> None:
-        one, other = digests(texts(terms(), "feasible plan")), digests(texts(terms(), None))
+    def test_different_reasons_change_both_extract_and_cover_letter(self) -> None:
+        one, other = (
+            hash_texts(build_signed_texts(build_terms(), "feasible plan")),
+            hash_texts(build_signed_texts(build_terms(), None)),
+        )
         assert not set(one.values()) & set(other.values())
 
 
-class TestTheSecondForm:
+class TestResultFormat2:
     """Since papers are kept, the texts name their files, and nobody's words."""
 
-    def test_names_the_file_in_place_of_the_reasons(self) -> None:
+    def test_format_2_refers_to_the_file_instead_of_the_reasons(self) -> None:
         files = {"extract": "e" * 64, "cover-letter": "c" * 64}
         first, second = (
-            json.loads(texts(said, "feasible plan")["extract"]) for said in (terms(), terms(form=2, files=files))
+            json.loads(build_signed_texts(terms, "feasible plan")["extract"])
+            for terms in (build_terms(), build_terms(form=2, files=files))
         )
         assert second == {name: value for name, value in first.items() if name != "reasons"} | {"file": "e" * 64}
 
 
-class TestWhenThePapersArePrepared:
-    def test_they_are_signed_by_their_digests(self) -> None:
-        result = prepared()
-        result.sign(HEAD, dict(result.digests), AT)
+class TestPreparedResult:
+    def test_result_documents_are_signed_by_their_digests(self) -> None:
+        result = build_prepared_result()
+        result.sign(HEAD, dict(result.digests), NOW)
         assert result.signed_by == HEAD
 
-    def test_other_digests_are_refused(self) -> None:
+    def test_signature_of_other_digests_is_refused(self) -> None:
         with pytest.raises(PapersChanged):
-            prepared().sign(HEAD, {"extract": "0" * 64}, AT)
+            build_prepared_result().sign(HEAD, {"extract": "0" * 64}, NOW)
 
-    def test_being_prepared_anew_unmakes_signature_and_numbers(self) -> None:
-        result = prepared()
-        result.sign(HEAD, dict(result.digests), AT)
-        result.register({"extract": "KRG-1/2019"}, AT)
-        again = terms(protocol_digest="c" * 64)
-        result.prepare_anew(again, REASONS, digests(texts(again, REASONS.text)), AT, {})
+    def test_preparing_again_voids_signature_and_numbers(self) -> None:
+        result = build_prepared_result()
+        result.sign(HEAD, dict(result.digests), NOW)
+        result.register({"extract": "KRG-1/2019"}, NOW)
+        again = build_terms(protocol_digest="c" * 64)
+        result.prepare_anew(again, REASONS, hash_texts(build_signed_texts(again, REASONS.text)), NOW, {})
         assert (result.signed_by, result.numbers, result.channel) == (None, {}, None)

@@ -18,137 +18,156 @@ from tests.commission.office import (
     HEAD,
     MEMBERS,
     STARTS_AT,
-    Office,
+    CommissionDriver,
 )
 
-BEGINS = "2019-12-04T10:00:00+06:00"
+SITTING_START = "2019-12-04T10:00:00+06:00"
 
 
-async def waits(office: Office, who: UUID, *applications: UUID) -> list[Any]:
+async def get_pending_tasks(office: CommissionDriver, account: UUID, *applications: UUID) -> list[Any]:
     """For this person, about these applications: other tests have left theirs."""
-    await office.settled()
-    about = {str(a) for a in applications}
-    return [w for w in (await office.get(who, "/waiting"))["items"] if about & set(w["applications"])]
+    await office.wait_until_processed()
+    application_ids = {str(a) for a in applications}
+    return [
+        w for w in (await office.get_json(account, "/waiting"))["items"] if application_ids & set(w["applications"])
+    ]
 
 
-async def kinds(office: Office, who: UUID, *applications: UUID) -> list[str]:
-    return [w["kind"] for w in await waits(office, who, *applications)]
+async def get_task_kinds(office: CommissionDriver, account: UUID, *applications: UUID) -> list[str]:
+    return [w["kind"] for w in await get_pending_tasks(office, account, *applications)]
 
 
-class TestASittingToCome:
-    async def test_waits_for_each_member_once_with_all_that_is_on_its_agenda(self, office: Office) -> None:
-        first, second = await office.admitted(), await office.admitted()
-        sitting = await office.convened(first, second)
-        [told] = await waits(office, BOLAT, first, second)
-        assert set(told["applications"]) == {str(first), str(second)}
-        assert (told["about"], told["due"], told["place"], told["overdue"]) == ("Bakery", BEGINS, "room 3", False)
-        assert (told["paragraph"], told["sitting"]) == ("§5.4", sitting)
-        assert told["href"] == f"/api/commission/v1/sittings/{sitting}"
+class TestUpcomingSittingTask:
+    async def test_member_has_one_task_for_the_whole_agenda(self, office: CommissionDriver) -> None:
+        first, second = await office.create_admitted_application(), await office.create_admitted_application()
+        sitting = await office.convene_sitting(first, second)
+        [task] = await get_pending_tasks(office, BOLAT, first, second)
+        assert set(task["applications"]) == {str(first), str(second)}
+        assert (task["about"], task["due"], task["place"], task["overdue"]) == (
+            "Bakery",
+            SITTING_START,
+            "room 3",
+            False,
+        )
+        assert (task["paragraph"], task["sitting"]) == ("§5.4", sitting)
+        assert task["href"] == f"/api/commission/v1/sittings/{sitting}"
 
-    async def test_waits_for_the_secretary(self, office: Office) -> None:
-        application = await office.admitted()
-        await office.convened(application)
-        [told] = await waits(office, FARIDA, application)
-        assert (told["kind"], told["role"], told["part"]) == ("sit", "secretary", None)
+    async def test_secretary_has_a_task_for_an_upcoming_sitting(self, office: CommissionDriver) -> None:
+        application = await office.create_admitted_application()
+        await office.convene_sitting(application)
+        [task] = await get_pending_tasks(office, FARIDA, application)
+        assert (task["kind"], task["role"], task["part"]) == ("sit", "secretary", None)
 
-    async def test_waits_for_nobody_once_it_is_cancelled(self, office: Office) -> None:
-        application = await office.admitted()
-        sitting = await office.convened(application)
-        await office.do(EXECUTOR, f"/sittings/{sitting}/cancellation", reason="quarantine")
-        assert [await kinds(office, who, application) for who in (BOLAT, FARIDA)] == [[], []]
+    async def test_cancelled_sitting_leaves_no_tasks(self, office: CommissionDriver) -> None:
+        application = await office.create_admitted_application()
+        sitting = await office.convene_sitting(application)
+        await office.post_ok(EXECUTOR, f"/sittings/{sitting}/cancellation", reason="quarantine")
+        assert [await get_task_kinds(office, account, application) for account in (BOLAT, FARIDA)] == [[], []]
 
-    async def test_of_another_provider_waits_for_nobody_here(self, office: Office) -> None:
-        application = await office.admitted()
-        await office.convened(application)
+    async def test_member_of_another_provider_has_no_sitting_task(self, office: CommissionDriver) -> None:
+        application = await office.create_admitted_application()
+        await office.convene_sitting(application)
         office.grants[BOLAT] = (Grant(role=Role.MEMBER, provider="atyrau-region"),)
-        assert await kinds(office, BOLAT, application) == []
+        assert await get_task_kinds(office, BOLAT, application) == []
 
 
-class TestAVote:
-    async def test_waits_once_the_item_was_discussed_until_it_is_cast(self, office: Office) -> None:
-        first, second = await office.admitted(), await office.admitted()
-        sitting = await office.convened(first, second)
-        await office.begun(sitting, present=(ASEL, BOLAT, CHINGIZ, DANA))
-        assert await kinds(office, BOLAT, first, second) == []
-        await office.discussed(sitting, first)
-        [told] = await waits(office, BOLAT, first, second)
-        assert (told["title"], told["application"]) == ("Дауыс беру", str(first))
-        await office.do(BOLAT, f"/sittings/{sitting}/items/{first}/votes", choice="for")
-        assert await kinds(office, BOLAT, first, second) == []
+class TestVoteTask:
+    async def test_vote_task_exists_from_the_discussion_until_the_vote(self, office: CommissionDriver) -> None:
+        first, second = await office.create_admitted_application(), await office.create_admitted_application()
+        sitting = await office.convene_sitting(first, second)
+        await office.begin_sitting(sitting, present=(ASEL, BOLAT, CHINGIZ, DANA))
+        assert await get_task_kinds(office, BOLAT, first, second) == []
+        await office.discuss_item(sitting, first)
+        [task] = await get_pending_tasks(office, BOLAT, first, second)
+        assert (task["title"], task["application"]) == ("Дауыс беру", str(first))
+        await office.post_ok(BOLAT, f"/sittings/{sitting}/items/{first}/votes", choice="for")
+        assert await get_task_kinds(office, BOLAT, first, second) == []
 
-    async def test_waits_for_nobody_who_is_absent_or_recused(self, office: Office) -> None:
-        application = await office.admitted()
-        sitting = await office.convened(application)
-        await office.begun(sitting, present=(ASEL, BOLAT, CHINGIZ, DANA))
-        await office.do(CHINGIZ, f"/sittings/{sitting}/items/{application}/recusals/{CHINGIZ}", reason="a relative")
-        await office.discussed(sitting, application)
-        found = {who: await kinds(office, who, application) for who in MEMBERS}
-        assert found == {ASEL: ["decide"], BOLAT: ["decide"], CHINGIZ: [], DANA: ["decide"], ERLAN: []}
+    async def test_absent_and_recused_members_have_no_vote_task(self, office: CommissionDriver) -> None:
+        application = await office.create_admitted_application()
+        sitting = await office.convene_sitting(application)
+        await office.begin_sitting(sitting, present=(ASEL, BOLAT, CHINGIZ, DANA))
+        await office.post_ok(
+            CHINGIZ, f"/sittings/{sitting}/items/{application}/recusals/{CHINGIZ}", reason="a relative"
+        )
+        await office.discuss_item(sitting, application)
+        by_account = {account: await get_task_kinds(office, account, application) for account in MEMBERS}
+        assert by_account == {ASEL: ["decide"], BOLAT: ["decide"], CHINGIZ: [], DANA: ["decide"], ERLAN: []}
 
-    async def test_is_closed_by_the_secretary_after_all_was_discussed(self, office: Office) -> None:
-        first, second = await office.admitted(), await office.admitted()
-        sitting = await office.convened(first, second)
-        await office.begun(sitting)
-        await office.discussed(sitting, first)
-        [told] = await waits(office, FARIDA, first, second)
-        assert (told["kind"], told["applications"]) == ("sit", [str(second)])
-        await office.discussed(sitting, second)
-        assert await kinds(office, FARIDA, first, second) == ["decide"]
+    async def test_secretarys_task_is_closing_votes_once_all_items_are_discussed(
+        self, office: CommissionDriver
+    ) -> None:
+        first, second = await office.create_admitted_application(), await office.create_admitted_application()
+        sitting = await office.convene_sitting(first, second)
+        await office.begin_sitting(sitting)
+        await office.discuss_item(sitting, first)
+        [task] = await get_pending_tasks(office, FARIDA, first, second)
+        assert (task["kind"], task["applications"]) == ("sit", [str(second)])
+        await office.discuss_item(sitting, second)
+        assert await get_task_kinds(office, FARIDA, first, second) == ["decide"]
 
 
-class TestAProtocol:
-    async def test_waits_for_each_signature_and_last_for_the_approval(self, office: Office) -> None:
-        application = await office.admitted()
-        sitting = await office.convened(application)
-        await office.begun(sitting)
-        await office.decided(sitting, application)
-        assert await kinds(office, FARIDA, application) == ["draw-protocol"]
-        digest = await office.drawn(sitting)
-        [told] = await waits(office, BOLAT, application)
+class TestProtocolTask:
+    async def test_protocol_tasks_are_signatures_first_and_approval_last(self, office: CommissionDriver) -> None:
+        application = await office.create_admitted_application()
+        sitting = await office.convene_sitting(application)
+        await office.begin_sitting(sitting)
+        await office.decide_item(sitting, application)
+        assert await get_task_kinds(office, FARIDA, application) == ["draw-protocol"]
+        digest = await office.draft_protocol(sitting)
+        [task] = await get_pending_tasks(office, BOLAT, application)
         # drawn on Wednesday 4 December 2019; one working day for all signatures: Thursday, 18:30
-        assert (told["kind"], told["part"], told["due"]) == ("sign-protocol", str(BOLAT), "2019-12-05T18:30:00+06:00")
-        assert await kinds(office, ASEL, application) == []
+        assert (task["kind"], task["part"], task["due"]) == ("sign-protocol", str(BOLAT), "2019-12-05T18:30:00+06:00")
+        assert await get_task_kinds(office, ASEL, application) == []
         for member in MEMBERS[1:]:
-            await office.do(member, f"/sittings/{sitting}/protocol/signatures", digest=digest)
-        assert [await kinds(office, who, application) for who in (BOLAT, ASEL)] == [[], ["approve-protocol"]]
+            await office.post_ok(member, f"/sittings/{sitting}/protocol/signatures", digest=digest)
+        assert [await get_task_kinds(office, account, application) for account in (BOLAT, ASEL)] == [
+            [],
+            ["approve-protocol"],
+        ]
 
 
-class TestAContract:
-    async def test_waits_for_each_party_that_has_not_signed(self, office: Office) -> None:
-        application = await office.granted()
+class TestContractTask:
+    async def test_each_party_that_has_not_signed_has_a_task(self, office: CommissionDriver) -> None:
+        application = await office.create_granted_application()
         parties = {HEAD: "provider", AGENCY: "financial-agency", application: "applicant"}
-        found = {who: await waits(office, who, application) for who in parties}
-        assert {who: [w["part"] for w in told] for who, told in found.items()} == {w: [p] for w, p in parties.items()}
-        assert found[HEAD][0]["href"] == f"/api/commission/v1/contracts/{application}"
-        digest = await office.contract_digest(application)
-        await office.do(HEAD, f"/contracts/{application}/signatures", party="provider", digest=digest)
-        assert [await kinds(office, who, application) for who in (HEAD, AGENCY)] == [[], ["sign-contract"]]
+        by_account = {account: await get_pending_tasks(office, account, application) for account in parties}
+        assert {account: [w["part"] for w in tasks] for account, tasks in by_account.items()} == {
+            w: [p] for w, p in parties.items()
+        }
+        assert by_account[HEAD][0]["href"] == f"/api/commission/v1/contracts/{application}"
+        digest = await office.get_contract_digest(application)
+        await office.post_ok(HEAD, f"/contracts/{application}/signatures", party="provider", digest=digest)
+        assert [await get_task_kinds(office, account, application) for account in (HEAD, AGENCY)] == [
+            [],
+            ["sign-contract"],
+        ]
 
-    async def test_is_late_after_its_term(self, office: Office) -> None:
-        application = await office.granted()
+    async def test_contract_task_is_overdue_after_its_deadline(self, office: CommissionDriver) -> None:
+        application = await office.create_granted_application()
         office.clock.at = STARTS_AT + timedelta(days=60)
-        assert [w["overdue"] for w in await waits(office, AGENCY, application)] == [True]
+        assert [w["overdue"] for w in await get_pending_tasks(office, AGENCY, application)] == [True]
 
-    async def test_of_another_provider_waits_for_nobody_here(self, office: Office) -> None:
-        application = await office.granted()
+    async def test_head_of_another_provider_has_no_contract_task(self, office: CommissionDriver) -> None:
+        application = await office.create_granted_application()
         office.grants[HEAD] = (Grant(role=Role.HEAD, provider="atyrau-region"),)
-        assert await kinds(office, HEAD, application) == []
+        assert await get_task_kinds(office, HEAD, application) == []
 
 
-class TestTheList:
-    async def test_speaks_the_readers_language(self, office: Office) -> None:
-        application = await office.granted()
-        await office.settled()
+class TestTaskList:
+    async def test_task_list_uses_the_readers_language(self, office: CommissionDriver) -> None:
+        application = await office.create_granted_application()
+        await office.wait_until_processed()
         headers = office._headers(HEAD) | {"Accept-Language": "kk"}
-        answer = await office.client.get("/api/commission/v1/waiting", headers=headers)
-        [told] = [w for w in answer.json()["items"] if w["application"] == str(application)]
-        assert (told["title"], told["role_name"]) == ("Шартқа қол қою", "көрсетілетін қызметті берушінің басшысы")
+        response = await office.client.get("/api/commission/v1/waiting", headers=headers)
+        [task] = [w for w in response.json()["items"] if w["application"] == str(application)]
+        assert (task["title"], task["role_name"]) == ("Шартқа қол қою", "көрсетілетін қызметті берушінің басшысы")
 
-    async def test_begins_with_the_most_urgent(self, office: Office) -> None:
-        await office.granted()
-        await office.settled()
-        dues = [w["due"] for w in (await office.get(HEAD, "/waiting"))["items"]]
+    async def test_task_list_starts_with_the_most_urgent(self, office: CommissionDriver) -> None:
+        await office.create_granted_application()
+        await office.wait_until_processed()
+        dues = [w["due"] for w in (await office.get_json(HEAD, "/waiting"))["items"]]
         assert dues == sorted(dues)
 
-    async def test_is_for_those_who_decide(self, office: Office) -> None:
-        assert await office.unseen(CLERK, "/waiting") == "wrong-role"
+    async def test_task_list_is_refused_to_a_clerk(self, office: CommissionDriver) -> None:
+        assert await office.get_refused(CLERK, "/waiting") == "wrong-role"

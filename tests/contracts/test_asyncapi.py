@@ -13,34 +13,34 @@ from shared.contracts.topics import TOPICS, Topic
 
 @pytest.fixture(scope="module")
 def document() -> dict[str, Any]:
-    read: dict[str, Any] = yaml.safe_load(ASYNCAPI.read_text())
-    return read
+    parsed: dict[str, Any] = yaml.safe_load(ASYNCAPI.read_text())
+    return parsed
 
 
-def test_is_of_the_form_of_asyncapi_3(document: dict[str, Any]) -> None:
+def test_document_is_valid_asyncapi_3(document: dict[str, Any]) -> None:
     assert ApplicationSchema.model_validate(document).asyncapi == "3.0.0"
 
 
-def test_has_the_topics_as_prescribed(document: dict[str, Any]) -> None:
+def test_document_has_the_required_topics(document: dict[str, Any]) -> None:
     prescribed = {"ApplicationRegistered", "ProtocolApproved", "ContractSigned", "ApplicationWithdrawn.intake"}
     assert prescribed <= set(document["channels"])
 
 
 @pytest.mark.parametrize("topic", TOPICS, ids=lambda t: t.name)
-def test_every_topic_leads_to_its_schema(topic: Topic, document: dict[str, Any]) -> None:
+def test_every_topic_references_its_schema_file(topic: Topic, document: dict[str, Any]) -> None:
     operation = document["operations"][f"publish.{topic.name}"]
-    channel = _at(document, operation["channel"]["$ref"])
-    message = _at(document, channel["messages"][topic.fact.name()]["$ref"])
+    channel = _resolve_reference(document, operation["channel"]["$ref"])
+    message = _resolve_reference(document, channel["messages"][topic.fact.name()]["$ref"])
     assert channel["address"] == topic.name
-    own = message["headers"]["allOf"][1]["properties"]
-    assert own["ce_type"]["const"] == topic.ce_type
-    assert own["ce_source"]["const"] == topic.owner
+    topic_headers = message["headers"]["allOf"][1]["properties"]
+    assert topic_headers["ce_type"]["const"] == topic.ce_type
+    assert topic_headers["ce_source"]["const"] == topic.owner
     assert (HERE / message["payload"]["schema"]["$ref"]).is_file()
 
 
-def test_every_service_says_how_far_it_has_sent(document: dict[str, Any]) -> None:
-    told = {name for name in document["channels"] if name.startswith("watermark.")}
-    assert told == {
+def test_every_service_has_a_watermark_topic(document: dict[str, Any]) -> None:
+    watermark_channels = {name for name in document["channels"] if name.startswith("watermark.")}
+    assert watermark_channels == {
         "watermark.intake",
         "watermark.expertise",
         "watermark.commission",
@@ -49,7 +49,7 @@ def test_every_service_says_how_far_it_has_sent(document: dict[str, Any]) -> Non
     }
 
 
-def _at(document: Any, reference: str) -> Any:
+def _resolve_reference(document: Any, reference: str) -> Any:
     for key in reference.removeprefix("#/").split("/"):
         document = document[key]
     return document

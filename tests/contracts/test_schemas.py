@@ -10,30 +10,30 @@ import pytest
 from jsonschema import Draft202012Validator
 from jsonschema.exceptions import ValidationError
 
-from reglament.published import texts
+from reglament.published import generate_files
 from shared.contracts.common import PublicFact
 from shared.contracts.schema import EXAMPLES, FACTS, SCHEMAS, file_name, schema
-from tests.contracts.compatible import Schema, new_reads_old, old_reads_new
+from tests.contracts.compatibility import Schema, is_backward_compatible, is_forward_compatible
 
 Mutation = Callable[[Schema], object]
-TEXTS = texts()
+GENERATED_FILES = generate_files()
 
 
-def committed(fact: type[PublicFact]) -> Schema:
-    read: Schema = json.loads((SCHEMAS / file_name(fact)).read_text())
-    return read
+def load_committed_schema(event: type[PublicFact]) -> Schema:
+    parsed: Schema = json.loads((SCHEMAS / file_name(event)).read_text())
+    return parsed
 
 
-def example(fact: type[PublicFact]) -> dict[str, Any]:
-    read: dict[str, Any] = json.loads((EXAMPLES / file_name(fact)).read_text())
-    return read
+def load_example(event: type[PublicFact]) -> dict[str, Any]:
+    parsed: dict[str, Any] = json.loads((EXAMPLES / file_name(event)).read_text())
+    return parsed
 
 
 def validate(instance: object, against: Schema) -> None:
     Draft202012Validator(against, format_checker=Draft202012Validator.FORMAT_CHECKER).validate(instance)
 
 
-class _Sealed:
+class _PassThroughKeys:
     """Keys of nobody, which write back what stood there: an example's sealed values are invented."""
 
     def __init__(self) -> None:
@@ -47,100 +47,102 @@ class _Sealed:
         return self.seen[text]
 
 
-@pytest.mark.parametrize("path", TEXTS, ids=lambda p: p.name)
-def test_what_is_committed_is_what_the_code_gives(path: Path) -> None:
-    assert path.read_text() == TEXTS[path], "run `python -m reglament.published` and look at the difference"
+@pytest.mark.parametrize("path", GENERATED_FILES, ids=lambda p: p.name)
+def test_committed_file_matches_the_generated_one(path: Path) -> None:
+    assert path.read_text() == GENERATED_FILES[path], "run `python -m reglament.published` and look at the difference"
 
 
-def test_there_is_nothing_committed_that_no_fact_has() -> None:
-    names = {file_name(fact) for fact in FACTS}
+def test_schema_and_example_files_match_the_events_exactly() -> None:
+    names = {file_name(event) for event in FACTS}
     assert {p.name for p in SCHEMAS.iterdir()} == names
     assert {p.name for p in EXAMPLES.iterdir()} == names
 
 
-@pytest.mark.parametrize("fact", FACTS, ids=lambda f: f.name())
+@pytest.mark.parametrize("event", FACTS, ids=lambda f: f.name())
 class TestEachGoldenExample:
-    def test_is_of_its_schema(self, fact: type[PublicFact]) -> None:
-        validate(example(fact), committed(fact))
+    def test_example_is_valid_against_its_schema(self, event: type[PublicFact]) -> None:
+        validate(load_example(event), load_committed_schema(event))
 
-    def test_is_read_by_the_code_and_written_again_the_same(self, fact: type[PublicFact]) -> None:
-        keys = _Sealed()
-        read = fact.model_validate(example(fact), context=keys)
-        assert json.loads(read.model_dump_json(context=keys)) == example(fact)
+    def test_example_round_trips_through_its_model(self, event: type[PublicFact]) -> None:
+        keys = _PassThroughKeys()
+        parsed = event.model_validate(load_example(event), context=keys)
+        assert json.loads(parsed.model_dump_json(context=keys)) == load_example(event)
 
-    def test_shows_every_field(self, fact: type[PublicFact]) -> None:
-        assert set(example(fact)) == set(fact.model_fields)
-
-
-@pytest.mark.parametrize("fact", FACTS, ids=lambda f: f.name())
-class TestTheCommittedFormAndTheCode:
-    def test_the_code_reads_what_was_written_before(self, fact: type[PublicFact]) -> None:
-        assert new_reads_old(committed(fact), schema(fact))
-
-    def test_readers_of_before_read_what_the_code_writes(self, fact: type[PublicFact]) -> None:
-        assert old_reads_new(committed(fact), schema(fact))
+    def test_example_contains_every_field(self, event: type[PublicFact]) -> None:
+        assert set(load_example(event)) == set(event.model_fields)
 
 
-def of_signed(change: Mutation) -> tuple[Schema, Schema]:
+@pytest.mark.parametrize("event", FACTS, ids=lambda f: f.name())
+class TestSchemaCompatibility:
+    def test_code_reads_events_of_the_committed_schema(self, event: type[PublicFact]) -> None:
+        assert is_backward_compatible(load_committed_schema(event), schema(event))
+
+    def test_consumers_of_the_committed_schema_read_the_codes_events(self, event: type[PublicFact]) -> None:
+        assert is_forward_compatible(load_committed_schema(event), schema(event))
+
+
+def schema_before_and_after(change: Mutation) -> tuple[Schema, Schema]:
     """ContractSigned's schema, and as a change would leave it."""
-    old = next(committed(fact) for fact in FACTS if fact.name() == "ContractSigned")
+    old = next(load_committed_schema(event) for event in FACTS if event.name() == "ContractSigned")
     new = copy.deepcopy(old)
     change(new)
     return old, new
 
 
-def add_optional(s: Schema) -> None:
+def add_optional_field(s: Schema) -> None:
     s["properties"]["place"] = {"type": "string", "default": ""}
 
 
-def add_required(s: Schema) -> None:
+def add_required_field(s: Schema) -> None:
     s["properties"]["place"] = {"type": "string"}
     s["required"].append("place")
 
 
-def remove(s: Schema) -> None:
+def remove_field(s: Schema) -> None:
     del s["properties"]["digest"]
     s["required"].remove("digest")
 
 
-def rename(s: Schema) -> None:
+def rename_field(s: Schema) -> None:
     s["properties"]["fingerprint"] = s["properties"].pop("digest")
     s["required"][s["required"].index("digest")] = "fingerprint"
 
 
-def retype(s: Schema) -> None:
+def change_field_type(s: Schema) -> None:
     s["properties"]["digest"] = {"type": "integer"}
 
 
-def widen(s: Schema) -> None:
+def widen_field_type(s: Schema) -> None:
     s["properties"]["digest"] = {"type": ["string", "null"]}
 
 
-def narrow(s: Schema) -> None:
+def narrow_field_type(s: Schema) -> None:
     s["properties"]["parties"]["items"] = {"type": "string", "enum": ["provider", "applicant"]}
 
 
-class TestWhenAnEventChangesWithoutANewVersion:
+class TestUnversionedChange:
     """New code has to read old facts, and readers that haven't changed yet have to read new ones."""
 
-    def test_a_field_with_a_default_may_be_added(self) -> None:
-        old, new = of_signed(add_optional)
-        assert new_reads_old(old, new)
-        assert old_reads_new(old, new)
+    def test_adding_a_field_with_a_default_is_compatible(self) -> None:
+        old, new = schema_before_and_after(add_optional_field)
+        assert is_backward_compatible(old, new)
+        assert is_forward_compatible(old, new)
 
-    def test_a_needed_field_makes_old_facts_unreadable(self) -> None:
-        assert not new_reads_old(*of_signed(add_required))
+    def test_adding_a_required_field_makes_old_events_unreadable(self) -> None:
+        assert not is_backward_compatible(*schema_before_and_after(add_required_field))
 
-    @pytest.mark.parametrize("change", [remove, rename, retype, widen], ids=lambda c: c.__name__)
-    def test_old_readers_cannot_read(self, change: Mutation) -> None:
-        assert not old_reads_new(*of_signed(change))
+    @pytest.mark.parametrize(
+        "change", [remove_field, rename_field, change_field_type, widen_field_type], ids=lambda c: c.__name__
+    )
+    def test_removing_renaming_or_widening_a_field_breaks_old_consumers(self, change: Mutation) -> None:
+        assert not is_forward_compatible(*schema_before_and_after(change))
 
-    @pytest.mark.parametrize("change", [rename, retype, narrow], ids=lambda c: c.__name__)
-    def test_new_code_cannot_read_old_facts(self, change: Mutation) -> None:
-        assert not new_reads_old(*of_signed(change))
+    @pytest.mark.parametrize("change", [rename_field, change_field_type, narrow_field_type], ids=lambda c: c.__name__)
+    def test_renaming_or_narrowing_a_field_makes_old_events_unreadable(self, change: Mutation) -> None:
+        assert not is_backward_compatible(*schema_before_and_after(change))
 
-    def test_an_example_of_before_shows_it_too(self) -> None:
-        fact = next(fact for fact in FACTS if fact.name() == "ContractSigned")
-        _, new = of_signed(rename)
+    def test_old_example_fails_validation_after_a_rename(self) -> None:
+        event = next(event for event in FACTS if event.name() == "ContractSigned")
+        _, new = schema_before_and_after(rename_field)
         with pytest.raises(ValidationError, match="'fingerprint' is a required property"):
-            validate(example(fact), new)
+            validate(load_example(event), new)

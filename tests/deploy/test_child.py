@@ -9,13 +9,13 @@ from pathlib import Path
 
 import pytest
 
-from deploy.child import uninterrupted
+from deploy.child import defer_signals
 from reglament.foreground import stop_on_sigterm
-from tests.support.waiting import PATIENCE
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 ROOT = Path(__file__).parents[2]
 
-TOLD_AT_A_FORK = """
+SIGNAL_AT_FORK_SCRIPT = """
 import os, signal, sys, time
 from pathlib import Path
 from reglament.foreground import stop_on_sigterm
@@ -31,16 +31,16 @@ def forked():
 os.register_at_fork(after_in_parent=forked)
 stop_on_sigterm()
 """
-POSTGRES = """
+POSTGRES_SCRIPT = """
 from deploy.postgres.embedded import EmbeddedPostgres
 server = EmbeddedPostgres(root)
 try:
     server.start()
 except KeyboardInterrupt:
     server.stop()
-    print("still there:", server.served_by)
+    print("still there:", server.owner_pid)
 """
-BROKER = """
+BROKER_SCRIPT = """
 from deploy.kafka.broker import Broker
 broker = Broker(root)
 try:
@@ -50,8 +50,8 @@ except KeyboardInterrupt:
     broker.stop()
     print("still there:", known.exists() or None)
 """
-SERVICE = """
-from reglament.stack.child import Child
+SERVICE_SCRIPT = """
+from reglament.stack.child import SupervisedProcess
 from reglament.stack.spawning import ForkedProcess
 
 def spawn():
@@ -59,7 +59,7 @@ def spawn():
         time.sleep(600)
     return ForkedProcess(pid)
 
-service = Child("some", spawn, lambda: True)
+service = SupervisedProcess("some", spawn, lambda: True)
 try:
     service.tick(0)
 except KeyboardInterrupt:
@@ -71,7 +71,7 @@ except KeyboardInterrupt:
 
 
 @pytest.fixture(autouse=True)
-def ours() -> Iterator[None]:
+def product_signal_handlers() -> Iterator[None]:
     before = {number: signal.getsignal(number) for number in (signal.SIGINT, signal.SIGTERM)}
     stop_on_sigterm()
     yield
@@ -80,12 +80,12 @@ def ours() -> Iterator[None]:
 
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
-class TestWhenToldToStopMeanwhile:
-    def test_what_may_not_be_interrupted_is_done_first(self, number: signal.Signals) -> None:
+class TestDeferSignals:
+    def test_signal_is_deferred_until_the_block_ends(self, number: signal.Signals) -> None:
         done: list[str] = []
 
         def work() -> None:
-            with uninterrupted():
+            with defer_signals():
                 signal.raise_signal(number)
                 done.append("all of it")
 
@@ -93,8 +93,8 @@ class TestWhenToldToStopMeanwhile:
             work()
         assert done == ["all of it"]
 
-    def test_afterwards_it_is_told_at_once_again(self, number: signal.Signals) -> None:
-        with uninterrupted():
+    def test_signal_is_delivered_at_once_after_the_block(self, number: signal.Signals) -> None:
+        with defer_signals():
             pass
         with pytest.raises(KeyboardInterrupt):
             signal.raise_signal(number)
@@ -106,11 +106,11 @@ POSTGRES_FORKS = 4 if os.geteuid() == 0 else 2
 
 @pytest.mark.parametrize(
     ("what", "fork"),
-    [*((POSTGRES, fork) for fork in range(1, POSTGRES_FORKS + 1)), (BROKER, 1), (SERVICE, 1)],
+    [*((POSTGRES_SCRIPT, fork) for fork in range(1, POSTGRES_FORKS + 1)), (BROKER_SCRIPT, 1), (SERVICE_SCRIPT, 1)],
     ids=[*(f"postgres-{fork}" for fork in range(1, POSTGRES_FORKS + 1)), "broker", "service"],
 )
-class TestWhenToldToStopWhilePythonForks:
-    def test_it_stops(self, tmp_path: Path, what: str, fork: int) -> None:
-        told = [sys.executable, "-c", TOLD_AT_A_FORK + what, str(tmp_path), str(fork)]
-        done = subprocess.run(told, cwd=ROOT, capture_output=True, text=True, timeout=PATIENCE)
-        assert done.stdout == "still there: None\n", done.stderr
+class TestSignalDuringFork:
+    def test_signal_during_fork_stops_parent_and_child(self, tmp_path: Path, what: str, fork: int) -> None:
+        command = [sys.executable, "-c", SIGNAL_AT_FORK_SCRIPT + what, str(tmp_path), str(fork)]
+        result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=TEST_TIMEOUT_SECONDS)
+        assert result.stdout == "still there: None\n", result.stderr

@@ -18,11 +18,11 @@ from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 from reglament.client.connection import opened
-from services.notification.mail.smtp import MailSettings, NoServer, Server
+from services.notification.mail.smtp import MailServerUnavailable, MailSettings, SmtpConnection
 from shared.eds import trust
-from shared.telemetry.sender import Sender
-from shared.transport.cluster import Cluster
-from tests.support.certificates import certified
+from shared.telemetry.span_sender import SpanSender
+from shared.transport.cluster import KafkaCluster
+from tests.support.certificates import create_self_signed_certificate
 
 HOST = "127.0.0.1"
 
@@ -79,7 +79,7 @@ def trusted(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.
     """Configure clients with the server's authority (True) or with an unrelated one (False), in `ca.pem`."""
     request.getfixturevalue("server")
     if not request.param:
-        certified(tmp_path)[0].replace(tmp_path / "ca.pem")
+        create_self_signed_certificate(tmp_path)[0].replace(tmp_path / "ca.pem")
     for variable in ("SSL_CERT_FILE", "OTEL_EXPORTER_OTLP_CERTIFICATE"):
         monkeypatch.setenv(variable, str(tmp_path / "ca.pem"))
     for variable in ("REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"):
@@ -115,22 +115,22 @@ def test_strict_checks_reject_the_authority(server: TlsServer, tmp_path: Path) -
 
 
 def test_kafka_client(server: TlsServer, trusted: bool, tmp_path: Path) -> None:
-    cluster = Cluster(f"{HOST}:{server.port}", tls=True, authority=tmp_path / "ca.pem")
-    assert can_connect(cluster.options["ssl_context"], server) == trusted
+    cluster = KafkaCluster(f"{HOST}:{server.port}", tls=True, ca_file=tmp_path / "ca.pem")
+    assert can_connect(cluster.client_options["ssl_context"], server) == trusted
 
 
 def test_revocation_client(server: TlsServer, trusted: bool) -> None:
-    assert can_connect(trust._context.__wrapped__(), server) == trusted
+    assert can_connect(trust._ssl_context.__wrapped__(), server) == trusted
 
 
 async def test_mail_client(server: TlsServer, trusted: bool) -> None:
     server.reply = b"220 ready\r\n250 hello\r\n221 bye\r\n"
     settings = MailSettings(host=HOST, port=server.port, tls=True)
     if trusted:
-        await (await Server.greeted(settings)).leave()
+        await (await SmtpConnection.connect(settings)).close()
     else:
-        with pytest.raises(NoServer, match="SSLCertVerificationError"):
-            await Server.greeted(settings)
+        with pytest.raises(MailServerUnavailable, match="SSLCertVerificationError"):
+            await SmtpConnection.connect(settings)
 
 
 async def test_command_line_client(server: TlsServer, trusted: bool) -> None:
@@ -143,9 +143,9 @@ async def test_command_line_client(server: TlsServer, trusted: bool) -> None:
 
 
 def test_trace_exporter(server: TlsServer, trusted: bool) -> None:
-    sender = Sender(server.url)
+    sender = SpanSender(server.url)
     try:
-        sender.tracer("intake").start_span("example").end()
+        sender.create_tracer("intake").start_span("example").end()
         assert sender.force_flush() == trusted
     finally:
         sender.shutdown()

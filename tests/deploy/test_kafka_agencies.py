@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from deploy.kafka.agencies import WrongAgencies, agencies
+from deploy.kafka.agencies import InvalidAgenciesFile, load_agencies
 
 
 @pytest.fixture
@@ -12,15 +12,15 @@ def path(tmp_path: Path) -> Path:
     return tmp_path / "agencies.yaml"
 
 
-def test_nobody_is_granted_anything_by_default() -> None:
-    assert agencies() == {}
+def test_no_agency_is_configured_by_default() -> None:
+    assert load_agencies() == {}
 
 
 def test_each_agency_has_its_topics(path: Path) -> None:
     path.write_text(
         "- {name: taxes, topics: [ContractSigned]}\n- {name: audit-2, topics: [ContractSigned, CaseClosed]}"
     )
-    assert agencies(path) == {"taxes": ("ContractSigned",), "audit-2": ("ContractSigned", "CaseClosed")}
+    assert load_agencies(path) == {"taxes": ("ContractSigned",), "audit-2": ("ContractSigned", "CaseClosed")}
 
 
 @pytest.mark.parametrize(
@@ -39,9 +39,9 @@ def test_each_agency_has_its_topics(path: Path) -> None:
         ("- {name", "while parsing a flow mapping"),
     ],
 )
-def test_a_mistake_is_told_with_its_place(path: Path, text: str, said: str) -> None:
+def test_error_in_agencies_file_is_reported_with_its_location(path: Path, text: str, said: str) -> None:
     path.write_text(text)
-    with pytest.raises(WrongAgencies) as wrong:
-        agencies(path)
-    assert str(wrong.value).startswith(f"{path}: ")
-    assert said in str(wrong.value)
+    with pytest.raises(InvalidAgenciesFile) as raised:
+        load_agencies(path)
+    assert str(raised.value).startswith(f"{path}: ")
+    assert said in str(raised.value)

@@ -11,14 +11,14 @@ from aiokafka import AIOKafkaConsumer, AIOKafkaProducer
 from aiokafka.admin import AIOKafkaAdminClient, NewTopic
 
 from deploy.kafka import broker as broker_module
-from deploy.kafka.addresses import free_ports
+from deploy.kafka.addresses import find_free_ports
 from deploy.kafka.broker import Broker
 
 pytestmark = pytest.mark.server
 
 ROOT = Path(__file__).parents[2]
 
-OWNER = """
+PARENT_SCRIPT = """
 import sys, time
 from pathlib import Path
 from deploy.kafka.broker import Broker
@@ -42,21 +42,21 @@ async def send(bootstrap: str, topic: str, value: bytes) -> None:
         await producer.send_and_wait(topic, value)
 
 
-async def first(bootstrap: str, topic: str) -> bytes | None:
+async def read_first_value(bootstrap: str, topic: str) -> bytes | None:
     async with AIOKafkaConsumer(topic, bootstrap_servers=bootstrap, auto_offset_reset="earliest") as consumer:
         value: bytes | None = (await consumer.getone()).value
         return value
 
 
-class TestWhenTheRunHasAKafka:
+class TestSharedBroker:
     async def test_a_record_sent_is_received(self, kafka: str) -> None:
         await make_topic(kafka, "deploy.sent")
         await send(kafka, "deploy.sent", b"one")
-        assert await first(kafka, "deploy.sent") == b"one"
+        assert await read_first_value(kafka, "deploy.sent") == b"one"
 
 
-class TestWhenTheBrokerIsKilled:
-    async def test_an_acknowledged_record_is_there_after_the_next_start(self, tmp_path: Path) -> None:
+class TestKilledBroker:
+    async def test_acknowledged_record_survives_broker_kill(self, tmp_path: Path) -> None:
         with Broker(tmp_path / "a root") as broker:
             address = broker.bootstrap
             await make_topic(address, "kept")
@@ -64,12 +64,12 @@ class TestWhenTheBrokerIsKilled:
             broker.kill()
             broker.start()
             assert broker.bootstrap == address
-            assert await first(address, "kept") == b"one"
+            assert await read_first_value(address, "kept") == b"one"
 
 
-class TestWhenItsOwnerIsKilled:
-    def test_the_broker_ends_too(self, tmp_path: Path) -> None:
-        command = [sys.executable, "-c", OWNER, str(tmp_path / "root")]
+class TestKilledParent:
+    def test_broker_exits_when_its_parent_is_killed(self, tmp_path: Path) -> None:
+        command = [sys.executable, "-c", PARENT_SCRIPT, str(tmp_path / "root")]
         with subprocess.Popen(command, cwd=ROOT, stdout=subprocess.PIPE, text=True) as owner:
             assert owner.stdout is not None
             pid = int(owner.stdout.readline())
@@ -78,12 +78,14 @@ class TestWhenItsOwnerIsKilled:
             time.sleep(0.01)
 
 
-class TestWhenSomebodyTakesThePortFirst:
-    def test_the_broker_starts_on_another(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-        free = free_ports(2)
+class TestPortAlreadyTaken:
+    def test_broker_starts_on_another_port_if_first_is_taken(
+        self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        free = find_free_ports(2)
         with socket.create_server(("127.0.0.1", 0)) as other:
             taken = int(other.getsockname()[1])
             offers = iter([[taken, free[1]], free])
-            monkeypatch.setattr(broker_module, "free_ports", lambda _: next(offers))
+            monkeypatch.setattr(broker_module, "find_free_ports", lambda _: next(offers))
             with Broker(tmp_path / "root") as broker:
                 assert broker.bootstrap == f"127.0.0.1:{free[0]}"

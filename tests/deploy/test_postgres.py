@@ -15,16 +15,16 @@ from types import SimpleNamespace
 import asyncpg
 import pytest
 
-from deploy.child import StartFailed
-from deploy.postgres import identity
-from deploy.postgres.binaries import binary
+from deploy.child import ServerStartFailed
+from deploy.postgres import server_user
+from deploy.postgres.binaries import find_postgres_binary
 from deploy.postgres.embedded import AlreadyRunning, EmbeddedPostgres
-from deploy.postgres.provision import provision, set_password
+from deploy.postgres.provision import provision_databases, set_password
 
 ROOT = Path(__file__).parents[2]
 CLONE_NEWUSER = 0x10000000
 
-OWNER = """
+PARENT_SCRIPT = """
 import asyncio, signal, sys, time
 from pathlib import Path
 import asyncpg
@@ -60,19 +60,19 @@ def home() -> Iterator[Path]:
 
 
 @pytest.fixture
-def owner(home: Path) -> Iterator[subprocess.Popen[str]]:
+def parent_process(home: Path) -> Iterator[subprocess.Popen[str]]:
     """A process of its own, in a process group of its own, that has started the server."""
-    command = [sys.executable, "-c", OWNER, str(home)]
+    command = [sys.executable, "-c", PARENT_SCRIPT, str(home)]
     with subprocess.Popen(command, cwd=ROOT, stdout=subprocess.PIPE, text=True, start_new_session=True) as process:
         yield process
         process.kill()
 
 
-def forbidden() -> None:
+def raise_permission_error() -> None:
     raise PermissionError
 
 
-def be_nameless() -> None:
+def become_nameless_user() -> None:
     """Where namespaces are forbidden it stays who it is."""
     user, group = os.geteuid(), os.getegid()
     if ctypes.CDLL(None).unshare(CLONE_NEWUSER) == 0:
@@ -81,9 +81,9 @@ def be_nameless() -> None:
         Path("/proc/self/gid_map").write_text(f"54321 {group} 1")
 
 
-def server_of(owner: subprocess.Popen[str]) -> int:
-    assert owner.stdout is not None
-    return int(owner.stdout.readline())
+def read_server_pid(parent: subprocess.Popen[str]) -> int:
+    assert parent.stdout is not None
+    return int(parent.stdout.readline())
 
 
 def wait_until_gone(pid: int) -> None:
@@ -92,7 +92,7 @@ def wait_until_gone(pid: int) -> None:
         time.sleep(0.01)
 
 
-async def run(server: EmbeddedPostgres, sql: str) -> list[object]:
+async def run_sql(server: EmbeddedPostgres, sql: str) -> list[object]:
     connection = await asyncpg.connect(server.dsn("postgres"))
     try:
         return [row[0] for row in await connection.fetch(sql)]
@@ -100,139 +100,149 @@ async def run(server: EmbeddedPostgres, sql: str) -> list[object]:
         await connection.close()
 
 
-class TestWhenStartedInAnEmptyHome:
-    async def test_serves_postgres_18_that_sorts_alike_everywhere(self, postgres: EmbeddedPostgres) -> None:
-        assert (await run(postgres, "select current_setting('server_version_num')::int / 10000")) == [18]
+class TestFirstStart:
+    async def test_server_is_postgres_18_with_builtin_c_locale(self, postgres: EmbeddedPostgres) -> None:
+        assert (await run_sql(postgres, "select current_setting('server_version_num')::int / 10000")) == [18]
         locale = "select datlocprovider::text || ' ' || datlocale from pg_database where datname = 'postgres'"
-        assert (await run(postgres, locale)) == ["b C.UTF-8"]
+        assert (await run_sql(postgres, locale)) == ["b C.UTF-8"]
 
-    async def test_a_forgotten_transaction_is_ended_after_ten_seconds(self, postgres: EmbeddedPostgres) -> None:
-        assert (await run(postgres, "show idle_in_transaction_session_timeout")) == ["10s"]
+    async def test_idle_transaction_timeout_is_ten_seconds(self, postgres: EmbeddedPostgres) -> None:
+        assert (await run_sql(postgres, "show idle_in_transaction_session_timeout")) == ["10s"]
 
-    def test_listens_on_no_network_and_shows_its_socket_to_nobody_else(self, postgres: EmbeddedPostgres) -> None:
+    def test_server_listens_only_on_a_private_socket(self, postgres: EmbeddedPostgres) -> None:
         assert postgres.socket.stat().st_mode & 0o777 == 0o700
         assert postgres.folder.stat().st_mode & 0o777 == 0o700
         settings = Path(f"/proc/{postgres.pid}/cmdline").read_text().split("\0")
         assert "--listen_addresses=" in settings
 
-    def test_brings_the_tools_for_backup_and_benchmark(self) -> None:
+    def test_wheel_includes_backup_and_benchmark_tools(self) -> None:
         for tool in ("pg_dump", "pg_restore", "pgbench"):
-            assert os.access(binary(tool), os.X_OK)
+            assert os.access(find_postgres_binary(tool), os.X_OK)
 
 
-class TestWhenItCantStart:
-    def test_for_lack_of_room_it_says_how_much_is_needed(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+class TestStartFailure:
+    def test_lack_of_disk_space_reports_required_size(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=30 * 2**20))
-        with pytest.raises(StartFailed, match="has room for 30 MB; a new installation takes 150 MB"):
+        with pytest.raises(ServerStartFailed, match="has room for 30 MB; a new installation takes 150 MB"):
             EmbeddedPostgres(tmp_path).start()
 
-    def test_on_another_system_it_says_where_it_runs(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def test_start_on_other_os_reports_that_linux_is_required(
+        self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
         monkeypatch.setattr(sys, "platform", "darwin")
-        with pytest.raises(StartFailed, match="runs on Linux"):
+        with pytest.raises(ServerStartFailed, match="runs on Linux"):
             EmbeddedPostgres(tmp_path).start()
 
 
-class TestWhenItsHomeIsThrownAway:
-    def test_it_ends_without_writing_down(self, home: Path) -> None:
+class TestImmediateStop:
+    def test_immediate_stop_skips_the_checkpoint(self, home: Path) -> None:
         with EmbeddedPostgres(home) as server:
-            server.abandon()
+            server.stop_immediately()
             assert not server.is_running
-        assert "received immediate shutdown request" in server.log.read_text()
+        assert "received immediate shutdown request" in server.log_path.read_text()
 
 
-class TestWhenTheHomeHasSpacesAndTheLocaleIsUnknown:
-    async def test_a_restart_keeps_what_was_written(self, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+class TestUnusualEnvironment:
+    async def test_data_survives_restart_with_spaces_in_path_and_unknown_locale(
+        self, home: Path, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
         monkeypatch.setenv("LC_ALL", "xx_YY.UTF-8")
         monkeypatch.setenv("PGDATA", "/nowhere")
         server = EmbeddedPostgres(home)
         with server:
-            await run(server, "create table restarted as select 1 as number")
+            await run_sql(server, "create table restarted as select 1 as number")
         with server:
-            assert await run(server, "select number from restarted") == [1]
+            assert await run_sql(server, "select number from restarted") == [1]
 
 
-class TestWhenThePathIsTooLongForASocket:
-    async def test_a_short_folder_serves_and_is_removed_at_the_end(self, home: Path) -> None:
+class TestLongSocketPath:
+    async def test_long_path_uses_a_temporary_short_socket_folder(self, home: Path) -> None:
         detour = home / ("long" * 30)
         detour.symlink_to(home)
         server = EmbeddedPostgres(detour)
         with server:
             assert len(str(server.socket)) < 95
-            assert await run(server, "select 1") == [1]
+            assert await run_sql(server, "select 1") == [1]
         assert not server.socket.exists()
 
 
-class TestWhenTheServerIsKilled:
-    async def test_every_acknowledged_row_is_there_after_the_next_start(self, home: Path) -> None:
+class TestKilledServer:
+    async def test_acknowledged_rows_survive_server_kill(self, home: Path) -> None:
         server = EmbeddedPostgres(home)
         with server:
-            assert await run(server, "show fsync") == ["on"]
-            await run(server, "create table acknowledged (number int)")
+            assert await run_sql(server, "show fsync") == ["on"]
+            await run_sql(server, "create table acknowledged (number int)")
             for number in range(50):
-                await run(server, f"insert into acknowledged values ({number})")
+                await run_sql(server, f"insert into acknowledged values ({number})")
             server.kill()
             server.start()
-            assert await run(server, "select number from acknowledged order by number") == list(range(50))
+            assert await run_sql(server, "select number from acknowledged order by number") == list(range(50))
 
-    async def test_a_pid_that_lives_again_as_another_process_is_no_obstacle(self, home: Path) -> None:
+    async def test_reused_pid_in_stale_pid_file_does_not_block_start(self, home: Path) -> None:
         server = EmbeddedPostgres(home)
         with server:
             server.kill()
-            trace = server.data / "postmaster.pid"
-            lines = trace.read_text().splitlines()
-            trace.write_text("\n".join([str(os.getpid()), *lines[1:]]))
+            pid_file = server.data / "postmaster.pid"
+            lines = pid_file.read_text().splitlines()
+            pid_file.write_text("\n".join([str(os.getpid()), *lines[1:]]))
             server.start()
-            assert await run(server, "select 1") == [1]
+            assert await run_sql(server, "select 1") == [1]
 
 
-class TestWhenAnotherProcessServesTheHome:
-    def test_a_second_start_is_refused_and_names_the_first(self, home: Path, owner: subprocess.Popen[str]) -> None:
-        server_of(owner)
-        with pytest.raises(AlreadyRunning, match=f"already in use by another start \\(process {owner.pid}\\)"):
+class TestHomeInUse:
+    def test_a_second_start_is_refused_and_names_the_first(
+        self, home: Path, parent_process: subprocess.Popen[str]
+    ) -> None:
+        read_server_pid(parent_process)
+        with pytest.raises(AlreadyRunning, match=f"already in use by another start \\(process {parent_process.pid}\\)"):
             EmbeddedPostgres(home).start()
 
-    async def test_killing_that_process_ends_the_server_too(self, home: Path, owner: subprocess.Popen[str]) -> None:
-        pid = server_of(owner)
-        owner.kill()
-        owner.wait()
+    async def test_server_exits_when_its_parent_is_killed(
+        self, home: Path, parent_process: subprocess.Popen[str]
+    ) -> None:
+        pid = read_server_pid(parent_process)
+        parent_process.kill()
+        parent_process.wait()
         with EmbeddedPostgres(home) as server:  # its lock falls with the last process of the first server
-            assert await run(server, "select 1") == [1]
+            assert await run_sql(server, "select 1") == [1]
         wait_until_gone(pid)
 
-    async def test_an_interrupt_from_the_terminal_leaves_the_server_to_its_owner(
-        self, home: Path, owner: subprocess.Popen[str]
+    async def test_ctrl_c_leaves_server_running_until_parent_stops_it(
+        self, home: Path, parent_process: subprocess.Popen[str]
     ) -> None:
-        pid = server_of(owner)
-        os.killpg(owner.pid, signal.SIGINT)
-        assert owner.wait() == 0
+        pid = read_server_pid(parent_process)
+        os.killpg(parent_process.pid, signal.SIGINT)
+        assert parent_process.wait() == 0
         wait_until_gone(pid)
         with EmbeddedPostgres(home) as server:
-            assert await run(server, "select text from note") == ["kept"]
+            assert await run_sql(server, "select text from note") == ["kept"]
 
 
-class TestWhenTheUserHasNoName:
+class TestNamelessUser:
     """As in a container that is told to run as some number."""
 
-    def test_the_server_starts_all_the_same(self, tmp_path: Path) -> None:
+    def test_server_starts_for_a_user_without_a_name(self, tmp_path: Path) -> None:
         script = "import sys; from pathlib import Path; from deploy.postgres.embedded import EmbeddedPostgres as P\n"
         script += "with P(Path(sys.argv[1])) as server: print(server.is_running)"
         command = [sys.executable, "-c", script, str(tmp_path)]
-        done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, preexec_fn=be_nameless)
-        assert done.stdout == "True\n", done.stderr
+        result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, preexec_fn=become_nameless_user)
+        assert result.stdout == "True\n", result.stderr
 
-    def test_where_that_cannot_be_the_reason_is_said(self, monkeypatch: pytest.MonkeyPatch) -> None:
-        monkeypatch.setattr(identity, "call_us_nobody", forbidden)
+    def test_nameless_user_without_namespaces_gets_a_clear_error(self, monkeypatch: pytest.MonkeyPatch) -> None:
+        monkeypatch.setattr(server_user, "enter_namespace_as_nobody", raise_permission_error)
         monkeypatch.setattr(os, "geteuid", lambda: 54321)
-        with pytest.raises(StartFailed, match="54321 has no name here"):
-            identity.unprivileged()
+        with pytest.raises(ServerStartFailed, match="54321 has no name here"):
+            server_user.choose_user_switch()
 
 
-class TestWhenRootMayNotMakeNamespaces:
+class TestRootWithoutNamespaces:
     @pytest.mark.skipif(os.geteuid() != 0, reason="concerns root alone")
-    def test_the_folders_are_given_to_nobody(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-        monkeypatch.setattr(identity, "call_us_nobody", forbidden)
+    def test_root_without_namespaces_gives_folders_to_user_nobody(
+        self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        monkeypatch.setattr(server_user, "enter_namespace_as_nobody", raise_permission_error)
         (tmp_path / "file").touch()
-        assert identity.unprivileged(tmp_path) is identity.become_nobody
+        assert server_user.choose_user_switch(tmp_path) is server_user.become_nobody
         assert (tmp_path / "file").owner() == "nobody"
 
 
@@ -250,16 +260,16 @@ async def roles_and_databases(postgres: EmbeddedPostgres) -> set[tuple[str, str]
     return {tuple(row) for row in rows}
 
 
-class TestWhenTwoServicesAreProvided:
+class TestProvisionDatabases:
     @pytest.fixture
     async def services(self, postgres: EmbeddedPostgres) -> EmbeddedPostgres:
-        await provision(postgres, ["near", "far"])
+        await provision_databases(postgres, ["near", "far"])
         return postgres
 
-    async def test_providing_them_again_changes_nothing(self, services: EmbeddedPostgres) -> None:
+    async def test_provisioning_again_succeeds(self, services: EmbeddedPostgres) -> None:
         before = await roles_and_databases(services)
         assert {"near", "near_owner", "reglament_near", "far", "reglament_far"} <= {row[0] for row in before}
-        await provision(services, ["near", "far"])
+        await provision_databases(services, ["near", "far"])
         assert await roles_and_databases(services) == before
 
     async def test_a_service_reaches_no_database_but_its_own(self, services: EmbeddedPostgres) -> None:
@@ -267,7 +277,7 @@ class TestWhenTwoServicesAreProvided:
             with pytest.raises(asyncpg.InsufficientPrivilegeError):
                 await asyncpg.connect(services.dsn(database, "near"))
 
-    async def test_the_owner_reaches_no_other_database_either(self, services: EmbeddedPostgres) -> None:
+    async def test_owner_role_cannot_reach_another_database(self, services: EmbeddedPostgres) -> None:
         with pytest.raises(asyncpg.InsufficientPrivilegeError):
             await asyncpg.connect(services.dsn("reglament_far", "near_owner"))
 
@@ -284,17 +294,19 @@ class TestWhenTwoServicesAreProvided:
 
     async def test_a_name_that_would_need_quoting_is_refused(self, postgres: EmbeddedPostgres) -> None:
         with pytest.raises(ValueError, match="not a name"):
-            await provision(postgres, ['x"; drop'])
+            await provision_databases(postgres, ['x"; drop'])
 
 
-class TestWhenARoleIsGivenItsPassword:
-    async def test_nobody_who_may_see_what_others_run_reads_it(self, postgres: EmbeddedPostgres) -> None:
+class TestSetPassword:
+    async def test_password_does_not_appear_in_pg_stat_activity(self, postgres: EmbeddedPostgres) -> None:
         admin = await asyncpg.connect(postgres.dsn("postgres"))
         try:
             await admin.execute("drop role if exists guarded")
             await admin.execute("create role guarded login")
             await set_password(admin, "guarded", "not-to-be-read")
-            running = await run(postgres, f"select query from pg_stat_activity where pid = {admin.get_server_pid()}")
+            running = await run_sql(
+                postgres, f"select query from pg_stat_activity where pid = {admin.get_server_pid()}"
+            )
             await admin.execute("drop role guarded")
         finally:
             await admin.close()

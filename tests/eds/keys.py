@@ -10,12 +10,15 @@ from asn1crypto import core, keys
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import padding, rsa
 
-from reglament.demo.certificates import GostKey, Holder, Key, authority
+from reglament.demo.certificates import CertificateHolder, GostKey, SigningKey, create_root_authority
 
 NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
-IIN, OTHERS_IIN, BIN = "900101300017", "850228399907", "150340999908"
-GOOD, REVOKED = {"good": core.Null()}, {"revoked": {"revocation_time": NOW - timedelta(hours=2)}}
-_made: dict[str, rsa.RSAPrivateKey] = {}
+IIN = "900101300017"
+OTHERS_IIN = "850228399907"
+BIN = "150340999908"
+OCSP_GOOD = {"good": core.Null()}
+OCSP_REVOKED = {"revoked": {"revocation_time": NOW - timedelta(hours=2)}}
+_rsa_key_cache: dict[str, rsa.RSAPrivateKey] = {}
 
 
 @dataclass(frozen=True)
@@ -28,8 +31,8 @@ class RsaKey:
     private: rsa.RSAPrivateKey = field(init=False)
 
     def __post_init__(self) -> None:
-        found = _made.get(self.name) or rsa.generate_private_key(65537, 2048)
-        object.__setattr__(self, "private", _made.setdefault(self.name, found))
+        private_key = _rsa_key_cache.get(self.name) or rsa.generate_private_key(65537, 2048)
+        object.__setattr__(self, "private", _rsa_key_cache.setdefault(self.name, private_key))
 
     @property
     def info(self) -> Any:
@@ -44,24 +47,24 @@ class RsaKey:
 
 
 @cache
-def key(kind: str, name: str) -> Key:
+def get_test_key(kind: str, name: str) -> SigningKey:
     return RsaKey(name) if kind == "rsa" else GostKey(b"tests", name)
 
 
 @dataclass(frozen=True)
-class Centre:
+class FakeAuthority:
     """An authority with people of its own."""
 
     kind: str
     name: str = "ҰКО"
 
     @cached_property
-    def itself(self) -> Holder:
-        return authority("ҰКО", key(self.kind, self.name))
+    def root(self) -> CertificateHolder:
+        return create_root_authority("ҰКО", get_test_key(self.kind, self.name))
 
-    def person(self, iin: str = IIN, organisation: str | None = None, **said: Any) -> Holder:
+    def issue_person(self, iin: str = IIN, organisation: str | None = None, **options: Any) -> CertificateHolder:
         """`organisation`: a BIN."""
         subject = {"common_name": "БЕЙСЕНОВ АСҚАР", "serial_number": f"IIN{iin}", "country_name": "KZ"}
         if organisation:
             subject |= {"organization_name": "«Тұмар» ЖШС", "organizational_unit_name": f"BIN{organisation}"}
-        return self.itself.issue(subject, key(self.kind, iin), **said)
+        return self.root.issue(subject, get_test_key(self.kind, iin), **options)

@@ -16,14 +16,14 @@ SIGNATURE = bytes.fromhex(
 TEXT = "Қол қойылған мәтін".encode()
 
 
-def test_the_hash_is_that_of_the_standards_first_example() -> None:
+def test_streebog_matches_the_standards_first_example() -> None:
     """RFC 6986, 10.1.1, read from its end as files have it."""
     assert streebog(b"0123456789" * 6 + b"012").hex() == (
         "1b54d01a4af5b9d5cc3d86d68d285462b19abc2475222f35c085122be4ba1ffa00ad30f8767b3a82384c6574f024c311e2a481332b08ef7f41797891c1646f48"
     )
 
 
-def test_a_signature_made_by_another_program_holds() -> None:
+def test_gost_signature_made_by_another_program_is_valid() -> None:
     assert gost.verify(KEY, TEXT, SIGNATURE)
 
 
@@ -38,5 +38,5 @@ def test_a_signature_made_by_another_program_holds() -> None:
     ],
     ids=["another text", "another number", "no point of the curve", "nothing", "half of it"],
 )
-def test_any_other_is_none(key: bytes, text: bytes, signature: bytes) -> None:
+def test_altered_key_text_or_signature_is_invalid(key: bytes, text: bytes, signature: bytes) -> None:
     assert not gost.verify(key, text, signature)

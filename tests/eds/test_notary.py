@@ -8,95 +8,102 @@ from datetime import timedelta
 
 import pytest
 
-from reglament.demo.certificates import Holder
+from reglament.demo.certificates import CertificateHolder
 from shared.eds import notary
 from shared.eds.evidence import Evidence
-from shared.eds.notary import Notary
+from shared.eds.notary import SignatureVerifier
 from shared.eds.refusals import CertificateRevoked, RevocationUnknown, SignatureBroken, SignatureNotTaken
-from shared.eds.trust import NOBODY, Trust, nobody_answers
-from tests.eds.keys import GOOD, NOW, REVOKED, Centre
+from shared.eds.trust import NO_TRUST, TrustConfig, ocsp_unavailable
+from tests.eds.keys import NOW, OCSP_GOOD, OCSP_REVOKED, FakeAuthority
 
 TEXT = "Шарт № 1"
 
 
-def trusting(centre: Centre, status=GOOD) -> Trust:
-    async def ask(question: bytes) -> bytes:
-        return centre.itself.answer(question, NOW, status)
+def make_trust_config(authority: FakeAuthority, status=OCSP_GOOD) -> TrustConfig:
+    async def ask(ocsp_request: bytes) -> bytes:
+        return authority.root.build_ocsp_response(ocsp_request, NOW, status)
 
-    return Trust("either", (centre.itself.certificate,), ask)
-
-
-async def attest(trust: Trust, signature: str) -> Evidence:
-    notary = Notary(trust)
-    return await notary.prove(await notary.read(TEXT, signature, NOW), NOW)
+    return TrustConfig("either", (authority.root.certificate,), ask)
 
 
-def pem(person: Holder) -> str:
+async def verify_and_collect_evidence(trust: TrustConfig, signature: str) -> Evidence:
+    notary = SignatureVerifier(trust)
+    return await notary.collect_evidence(await notary.verify(TEXT, signature, NOW), NOW)
+
+
+def sign_as_pem(person: CertificateHolder) -> str:
     from asn1crypto import pem
 
     return pem.armor("CMS", person.sign(TEXT.encode(), NOW)).decode()
 
 
 @pytest.mark.parametrize("kind", ["rsa", "gost"])
-async def test_a_signature_holds_as_of_its_day_ten_years_later(kind: str) -> None:
+async def test_evidence_verifies_as_of_the_day_of_signing(kind: str) -> None:
     """The certificate ended a month after it."""
-    centre = Centre(kind)
-    person = centre.person(term=(NOW - timedelta(days=300), NOW + timedelta(days=30)))
-    evidence = await attest(trusting(centre), pem(person))
-    signed, at = evidence.as_of_its_day(TEXT)
+    authority = FakeAuthority(kind)
+    person = authority.issue_person(term=(NOW - timedelta(days=300), NOW + timedelta(days=30)))
+    evidence = await verify_and_collect_evidence(make_trust_config(authority), sign_as_pem(person))
+    signed, at = evidence.verify_as_of_signing(TEXT)
     assert (signed.holder.name, at) == ("БЕЙСЕНОВ АСҚАР", NOW)
     with pytest.raises(SignatureBroken):
-        evidence.as_of_its_day(TEXT + ".")
+        evidence.verify_as_of_signing(TEXT + ".")
     with pytest.raises(SignatureBroken):  # what was signed doesn't name the text beside which it lies
-        evidence.model_copy(update={"text": TEXT}).as_of_its_day("Шарт № 2")
+        evidence.model_copy(update={"text": TEXT}).verify_as_of_signing("Шарт № 2")
 
 
-async def test_base_64_may_come_in_lines() -> None:
-    centre = Centre("rsa")
-    assert await attest(trusting(centre), encodebytes(centre.person().sign(TEXT.encode(), NOW)).decode())
+async def test_base64_signature_may_contain_line_breaks() -> None:
+    authority = FakeAuthority("rsa")
+    assert await verify_and_collect_evidence(
+        make_trust_config(authority), encodebytes(authority.issue_person().sign(TEXT.encode(), NOW)).decode()
+    )
 
 
-async def test_one_that_came_on_the_certificates_last_day_holds_though_the_authority_answered_later() -> None:
-    centre, hour = Centre("rsa"), timedelta(hours=1)
-    person, taking = centre.person(term=(NOW - 99 * hour, NOW - hour)), Notary(trusting(centre))
-    evidence = await taking.prove(await taking.read(TEXT, pem(person), NOW - 2 * hour), NOW)
-    assert evidence.as_of_its_day(TEXT)[1] == NOW
+async def test_signature_is_valid_if_the_certificate_expired_before_the_ocsp_response() -> None:
+    authority, hour = FakeAuthority("rsa"), timedelta(hours=1)
+    person, verifier = (
+        authority.issue_person(term=(NOW - 99 * hour, NOW - hour)),
+        SignatureVerifier(make_trust_config(authority)),
+    )
+    evidence = await verifier.collect_evidence(await verifier.verify(TEXT, sign_as_pem(person), NOW - 2 * hour), NOW)
+    assert evidence.verify_as_of_signing(TEXT)[1] == NOW
 
 
-class TestWhereNobodyVouchesForIt:
+class TestUnconfirmedCertificate:
     async def test_a_revoked_certificate_is_refused(self) -> None:
-        centre = Centre("gost")
+        authority = FakeAuthority("gost")
         with pytest.raises(CertificateRevoked):
-            await attest(trusting(centre, REVOKED), pem(centre.person()))
+            await verify_and_collect_evidence(
+                make_trust_config(authority, OCSP_REVOKED), sign_as_pem(authority.issue_person())
+            )
 
-    async def test_an_authority_that_is_silent_refuses_nobody_for_good(self) -> None:
-        centre = Centre("gost")
-        silent = replace(trusting(centre), ask=nobody_answers)
+    async def test_unreachable_authority_gives_a_retryable_503(self) -> None:
+        authority = FakeAuthority("gost")
+        silent = replace(make_trust_config(authority), query_ocsp=ocsp_unavailable)
         with pytest.raises(RevocationUnknown) as unknown:
-            await attest(silent, pem(centre.person()))
+            await verify_and_collect_evidence(silent, sign_as_pem(authority.issue_person()))
         assert (unknown.value.status, unknown.value.retry_after) == (503, 10)
 
-    async def test_an_installation_without_authorities_takes_none(self) -> None:
+    async def test_installation_without_trusted_authorities_accepts_no_signature(self) -> None:
         with pytest.raises(SignatureNotTaken):
-            await attest(NOBODY, pem(Centre("gost").person()))
+            await verify_and_collect_evidence(NO_TRUST, sign_as_pem(FakeAuthority("gost").issue_person()))
 
 
-async def test_a_check_that_takes_too_long_is_ended_and_the_next_one_is_made(monkeypatch: pytest.MonkeyPatch) -> None:
-    centre = Centre("gost")
+async def test_endless_verification_is_killed_and_the_next_one_works(monkeypatch: pytest.MonkeyPatch) -> None:
+    authority = FakeAuthority("gost")
     with monkeypatch.context() as patch:
-        patch.setattr(notary, "LONGEST", 0.1)
-        patch.setattr(notary, "read", _endless)
+        patch.setattr(notary, "MAX_VERIFY_CPU_SECONDS", 0.1)
+        patch.setattr(notary, "verify_cms_signature", _loop_forever)
         with pytest.raises(SignatureBroken):
-            await attest(trusting(centre), pem(centre.person()))
-    assert await attest(trusting(centre), pem(centre.person()))
+            await verify_and_collect_evidence(make_trust_config(authority), sign_as_pem(authority.issue_person()))
+    assert await verify_and_collect_evidence(make_trust_config(authority), sign_as_pem(authority.issue_person()))
 
 
-async def test_a_signature_isnt_blamed_for_a_helper_that_was_killed() -> None:
-    centre = Centre("gost")
-    os.kill(notary._helper().submit(os.getpid).result(), signal.SIGKILL)
-    assert await attest(trusting(centre), pem(centre.person()))
+async def test_verification_is_retried_after_the_worker_process_was_killed() -> None:
+    authority = FakeAuthority("gost")
+    os.kill(notary._shared_pool().submit(os.getpid).result(), signal.SIGKILL)
+    assert await verify_and_collect_evidence(make_trust_config(authority), sign_as_pem(authority.issue_person()))
 
 
-def _endless(*_: object) -> None:
+def _loop_forever(*_: object) -> None:
     while True:
         pass

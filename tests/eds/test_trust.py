@@ -8,72 +8,79 @@ import pytest
 import yaml
 from asn1crypto import pem
 
-from reglament.demo.authority import DemonstrationAuthority
-from reglament.demo.certificates import OF_AUTHORITIES, Holder
-from shared.eds.trust import NOBODY, read_trust, trusted
+from reglament.demo.certificate_authority import DemonstrationAuthority
+from reglament.demo.certificates import AUTHORITY_KEY_USAGE, CertificateHolder
+from shared.eds.trust import NO_TRUST, load_trust_config, read_trust
 from shared.procedure.editions import InvalidRegulation
-from tests.eds.keys import Centre, key
+from tests.eds.keys import FakeAuthority, get_test_key
 from tests.support.stores import FixedClock
 
-SAID = {"signatures": "eds", "roots": ["root.cer"], "issuers": ["issuer.cer"], "ocsp": "http://127.0.0.1:1/"}
+VALID_CONFIG = {"signatures": "eds", "roots": ["root.cer"], "issuers": ["issuer.cer"], "ocsp": "http://127.0.0.1:1/"}
 
 
-def written(folder: Path, root: Holder, issuer: Holder, **changed: object) -> Path:
+def write_trust_file(folder: Path, root: CertificateHolder, issuer: CertificateHolder, **overrides: object) -> Path:
     (folder / "root.cer").write_bytes(root.certificate.der)
     (folder / "issuer.cer").write_bytes(pem.armor("CERTIFICATE", issuer.certificate.der))
     path = folder / "eds.yaml"
-    path.write_text(yaml.safe_dump({**SAID, **changed}))
+    path.write_text(yaml.safe_dump({**VALID_CONFIG, **overrides}))
     return path
 
 
-def issuing(root: Holder) -> Holder:
+def make_issuer(root: CertificateHolder) -> CertificateHolder:
     subject = {"common_name": "ҰЛТТЫҚ КУӘЛАНДЫРУШЫ ОРТАЛЫҚ", "country_name": "KZ"}
-    return root.issue(subject, key("gost", "issuer"), usage=OF_AUTHORITIES, purposes=())
+    return root.issue(subject, get_test_key("gost", "issuer"), usage=AUTHORITY_KEY_USAGE, purposes=())
 
 
-def told(path: Path) -> str:
-    with pytest.raises(InvalidRegulation) as wrong:
+def trust_file_error(path: Path) -> str:
+    with pytest.raises(InvalidRegulation) as error:
         read_trust(path)
-    return str(wrong.value)
+    return str(error.value)
 
 
-def test_names_who_vouches_and_how_steps_are_signed(tmp_path: Path) -> None:
-    root = Centre("gost").itself
-    found = read_trust(written(tmp_path, root, issuing(root)))
-    assert (found.signatures, [one.holder.name for one in found.issuers]) == ("eds", ["ҰЛТТЫҚ КУӘЛАНДЫРУШЫ ОРТАЛЫҚ"])
+def test_trust_file_gives_the_issuers_and_the_signature_policy(tmp_path: Path) -> None:
+    root = FakeAuthority("gost").root
+    config = read_trust(write_trust_file(tmp_path, root, make_issuer(root)))
+    assert (config.signatures, [certificate.holder.name for certificate in config.issuers]) == (
+        "eds",
+        ["ҰЛТТЫҚ КУӘЛАНДЫРУШЫ ОРТАЛЫҚ"],
+    )
 
 
-def test_takes_every_certificate_of_a_file_however_it_was_saved(tmp_path: Path) -> None:
-    root = Centre("gost").itself
-    both = [issuing(root).certificate, root.certificate]
-    (tmp_path / "both.pem").write_bytes(BOM_UTF8 + b"".join(pem.armor("CERTIFICATE", one.der) for one in both))
+def test_certificates_are_read_from_pem_bundles_and_bare_base64(tmp_path: Path) -> None:
+    root = FakeAuthority("gost").root
+    both = [make_issuer(root).certificate, root.certificate]
+    (tmp_path / "both.pem").write_bytes(
+        BOM_UTF8 + b"".join(pem.armor("CERTIFICATE", certificate.der) for certificate in both)
+    )
     (tmp_path / "root.txt").write_bytes(encodebytes(root.certificate.der))
-    assert [*read_trust(written(tmp_path, root, root, roots="root.txt", issuers=["both.pem"])).issuers] == both
+    assert [*read_trust(write_trust_file(tmp_path, root, root, roots="root.txt", issuers=["both.pem"])).issuers] == both
 
 
-def test_without_one_accounts_sign(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_no_authority_is_trusted_without_a_trust_file(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("REGLAMENT_EDS", raising=False)
-    assert trusted() == NOBODY
+    assert load_trust_config() == NO_TRUST
 
 
-def test_an_authority_for_which_no_root_vouches_is_refused(tmp_path: Path) -> None:
-    path = written(tmp_path, Centre("gost").itself, issuing(Centre("gost", "another").itself))
-    assert "none of the roots vouches for ҰЛТТЫҚ КУӘЛАНДЫРУШЫ ОРТАЛЫҚ" in told(path)
+def test_issuer_not_certified_by_a_root_is_refused(tmp_path: Path) -> None:
+    path = write_trust_file(tmp_path, FakeAuthority("gost").root, make_issuer(FakeAuthority("gost", "another").root))
+    assert "none of the roots vouches for ҰЛТТЫҚ КУӘЛАНДЫРУШЫ ОРТАЛЫҚ" in trust_file_error(path)
 
 
-def test_a_persons_certificate_is_no_authoritys(tmp_path: Path) -> None:
-    centre = Centre("gost")
-    assert "БЕЙСЕНОВ АСҚАР is no authority" in told(written(tmp_path, centre.itself, centre.person()))
+def test_personal_certificate_is_refused_as_an_issuer(tmp_path: Path) -> None:
+    authority = FakeAuthority("gost")
+    assert "БЕЙСЕНОВ АСҚАР is no authority" in trust_file_error(
+        write_trust_file(tmp_path, authority.root, authority.issue_person())
+    )
 
 
 def test_a_demonstrations_authority_is_refused(tmp_path: Path) -> None:
     """Its emulator signs for whoever is asked for."""
-    copied = DemonstrationAuthority(b"somebody's", FixedClock()).itself
-    assert "belongs to a demonstration" in told(written(tmp_path, copied, copied))
+    demo_root = DemonstrationAuthority(b"somebody's", FixedClock()).root
+    assert "belongs to a demonstration" in trust_file_error(write_trust_file(tmp_path, demo_root, demo_root))
 
 
 @pytest.mark.parametrize(
-    ("changed", "why"),
+    ("overrides", "expected"),
     [
         ({"roots": ["nowhere.cer"]}, "nowhere.cer: can't be read: No such file or directory"),
         ({"issuers": ["eds.yaml"]}, "eds.yaml: this is no certificate"),
@@ -82,6 +89,8 @@ def test_a_demonstrations_authority_is_refused(tmp_path: Path) -> None:
         ({"ocsp": "127.0.0.1/ocsp"}, "this is no address"),
     ],
 )
-def test_what_is_wrong_is_named(tmp_path: Path, changed: dict[str, object], why: str) -> None:
-    root = Centre("gost").itself
-    assert why in told(written(tmp_path, root, issuing(root), **changed))
+def test_invalid_trust_file_is_reported_with_the_cause(
+    tmp_path: Path, overrides: dict[str, object], expected: str
+) -> None:
+    root = FakeAuthority("gost").root
+    assert expected in trust_file_error(write_trust_file(tmp_path, root, make_issuer(root), **overrides))

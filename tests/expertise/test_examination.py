@@ -23,222 +23,227 @@ from services.expertise.refusals import (
 )
 from shared.contracts.personal import Personal
 
-APPLICATION, PERSON = UUID(int=1), UUID(int=2)
+APPLICATION = UUID(int=1)
+PERSON = UUID(int=2)
 LAURA, VIKTOR, SAULE = (UUID(int=n) for n in (11, 12, 13))
-AT = datetime(2019, 11, 14, 5, tzinfo=UTC)
+NOW = datetime(2019, 11, 14, 5, tzinfo=UTC)
 SCALES = (Scale(criterion="novelty", most=5), Scale(criterion="feasibility", most=3))
 
 
-def findings(words: str = "sound", *, recommended: bool = True, points: dict[str, int] | None = None) -> Findings:
+def build_findings(words: str = "sound", *, recommended: bool = True, points: dict[str, int] | None = None) -> Findings:
     given = {"novelty": 4, "feasibility": 2, **(points or {})}
     return Findings(points=given, recommended=recommended, words=Personal(person=PERSON, text=words))
 
 
-def why(expert: UUID, text: str) -> Personal:
+def build_reason(expert: UUID, text: str) -> Personal:
     return Personal(person=expert, text=text)
 
 
-def opened() -> Examination:
-    return Examination(APPLICATION, "examine", ("a" * 64,), SCALES, AT)
+def build_opened_examination() -> Examination:
+    return Examination(APPLICATION, "examine", ("a" * 64,), SCALES, NOW)
 
 
-def named() -> Examination:
+def build_examination_with_experts() -> Examination:
     """Laura leads, Viktor examines with her."""
-    examination = opened()
-    examination.name_experts((LAURA, VIKTOR), LAURA, AT)
+    examination = build_opened_examination()
+    examination.name_experts((LAURA, VIKTOR), LAURA, NOW)
     return examination
 
 
-def heard() -> Examination:
+def build_examination_with_opinions() -> Examination:
     """Both have given their opinion."""
-    examination = named()
+    examination = build_examination_with_experts()
     for expert in (LAURA, VIKTOR):
-        examination.give_opinion(expert, findings(), AT)
+        examination.give_opinion(expert, build_findings(), NOW)
     return examination
 
 
-def in_conflict() -> Examination:
-    examination = heard()
-    examination.declare_conflict(VIKTOR, Personal(person=VIKTOR, text="a cousin"), AT)
+def build_examination_with_conflict() -> Examination:
+    examination = build_examination_with_opinions()
+    examination.declare_conflict(VIKTOR, Personal(person=VIKTOR, text="a cousin"), NOW)
     return examination
 
 
-def filed() -> Examination:
-    examination = heard()
-    examination.conclude(LAURA, findings(), AT)
+def build_concluded_examination() -> Examination:
+    examination = build_examination_with_opinions()
+    examination.conclude(LAURA, build_findings(), NOW)
     return examination
 
 
-def facts(examination: Examination) -> list[str]:
+def get_event_names(examination: Examination) -> list[str]:
     return [type(event).__name__ for event in examination.pending_events]
 
 
-class TestWhenTheMaterialsHaveCome:
-    def test_nobody_gives_an_opinion_before_being_named(self) -> None:
+class TestOpenedExamination:
+    def test_no_opinion_can_be_given_before_experts_are_assigned(self) -> None:
         with pytest.raises(ExpertsNotNamed):
-            opened().give_opinion(LAURA, findings(), AT)
+            build_opened_examination().give_opinion(LAURA, build_findings(), NOW)
 
-    def test_who_leads_is_one_of_the_experts(self) -> None:
+    def test_lead_must_be_one_of_the_experts(self) -> None:
         with pytest.raises(LeadNotAmongThem):
-            opened().name_experts((LAURA,), VIKTOR, AT)
+            build_opened_examination().name_experts((LAURA,), VIKTOR, NOW)
 
     def test_one_expert_may_examine_alone(self) -> None:
-        examination = opened()
-        examination.name_experts((LAURA,), LAURA, AT)
+        examination = build_opened_examination()
+        examination.name_experts((LAURA,), LAURA, NOW)
         assert (examination.experts, examination.lead) == ((LAURA,), LAURA)
 
 
-class TestWhenTheExpertsAreNamed:
-    def test_naming_the_same_again_changes_nothing(self) -> None:
-        examination = named()
-        examination.name_experts((LAURA, VIKTOR), LAURA, AT)
-        assert facts(examination) == ["Opened", "ExpertsNamed"]
+class TestAssignedExperts:
+    def test_assigning_the_same_experts_again_changes_nothing(self) -> None:
+        examination = build_examination_with_experts()
+        examination.name_experts((LAURA, VIKTOR), LAURA, NOW)
+        assert get_event_names(examination) == ["Opened", "ExpertsNamed"]
 
-    def test_others_arent_named_over_them(self) -> None:
+    def test_assigning_different_experts_is_refused(self) -> None:
         with pytest.raises(ExpertsNamedAlready):
-            named().name_experts((SAULE,), SAULE, AT)
+            build_examination_with_experts().name_experts((SAULE,), SAULE, NOW)
 
-    def test_somebody_else_gives_no_opinion(self) -> None:
+    def test_unassigned_expert_cannot_give_an_opinion(self) -> None:
         with pytest.raises(NotItsExpert):
-            named().give_opinion(SAULE, findings(), AT)
+            build_examination_with_experts().give_opinion(SAULE, build_findings(), NOW)
 
     @pytest.mark.parametrize("points", [{"novelty": 6}, {"feasibility": -1}, {"beauty": 1}])
     def test_every_criterion_is_rated_within_its_scale_and_no_other(self, points: dict[str, int]) -> None:
         with pytest.raises(PointsNotInScale):
-            named().give_opinion(LAURA, findings(points=points), AT)
+            build_examination_with_experts().give_opinion(LAURA, build_findings(points=points), NOW)
 
-    def test_an_opinion_may_be_given_anew_and_the_same_changes_nothing(self) -> None:
-        examination = named()
-        for found in (findings(), findings("doubtful", recommended=False), findings("doubtful", recommended=False)):
-            examination.give_opinion(LAURA, found, AT)
-        assert facts(examination)[2:] == ["OpinionGiven", "OpinionGiven"]
+    def test_opinion_can_be_replaced_and_repeating_it_changes_nothing(self) -> None:
+        examination = build_examination_with_experts()
+        for opinion in (
+            build_findings(),
+            build_findings("doubtful", recommended=False),
+            build_findings("doubtful", recommended=False),
+        ):
+            examination.give_opinion(LAURA, opinion, NOW)
+        assert get_event_names(examination)[2:] == ["OpinionGiven", "OpinionGiven"]
         assert not examination.opinions[LAURA].recommended
 
     def test_the_conclusion_waits_for_every_opinion(self) -> None:
-        examination = named()
-        examination.give_opinion(LAURA, findings(), AT)
+        examination = build_examination_with_experts()
+        examination.give_opinion(LAURA, build_findings(), NOW)
         with pytest.raises(OpinionsMissing) as refused:
-            examination.conclude(LAURA, findings(), AT)
+            examination.conclude(LAURA, build_findings(), NOW)
         assert refused.value.params == {"experts": [VIKTOR]}
 
-    def test_only_the_lead_files_it(self) -> None:
+    def test_only_the_lead_files_the_conclusion(self) -> None:
         with pytest.raises(NotItsLead):
-            heard().conclude(VIKTOR, findings(), AT)
+            build_examination_with_opinions().conclude(VIKTOR, build_findings(), NOW)
 
 
-class TestWhenAnExpertHasDeclaredAConflict:
-    def test_their_opinion_falls(self) -> None:
-        assert set(in_conflict().opinions) == {LAURA}
+class TestConflictOfInterest:
+    def test_conflicted_experts_opinion_is_dropped(self) -> None:
+        assert set(build_examination_with_conflict().opinions) == {LAURA}
 
-    def test_they_give_no_other(self) -> None:
+    def test_conflicted_expert_cannot_give_an_opinion(self) -> None:
         with pytest.raises(InConflict):
-            in_conflict().give_opinion(VIKTOR, findings(), AT)
+            build_examination_with_conflict().give_opinion(VIKTOR, build_findings(), NOW)
 
-    def test_nothing_is_filed_until_they_are_replaced(self) -> None:
+    def test_conclusion_waits_until_a_conflicted_expert_is_replaced(self) -> None:
         with pytest.raises(ConflictsOpen):
-            in_conflict().conclude(LAURA, findings(), AT)
+            build_examination_with_conflict().conclude(LAURA, build_findings(), NOW)
 
-    def test_another_takes_their_place(self) -> None:
-        examination = in_conflict()
-        examination.replace(VIKTOR, SAULE, why(VIKTOR, "a conflict"), AT)
-        examination.give_opinion(SAULE, findings(), AT)
-        examination.conclude(LAURA, findings(), AT)
+    def test_conflicted_expert_can_be_replaced(self) -> None:
+        examination = build_examination_with_conflict()
+        examination.replace_expert(VIKTOR, SAULE, build_reason(VIKTOR, "a conflict"), NOW)
+        examination.give_opinion(SAULE, build_findings(), NOW)
+        examination.conclude(LAURA, build_findings(), NOW)
         assert examination.experts == (LAURA, SAULE)
         assert len(examination.conclusions) == 1
 
     @pytest.mark.parametrize("other", [LAURA, VIKTOR])
-    def test_nobody_who_takes_part_or_is_in_conflict_does(self, other: UUID) -> None:
+    def test_assigned_or_conflicted_expert_cannot_be_the_replacement(self, other: UUID) -> None:
         with pytest.raises(WouldReplaceThemselves):
-            in_conflict().replace(VIKTOR, other, why(VIKTOR, "a conflict"), AT)
+            build_examination_with_conflict().replace_expert(VIKTOR, other, build_reason(VIKTOR, "a conflict"), NOW)
 
-    def test_who_takes_the_leads_place_leads(self) -> None:
-        examination = named()
-        examination.replace(LAURA, SAULE, why(LAURA, "ill"), AT)
+    def test_replacement_of_the_lead_becomes_the_lead(self) -> None:
+        examination = build_examination_with_experts()
+        examination.replace_expert(LAURA, SAULE, build_reason(LAURA, "ill"), NOW)
         assert examination.lead == SAULE
 
 
-class TestWhenTheConclusionIsFiled:
-    def test_the_same_again_changes_nothing(self) -> None:
-        examination = filed()
-        examination.conclude(LAURA, findings(), AT)
-        assert facts(examination)[-1:] == ["Concluded"]
+class TestFiledConclusion:
+    def test_filing_the_same_conclusion_again_changes_nothing(self) -> None:
+        examination = build_concluded_examination()
+        examination.conclude(LAURA, build_findings(), NOW)
+        assert get_event_names(examination)[-1:] == ["Concluded"]
         assert len(examination.conclusions) == 1
 
-    def test_another_isnt_filed_over_it(self) -> None:
+    def test_filing_a_different_conclusion_is_refused(self) -> None:
         with pytest.raises(ConclusionFiled):
-            filed().conclude(LAURA, findings(recommended=False), AT)
+            build_concluded_examination().conclude(LAURA, build_findings(recommended=False), NOW)
 
-    def test_neither_opinions_nor_experts_change_any_more(self) -> None:
+    def test_opinions_and_experts_are_frozen_after_the_conclusion(self) -> None:
         with pytest.raises(ConclusionFiled):
-            filed().give_opinion(VIKTOR, findings("after all", recommended=False), AT)
+            build_concluded_examination().give_opinion(VIKTOR, build_findings("after all", recommended=False), NOW)
         with pytest.raises(ConclusionFiled):
-            filed().replace(VIKTOR, SAULE, why(VIKTOR, "too late"), AT)
+            build_concluded_examination().replace_expert(VIKTOR, SAULE, build_reason(VIKTOR, "too late"), NOW)
         with pytest.raises(ConclusionFiled):
-            filed().declare_conflict(VIKTOR, Personal(person=VIKTOR, text="too late"), AT)
+            build_concluded_examination().declare_conflict(VIKTOR, Personal(person=VIKTOR, text="too late"), NOW)
 
-    def test_a_correction_is_a_version_of_its_own_that_names_the_one_before(self) -> None:
-        examination = filed()
-        examination.correct(LAURA, findings(points={"novelty": 1}), "a sum was wrong", AT)
+    def test_correction_is_a_new_version_that_refers_to_the_previous_one(self) -> None:
+        examination = build_concluded_examination()
+        examination.correct(LAURA, build_findings(points={"novelty": 1}), "a sum was wrong", NOW)
         first, second = examination.conclusions
         assert (first.number, first.corrects, first.findings.points["novelty"]) == (1, None, 4)
         assert (second.number, second.corrects, second.reason) == (2, first.digest, "a sum was wrong")
 
-    def test_a_correction_to_the_same_changes_nothing(self) -> None:
-        examination = filed()
-        examination.correct(LAURA, findings(), "nothing was wrong", AT)
+    def test_correction_with_unchanged_findings_changes_nothing(self) -> None:
+        examination = build_concluded_examination()
+        examination.correct(LAURA, build_findings(), "nothing was wrong", NOW)
         assert len(examination.conclusions) == 1
 
-    def test_the_first_version_reads_as_before(self) -> None:
-        examination = filed()
-        before = examination.text(examination.conclusions[0].findings)
-        examination.correct(LAURA, findings(points={"novelty": 1}), "a sum was wrong", AT)
-        assert examination.text(examination.conclusions[0].findings) == before
+    def test_correction_leaves_the_first_versions_text_unchanged(self) -> None:
+        examination = build_concluded_examination()
+        before = examination.build_text(examination.conclusions[0].findings)
+        examination.correct(LAURA, build_findings(points={"novelty": 1}), "a sum was wrong", NOW)
+        assert examination.build_text(examination.conclusions[0].findings) == before
 
 
-class TestTheInstantsOfAnExpertise:
+class TestExaminationLegalTime:
     """Materials on 14 November, experts named on the 15th, Viktor's opinion of the 20th written before Laura's of the 18th."""
 
-    def heard(self) -> Examination:
-        examination = opened()
-        examination.name_experts((LAURA, VIKTOR), LAURA, self.day(15))
-        examination.give_opinion(VIKTOR, findings(), self.day(20))
-        examination.give_opinion(LAURA, findings(), self.day(18))
+    def build_examination(self) -> Examination:
+        examination = build_opened_examination()
+        examination.name_experts((LAURA, VIKTOR), LAURA, self.november(15))
+        examination.give_opinion(VIKTOR, build_findings(), self.november(20))
+        examination.give_opinion(LAURA, build_findings(), self.november(18))
         return examination
 
-    def day(self, day: int) -> datetime:
-        return AT.replace(day=day)
+    def november(self, day: int) -> datetime:
+        return NOW.replace(day=day)
 
-    def test_an_opinion_follows_the_naming_in_whatever_order_they_are_written(self) -> None:
-        assert self.heard().ground(of_all=False) == self.day(15)
+    def test_opinion_only_has_to_be_dated_after_the_assignment(self) -> None:
+        assert self.build_examination().get_earliest_legal_time(after_all_activity=False) == self.november(15)
 
-    def test_a_conclusion_follows_every_opinion(self) -> None:
-        assert self.heard().ground(of_all=True) == self.day(20)
+    def test_conclusion_must_be_dated_after_every_opinion(self) -> None:
+        assert self.build_examination().get_earliest_legal_time(after_all_activity=True) == self.november(20)
 
-    def test_an_opinion_follows_the_naming_of_another_expert(self) -> None:
-        examination = self.heard()
-        examination.replace(VIKTOR, SAULE, why(VIKTOR, "ill"), self.day(21))
-        assert examination.ground(of_all=False) == self.day(21)
+    def test_opinion_must_be_dated_after_a_replacement(self) -> None:
+        examination = self.build_examination()
+        examination.replace_expert(VIKTOR, SAULE, build_reason(VIKTOR, "ill"), self.november(21))
+        assert examination.get_earliest_legal_time(after_all_activity=False) == self.november(21)
 
-    def test_once_it_is_filed_all_that_is_said_follows_the_last_version(self) -> None:
-        examination = self.heard()
-        examination.conclude(LAURA, findings(), self.day(22))
-        examination.correct(LAURA, findings(points={"novelty": 1}), "a sum was wrong", self.day(25))
-        assert examination.ground(of_all=False) == self.day(25)
+    def test_after_filing_everything_must_be_dated_after_the_last_version(self) -> None:
+        examination = self.build_examination()
+        examination.conclude(LAURA, build_findings(), self.november(22))
+        examination.correct(LAURA, build_findings(points={"novelty": 1}), "a sum was wrong", self.november(25))
+        assert examination.get_earliest_legal_time(after_all_activity=False) == self.november(25)
 
 
 class TestBeforeAnythingIsFiled:
-    def test_there_is_nothing_to_correct(self) -> None:
+    def test_correction_is_refused_before_a_conclusion_is_filed(self) -> None:
         with pytest.raises(NothingFiled):
-            heard().correct(LAURA, findings(), "early", AT)
+            build_examination_with_opinions().correct(LAURA, build_findings(), "early", NOW)
 
 
-class TestTheTextOfAConclusion:
-    def test_is_this_canonical_json(self) -> None:
-        examination = opened()
-        examination.name_experts((LAURA,), LAURA, AT)
-        examination.give_opinion(LAURA, findings("good"), AT)
-        said = '{"points":{"feasibility":2,"novelty":4},"recommended":true,"words":"good"}'
-        assert examination.text(findings("good")) == (
-            f'{{"application":"{APPLICATION}","conclusion":{said},"corrects":null,'
-            f'"materials":["{"a" * 64}"],"opinions":{{"{LAURA}":{said}}},"reason":null}}'
+class TestConclusionText:
+    def test_conclusion_text_is_canonical_json(self) -> None:
+        examination = build_opened_examination()
+        examination.name_experts((LAURA,), LAURA, NOW)
+        examination.give_opinion(LAURA, build_findings("good"), NOW)
+        findings_json = '{"points":{"feasibility":2,"novelty":4},"recommended":true,"words":"good"}'
+        assert examination.build_text(build_findings("good")) == (
+            f'{{"application":"{APPLICATION}","conclusion":{findings_json},"corrects":null,'
+            f'"materials":["{"a" * 64}"],"opinions":{{"{LAURA}":{findings_json}}},"reason":null}}'
         )

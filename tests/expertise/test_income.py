@@ -6,14 +6,14 @@ from pathlib import Path
 
 import pytest
 
-from services.expertise.report.income import judged, reckoning
+from services.expertise.report.income import assess_income, build_income_details
 from shared.contracts.personal import Personal
-from shared.procedure.figures import Figure, InvalidFigures, MissingFigure, figure, figures
-from shared.procedure.gives import Means
+from shared.procedure.benefits import Means
+from shared.procedure.figures import Figure, InvalidFigures, MissingFigure, get_figure, load_figures
 
 MEANS = Means.model_validate({"months": 3, "at_most": {"percent": 60, "of": "minimum"}, "assumed": True})
 DAY = date(2031, 3, 3)
-MINIMUM = """
+FIGURES_YAML = """
 minimum:
   title: {kk: Ең төмен деңгей, ru: Минимум, en: Minimum}
   since: {2031-01-01: {tenge: "19000", source: an invented law}}
@@ -21,43 +21,56 @@ minimum:
 
 
 @pytest.fixture(autouse=True)
-def invented(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    own = tmp_path / "figures.yaml"
-    own.write_text(MINIMUM)
-    monkeypatch.setenv("REGLAMENT_FIGURES", str(own))
+def use_invented_figures(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    figures_file = tmp_path / "figures.yaml"
+    figures_file.write_text(FIGURES_YAML)
+    monkeypatch.setenv("REGLAMENT_FIGURES", str(figures_file))
 
 
-def test_is_low_enough_to_the_very_tiyn() -> None:
+def test_income_threshold_is_exact_to_the_tiyn() -> None:
     """60 % of 19 000 are 11 400; times 5 members and 3 months 171 000.00. Both show 11 400.00 a head."""
     four = [Decimal(0)] * 4
-    assert judged(MEANS, [Decimal("171000.00"), *four], figure("minimum", DAY)) == ("positive", Decimal("11400.00"))
-    assert judged(MEANS, [Decimal("171000.01"), *four], figure("minimum", DAY)) == ("negative", Decimal("11400.00"))
+    assert assess_income(MEANS, [Decimal("171000.00"), *four], get_figure("minimum", DAY)) == (
+        "positive",
+        Decimal("11400.00"),
+    )
+    assert assess_income(MEANS, [Decimal("171000.01"), *four], get_figure("minimum", DAY)) == (
+        "negative",
+        Decimal("11400.00"),
+    )
 
 
-def test_is_told_with_what_it_was_judged_by() -> None:
+def test_income_details_include_the_threshold_and_its_source() -> None:
     person = "00000000-0000-0000-0000-000000000001"
-    told = reckoning(MEANS, 5, Personal.model_validate({"person": person, "text": "11400.00"}), figure("minimum", DAY))
-    assert (told.at_most, told.percent, told.figure, told.source) == ("11400.00", 60, "19000.00", "an invented law")
+    details = build_income_details(
+        MEANS, 5, Personal.model_validate({"person": person, "text": "11400.00"}), get_figure("minimum", DAY)
+    )
+    assert (details.at_most, details.percent, details.figure, details.source) == (
+        "11400.00",
+        60,
+        "19000.00",
+        "an invented law",
+    )
 
 
-def test_is_refused_with_the_figures_name_where_nobody_has_set_it() -> None:
+def test_missing_figure_is_refused_with_its_title() -> None:
     with pytest.raises(MissingFigure) as refused:
-        figure("minimum", date(2030, 12, 31))
-    assert refused.value.params["figure"] == figures()["minimum"].title
+        get_figure("minimum", date(2030, 12, 31))
+    assert refused.value.params["figure"] == load_figures()["minimum"].title
 
 
 def test_a_yearly_figure_ends_with_its_year_unless_the_next_is_entered() -> None:
     code, new_year = "minimum-south-kazakhstan", date(2019, 1, 1)
-    assert figure(code, date(2018, 12, 31)).tenge == 28284
+    assert get_figure(code, date(2018, 12, 31)).tenge == 28284
     with pytest.raises(MissingFigure):
-        figure(code, new_year)
+        get_figure(code, new_year)
     entered = {code: {new_year: Figure.model_validate({"tenge": "30000", "source": "statistics"})}}
-    assert [figure(code, day, entered).tenge for day in (date(2018, 12, 31), new_year)] == [28284, 30000]
+    assert [get_figure(code, day, entered).tenge for day in (date(2018, 12, 31), new_year)] == [28284, 30000]
 
 
-def test_an_operators_file_that_cannot_be_read_is_named(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    wrong = tmp_path / "wrong.yaml"
-    wrong.write_text(MINIMUM.replace('"19000"', '"-1"'))
-    monkeypatch.setenv("REGLAMENT_FIGURES", str(wrong))
+def test_invalid_figures_file_is_named_in_the_error(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    invalid_file = tmp_path / "wrong.yaml"
+    invalid_file.write_text(FIGURES_YAML.replace('"19000"', '"-1"'))
+    monkeypatch.setenv("REGLAMENT_FIGURES", str(invalid_file))
     with pytest.raises(InvalidFigures, match=r"wrong\.yaml: minimum\.since"):
-        figures()
+        load_figures()

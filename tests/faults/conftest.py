@@ -6,7 +6,7 @@ import pytest
 import pytest_asyncio
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from tests.faults.house import House, house
+from tests.faults.in_process import InProcessSystem, run_in_process_system
 
 
 @pytest.fixture(scope="module")
@@ -17,12 +17,12 @@ def own_postgres(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmbeddedP
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def embedded(own_postgres: EmbeddedPostgres) -> AsyncIterator[House]:
-    async with house(own_postgres, None) as running:
+async def embedded(own_postgres: EmbeddedPostgres) -> AsyncIterator[InProcessSystem]:
+    async with run_in_process_system(own_postgres, None) as running:
         yield running
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def over_kafka(own_postgres: EmbeddedPostgres, kafka: str) -> AsyncIterator[House]:
-    async with house(own_postgres, kafka) as running:
+async def over_kafka(own_postgres: EmbeddedPostgres, kafka: str) -> AsyncIterator[InProcessSystem]:
+    async with run_in_process_system(own_postgres, kafka) as running:
         yield running

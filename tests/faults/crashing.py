@@ -12,92 +12,101 @@ from typing import Any
 from uuid import UUID, uuid5
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from shared.kernel.answers import IdempotencyKey
-from shared.kernel.log import Log, Row
+from shared.kernel.commands.idempotency import IdempotencyKey
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.node import Node
-from shared.kernel.tasks import ended
-from shared.kernel.vault import Vault
-from shared.kernel.views import Folded, View
-from shared.kernel.work import SYSTEM
-from shared.telemetry.correlation import correlated
-from shared.transport.copying import copying
-from tests.faults import counting
-from tests.faults.journal import Told
-from tests.faults.recording import SEAL, admitting, when_admitted_then_note
-from tests.kafka.running import Link
-from tests.support.stores import ROOT, FixedClock, fresh_log, fresh_vault, tiny_service
+from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.runtime.cancellation import cancel_and_wait
+from shared.kernel.store.event_store import EventRow, EventStore
+from shared.kernel.store.vault import Vault
+from shared.telemetry.correlation import use_correlation
+from shared.transport.copying import copy_events_forever
+from tests.faults import damage
+from tests.faults.journal import SentCommand
+from tests.faults.recording import CIPHER, build_admit_command, when_admitted_then_note
+from tests.kafka.running import KafkaLink
+from tests.support.stores import ROOT, FixedClock, build_minimal_service, open_empty_store, open_empty_vault
 from tests.support.waiting import eventually
 
-CRASHES, CASES = 20, 5
-CALL = re.compile(r'points\.reached\("([^"]+)"\)')
-NAMES = UUID(int=4)
-TABLE = "create table {table}(subject text primary key, facts int not null)"
+CRASH_COUNT = 20
+CASE_COUNT = 5
+FAILPOINT_CALL_PATTERN = re.compile(r'points\.reached\("([^"]+)"\)')
+ID_NAMESPACE = UUID(int=4)
+TABLE_DDL = "create table {table}(subject text primary key, facts int not null)"
 
 
-def points_in(folder: str) -> list[str]:
+def find_failpoints(folder: str) -> list[str]:
     """Every point that the code in this folder names."""
-    texts = (path.read_text() for path in (ROOT / "shared" / folder).glob("*.py"))
-    return sorted({point for text in texts for point in CALL.findall(text)})
+    texts = (path.read_text() for path in (ROOT / "shared" / folder).rglob("*.py"))
+    return sorted({point for text in texts for point in FAILPOINT_CALL_PATTERN.findall(text)})
 
 
-def case(number: int) -> str:
-    return str(uuid5(NAMES, f"case {number}"))
+def build_case_id(number: int) -> str:
+    return str(uuid5(ID_NAMESPACE, f"case {number}"))
 
 
 class Crash(BaseException):
     """The process is gone in this instant: nothing that catches errors may catch it."""
 
 
-async def nothing(_: Log, __: Vault, ___: Sequence[Row]) -> None: ...
+async def load_no_context(_: EventStore, __: Vault, ___: Sequence[EventRow]) -> None: ...
 
 
-def number(subject: str, rows: list[Row], _: Any) -> Folded:
+def fold_event_count(subject: str, rows: list[EventRow], _: Any) -> ReadModelRows:
     return [{"subject": subject, "facts": len(rows)}]
 
 
-NUMBERS = View("numbers", TABLE, lambda _: True, nothing, number)
+EVENT_COUNTS = Projection("numbers", TABLE_DDL, lambda _: True, load_no_context, fold_event_count)
 
 
 @dataclass
-class World:
+class CrashableSystem:
     """Intake, which reacts to its own facts, and the commission, which has copies of all and a view of them.
 
     `link`: the Kafka between them; None copies log to log.
     """
 
-    stores: dict[str, Log]
+    stores: dict[str, EventStore]
     vault: Vault
-    link: Link | None
-    chance: random.Random = field(default_factory=random.Random)
+    link: KafkaLink | None
+    rng: random.Random = field(default_factory=random.Random)
     nodes: dict[str, Node] = field(default_factory=dict)
-    told: list[Told] = field(default_factory=list)
-    armed: str = ""
+    commands: list[SentCommand] = field(default_factory=list)
+    armed_failpoint: str = ""
     crashed: asyncio.Event = field(default_factory=asyncio.Event)
 
     async def start(self) -> None:
-        HERE.set(self)
-        logs = {name: await Log(name, store.dsn, size=4).open() for name, store in self.stores.items()}
-        intake = Node(tiny_service("intake"), logs["intake"], self.vault, FixedClock(), REACTIONS)
-        commission = Node(tiny_service("commission"), logs["commission"], self.vault, FixedClock(), views=(NUMBERS,))
+        CURRENT_SYSTEM.set(self)
+        opened_stores = {
+            name: await EventStore(name, store.dsn, pool_size=4).open() for name, store in self.stores.items()
+        }
+        intake = Node(build_minimal_service("intake"), opened_stores["intake"], self.vault, FixedClock(), REACTIONS)
+        commission = Node(
+            build_minimal_service("commission"),
+            opened_stores["commission"],
+            self.vault,
+            FixedClock(),
+            projections=(EVENT_COUNTS,),
+        )
         if self.link:
-            intake.loops["relay"] = partial(self.link.relay, intake.log)
-            commission.loops["receiver"] = partial(self.link.receive, commission.log)
+            intake.loops["relay"] = partial(self.link.relay, intake.store)
+            commission.loops["receiver"] = partial(self.link.receive, commission.store)
         else:
-            commission.loops["copy"] = partial(copying, intake.log, commission.log, SEAL)
+            commission.loops["copy"] = partial(copy_events_forever, intake.store, commission.store, CIPHER)
         self.nodes = {"intake": intake, "commission": commission}
         for node in self.nodes.values():
             await node.start()
         self.crashed.clear()
 
-    async def die(self) -> None:
+    async def kill(self) -> None:
         """All connections fall, whatever they were doing; then nothing runs any more."""
         for node in self.nodes.values():
-            node.log.pool.terminate()
+            node.store.pool.terminate()
         for node in self.nodes.values():
             await node.stop()
 
     async def close(self) -> None:
-        await self.die()
+        await self.kill()
         for store in self.stores.values():
             await store.close()
         await self.vault.pool.close()
@@ -105,73 +114,73 @@ class World:
     async def crash_at(self, point: str, first: int) -> None:
         """Two commands, of which the second has to pass the point, and a new start after it."""
         before = asyncio.ensure_future(self.admit(first))
-        await asyncio.sleep(self.chance.uniform(0, 0.01))
-        self.armed = point
+        await asyncio.sleep(self.rng.uniform(0, 0.01))
+        self.armed_failpoint = point
         after = asyncio.ensure_future(self.admit(first + 1))
         await self.crashed.wait()
-        await self.die()
+        await self.kill()
         await self.start()
         await asyncio.gather(before, after)
 
     async def admit(self, command: int) -> None:
         """A command that writes one more fact about its application each time that it takes effect, sent until it is
         acknowledged."""
-        key = uuid5(NAMES, str(command))
-        application = case(command % CASES)
-        performed = None
-        while performed is None:
-            dying = asyncio.ensure_future(self.crashed.wait())
-            asked = asyncio.ensure_future(self._perform(key, application))
-            await asyncio.wait({asked, dying}, return_when=asyncio.FIRST_COMPLETED)
+        key = uuid5(ID_NAMESPACE, str(command))
+        application = build_case_id(command % CASE_COUNT)
+        result = None
+        while result is None:
+            crash_signal = asyncio.ensure_future(self.crashed.wait())
+            request = asyncio.ensure_future(self._perform(key, application))
+            await asyncio.wait({request, crash_signal}, return_when=asyncio.FIRST_COMPLETED)
             with suppress(Exception):
-                performed = asked.result() if asked.done() else None
-            await ended(asked, dying)
+                result = request.result() if request.done() else None
+            await cancel_and_wait(request, crash_signal)
             await asyncio.sleep(0.002)
-        self.told.append(Told(str(key), "POST /admission", "body", *performed))
+        self.commands.append(SentCommand(str(key), "POST /admission", "body", *result))
 
     async def _perform(self, key: UUID, application: str) -> tuple[str, str]:
-        with correlated(key):
-            asked = admitting(application), SYSTEM, IdempotencyKey("clerk", str(key), "body")
-            done = await self.nodes["intake"].perform(*asked)
-        return done.result, done.token
+        with use_correlation(key):
+            request = build_admit_command(application), SYSTEM_ACTOR, IdempotencyKey("clerk", str(key), "body")
+            command_result = await self.nodes["intake"].execute(*request)
+        return command_result.result, command_result.token
 
-    async def quiet(self) -> None:
-        async def read() -> bool:
-            return not await counting.behind(self.nodes)
+    async def wait_until_idle(self) -> None:
+        async def is_idle() -> bool:
+            return not await damage.list_lagging(self.nodes)
 
-        await eventually(read)
+        await eventually(is_idle)
 
-    async def damage(self) -> list[str]:
-        return await counting.damage({name: node.log for name, node in self.nodes.items()}, self.told)
+    async def find_damage(self) -> list[str]:
+        return await damage.find_damage({name: node.store for name, node in self.nodes.items()}, self.commands)
 
-    async def facts(self, service: str) -> dict[str, int]:
+    async def count_events(self, service: str) -> dict[str, int]:
         """How many facts a service knows about each subject."""
-        rows = await self.nodes[service].log.pool.fetch("select subject, count(*) from events group by subject")
+        rows = await self.nodes[service].store.pool.fetch("select subject, count(*) from events group by subject")
         return {r["subject"]: r["count"] for r in rows}
 
-    async def shown(self) -> dict[str, int]:
-        rows = await self.nodes["commission"].log.pool.fetch("select * from views.numbers")
+    async def read_projected_counts(self) -> dict[str, int]:
+        rows = await self.nodes["commission"].store.pool.fetch("select * from views.numbers")
         return {r["subject"]: r["facts"] for r in rows}
 
 
-HERE: ContextVar[World] = ContextVar("world")
+CURRENT_SYSTEM: ContextVar[CrashableSystem] = ContextVar("world")
 """Whose code runs: several worlds may share a process."""
 
 
-def reached(point: str) -> None:
+def crash_if_armed(point: str) -> None:
     """In the place of the kernel's function: here a world's process dies, when this is where it has to."""
-    world = HERE.get()
-    if point == world.armed:
-        world.armed = ""
-        world.crashed.set()
+    system = CURRENT_SYSTEM.get()
+    if point == system.armed_failpoint:
+        system.armed_failpoint = ""
+        system.crashed.set()
         raise Crash(point)
 
 
 REACTIONS = {"ApplicationAdmitted": when_admitted_then_note}
 
 
-async def world(postgres: EmbeddedPostgres, link: Link | None) -> World:
-    stores = {name: await fresh_log(postgres, name) for name in ("intake", "commission")}
-    made = World(stores, await fresh_vault(postgres), link)
-    await made.start()
-    return made
+async def start_crashable_system(postgres: EmbeddedPostgres, link: KafkaLink | None) -> CrashableSystem:
+    stores = {name: await open_empty_store(postgres, name) for name in ("intake", "commission")}
+    system = CrashableSystem(stores, await open_empty_vault(postgres), link)
+    await system.start()
+    return system

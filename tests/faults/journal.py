@@ -14,12 +14,12 @@ from typing import Any, NamedTuple, Self
 
 import httpx
 
-AGAIN = 0.1
+RESEND_PROBABILITY = 0.1
 """How often a command that was acknowledged is sent once more, for no reason."""
-PAUSE = 0.05
+RETRY_DELAY_SECONDS = 0.05
 
 
-class Told(NamedTuple):
+class SentCommand(NamedTuple):
     """A command with the answer that its sender was given; `id` None: sent, but not acknowledged."""
 
     key: str
@@ -34,7 +34,7 @@ class Journal:
 
     def __init__(self, path: Path) -> None:
         self._file = path.open("a+")
-        self.repeated = 0
+        self.retry_count = 0
 
     def __enter__(self) -> Self:
         return self
@@ -42,20 +42,22 @@ class Journal:
     def __exit__(self, *_: object) -> None:
         self._file.close()
 
-    def sent(self, key: str, route: str, body: bytes) -> None:
+    def record_sent(self, key: str, route: str, body: bytes) -> None:
         self._write({"key": key, "route": route, "body": hashlib.sha256(body).hexdigest()})
 
-    def acknowledged(self, key: str, id: str, after: str) -> None:
+    def record_acknowledged(self, key: str, id: str, after: str) -> None:
         self._write({"key": key, "id": id, "after": after})
 
-    def told(self) -> list[Told]:
+    def list_commands(self) -> list[SentCommand]:
         """Every command ever sent, with its answer."""
-        known: dict[str, dict[str, Any]] = {}
-        for line in self._lines():
-            known.setdefault(line["key"], {}).update(line)
-        return [Told(k, c["route"], c["body"], c.get("id"), c.get("after", "")) for k, c in known.items()]
+        entries_by_key: dict[str, dict[str, Any]] = {}
+        for line in self._read_lines():
+            entries_by_key.setdefault(line["key"], {}).update(line)
+        return [
+            SentCommand(k, c["route"], c["body"], c.get("id"), c.get("after", "")) for k, c in entries_by_key.items()
+        ]
 
-    def _lines(self) -> Iterator[dict[str, Any]]:
+    def _read_lines(self) -> Iterator[dict[str, Any]]:
         self._file.seek(0)
         yield from map(json.loads, self._file)
 
@@ -65,47 +67,51 @@ class Journal:
         os.fsync(self._file.fileno())
 
 
-class Persistent(httpx.AsyncBaseTransport):
+class RetryingTransport(httpx.AsyncBaseTransport):
     """Sends each request until it is answered, whoever dies meanwhile: a command under the same key each time.
 
     A command's key is its correlation id too, by which the facts that it wrote are found.
     """
 
-    def __init__(self, journal: Journal, chance: random.Random, wire: httpx.AsyncBaseTransport | None = None) -> None:
-        self.journal, self.chance, self.wire = journal, chance, wire or httpx.AsyncHTTPTransport()
-        self.unavailable: list[str | None] = []
+    def __init__(
+        self, journal: Journal, rng: random.Random, inner_transport: httpx.AsyncBaseTransport | None = None
+    ) -> None:
+        self.journal, self.rng, self.inner_transport = journal, rng, inner_transport or httpx.AsyncHTTPTransport()
+        self.retry_after_values: list[str | None] = []
         """What Retry-After said, each time that the answer was 503."""
 
     async def handle_async_request(self, request: httpx.Request) -> httpx.Response:
         key = request.headers.get("Idempotency-Key")
         if key is None:
-            return await self._answered(request)
+            return await self._send_until_answered(request)
         request.headers["X-Correlation-Id"] = key
-        self.journal.sent(key, f"{request.method} {request.url.path}", await request.aread())
-        answer = await self._answered(request)
-        if answer.is_success:
-            done = answer.json()
-            self.journal.acknowledged(key, done["id"], done.get("after", ""))
-            await self._once_more(request, done)
-        return answer
+        self.journal.record_sent(key, f"{request.method} {request.url.path}", await request.aread())
+        response = await self._send_until_answered(request)
+        if response.is_success:
+            result = response.json()
+            self.journal.record_acknowledged(key, result["id"], result.get("after", ""))
+            await self._maybe_resend(request, result)
+        return response
 
     async def aclose(self) -> None:
-        await self.wire.aclose()
+        await self.inner_transport.aclose()
 
-    async def _once_more(self, request: httpx.Request, done: dict[str, Any]) -> None:
-        if self.chance.random() < AGAIN:
-            again = await self._answered(request)
-            assert again.json() == done, f"{request.url.path} was answered {done}, then {again.json()}"
+    async def _maybe_resend(self, request: httpx.Request, result: dict[str, Any]) -> None:
+        if self.rng.random() < RESEND_PROBABILITY:
+            second_response = await self._send_until_answered(request)
+            assert second_response.json() == result, (
+                f"{request.url.path} was answered {result}, then {second_response.json()}"
+            )
 
-    async def _answered(self, request: httpx.Request) -> httpx.Response:
+    async def _send_until_answered(self, request: httpx.Request) -> httpx.Response:
         await request.aread()
         while True:
             try:
-                answer = await self.wire.handle_async_request(request)
-                content = await answer.aread()
-                if answer.status_code != httpx.codes.SERVICE_UNAVAILABLE:
-                    return httpx.Response(answer.status_code, headers=answer.headers, content=content)
-                self.unavailable.append(answer.headers.get("Retry-After"))
+                response = await self.inner_transport.handle_async_request(request)
+                content = await response.aread()
+                if response.status_code != httpx.codes.SERVICE_UNAVAILABLE:
+                    return httpx.Response(response.status_code, headers=response.headers, content=content)
+                self.retry_after_values.append(response.headers.get("Retry-After"))
             except httpx.TransportError:
-                self.journal.repeated += "Idempotency-Key" in request.headers
-            await asyncio.sleep(PAUSE)
+                self.journal.retry_count += "Idempotency-Key" in request.headers
+            await asyncio.sleep(RETRY_DELAY_SECONDS)

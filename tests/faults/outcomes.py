@@ -3,21 +3,26 @@
 from collections import Counter
 from typing import Any
 
-from shared.kernel.log import Log
+from shared.kernel.store.event_store import EventStore
 
-ADMITTED = {"ApplicationRegistered": 1, "ApplicationAdmitted": 1, "ApplicationScheduled": 1}
-DECIDED = ADMITTED | {"SittingHeld": 1, "ApplicationDecided": 1, "ProtocolDrawn": 1, "ProtocolApproved": 1}
-FACTS: dict[str, dict[str, int]] = {
+ADMITTED_EVENTS = {"ApplicationRegistered": 1, "ApplicationAdmitted": 1, "ApplicationScheduled": 1}
+DECIDED_EVENTS = ADMITTED_EVENTS | {
+    "SittingHeld": 1,
+    "ApplicationDecided": 1,
+    "ProtocolDrawn": 1,
+    "ProtocolApproved": 1,
+}
+EXPECTED_EVENTS: dict[str, dict[str, int]] = {
     # Four of five are present: three sign, of the fourth it is told why not, the chair approves. Two notices:
     # admitted, granted. The third party's signature is ContractSigned.
-    "granted": DECIDED
+    "granted": DECIDED_EVENTS
     | {"ProtocolSigned": 4, "ApplicantNotified": 2, "ContractDrawn": 1, "ContractPartySigned": 2, "ContractSigned": 1},
-    "refused-by-commission": DECIDED | {"ProtocolSigned": 4, "ApplicantNotified": 2},
+    "refused-by-commission": DECIDED_EVENTS | {"ProtocolSigned": 4, "ApplicantNotified": 2},
     "refused": {"ApplicationRegistered": 1, "ApplicationRefused": 1, "ApplicantNotified": 1},
     # Notified of the admission alone: the withdrawal is the applicant's own.
-    "withdrawn": ADMITTED | {"WithdrawalRequested": 1, "ApplicationWithdrawn": 1, "ApplicantNotified": 1},
+    "withdrawn": ADMITTED_EVENTS | {"WithdrawalRequested": 1, "ApplicationWithdrawn": 1, "ApplicantNotified": 1},
     # All five are present; the provider signs, then the applicant declines.
-    "declined": DECIDED
+    "declined": DECIDED_EVENTS
     | {
         "ProtocolSigned": 4,
         "ApplicantNotified": 2,
@@ -27,32 +32,34 @@ FACTS: dict[str, dict[str, int]] = {
     },
 }
 """The public facts of each worked case, counted by hand from its acts."""
-VOTES = {"granted": 4, "refused-by-commission": 4, "declined": 5}
-OUTCOMES = {"granted": "contract", "refused-by-commission": "refused"}
-OWN = "select type, count(*) from events where subject = $1 and origin is null group by type"
-VOTED = "select count(*), count(distinct (stream, data)) from events where type = 'sitting.voted'"
+EXPECTED_VOTES = {"granted": 4, "refused-by-commission": 4, "declined": 5}
+EXPECTED_OUTCOMES = {"granted": "contract", "refused-by-commission": "refused"}
+COUNT_OWN_EVENTS_SQL = "select type, count(*) from events where subject = $1 and origin is null group by type"
+COUNT_VOTES_SQL = "select count(*), count(distinct (stream, data)) from events where type = 'sitting.voted'"
 
 
-async def otherwise(logs: dict[str, Log], states: list[tuple[str, str, dict[str, Any]]]) -> list[str]:
+async def find_deviations(stores: dict[str, EventStore], states: list[tuple[str, str, dict[str, Any]]]) -> list[str]:
     """What came otherwise in these cases: name of the worked case, application, and the state that its cabinet showed."""
-    found = [line for case in states for line in [*ended(*case), *await as_worked_out(logs, *case)]]
-    return found + await votes(logs["commission"], [name for name, _, _ in states])
+    deviations = [line for case in states for line in [*check_outcome(*case), *await check_event_counts(stores, *case)]]
+    return deviations + await check_votes(stores["commission"], [name for name, _, _ in states])
 
 
-def ended(name: str, application: str, state: dict[str, Any]) -> list[str]:
-    outcome = OUTCOMES.get(name, name)
-    as_it_should = (state["result"] or {}).get("outcome") == outcome and not state["open"] and not state["withdrawal"]
-    return [] if as_it_should else [f"{name} {application} stands at {state['status']}, open {state['open']}"]
+def check_outcome(name: str, application: str, state: dict[str, Any]) -> list[str]:
+    outcome = EXPECTED_OUTCOMES.get(name, name)
+    is_expected = (state["result"] or {}).get("outcome") == outcome and not state["open"] and not state["withdrawal"]
+    return [] if is_expected else [f"{name} {application} stands at {state['status']}, open {state['open']}"]
 
 
-async def as_worked_out(logs: dict[str, Log], name: str, application: str, _: dict[str, Any]) -> list[str]:
-    rows = [row for log in logs.values() for row in await log.pool.fetch(OWN, application)]
-    came = dict(sum((Counter({r["type"]: r["count"]}) for r in rows), Counter[str]()))
-    return [] if came == FACTS[name] else [f"{name} {application} has the facts {came}"]
+async def check_event_counts(
+    stores: dict[str, EventStore], name: str, application: str, _: dict[str, Any]
+) -> list[str]:
+    rows = [row for store in stores.values() for row in await store.pool.fetch(COUNT_OWN_EVENTS_SQL, application)]
+    actual = dict(sum((Counter({r["type"]: r["count"]}) for r in rows), Counter[str]()))
+    return [] if actual == EXPECTED_EVENTS[name] else [f"{name} {application} has the facts {actual}"]
 
 
-async def votes(log: Log, names: list[str]) -> list[str]:
+async def check_votes(store: EventStore, names: list[str]) -> list[str]:
     """Each member voted once on each item."""
-    wanted = sum(VOTES.get(name, 0) for name in names)
-    (came,) = await log.pool.fetch(VOTED)
-    return [] if tuple(came) == (wanted, wanted) else [f"votes {tuple(came)}, not {wanted}"]
+    expected = sum(EXPECTED_VOTES.get(name, 0) for name in names)
+    (actual,) = await store.pool.fetch(COUNT_VOTES_SQL)
+    return [] if tuple(actual) == (expected, expected) else [f"votes {tuple(actual)}, not {expected}"]

@@ -13,28 +13,28 @@ from typing import NamedTuple, Self
 
 import httpx
 
-from tests.support.waiting import PATIENCE
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
-COMMAND = Path(sys.executable).with_name("reglament")
+REGLAMENT_EXECUTABLE = Path(sys.executable).with_name("reglament")
 
 
-class Running(NamedTuple):
+class ProcessIdentity(NamedTuple):
     """A process, told from a later one with the same number by when it began."""
 
     pid: int
-    begun: str
+    start_time: str
 
 
 @dataclass
-class System:
+class SystemProcess:
     """One home with its own port, started and ended many times."""
 
     home: Path
     mode: str = "embedded"
     demonstration: bool = True
-    port: int = field(default_factory=lambda: free_port())
+    port: int = field(default_factory=lambda: find_free_port())
     name: str = "first"
-    seen: set[Running] = field(default_factory=set)
+    known_processes: set[ProcessIdentity] = field(default_factory=set)
     """Every process that has ever belonged to it."""
 
     def __enter__(self) -> Self:
@@ -52,15 +52,15 @@ class System:
         return f"http://127.0.0.1:{self.port}"
 
     @property
-    def _out(self) -> Path:
+    def _output_path(self) -> Path:
         return self.home.parent / f"{self.name}.out"
 
     def start(self) -> None:
         inherited = {name: value for name, value in os.environ.items() if name != "KAFKA_BOOTSTRAP"}
         environment = {**inherited, "REGLAMENT_HOME": str(self.home), "PORT": str(self.port)}
-        with self._out.open("a") as out:
+        with self._output_path.open("a") as out:
             self.process = subprocess.Popen(
-                [COMMAND, "run", *(["--demo"] if self.demonstration else []), "--mode", self.mode],
+                [REGLAMENT_EXECUTABLE, "run", *(["--demo"] if self.demonstration else []), "--mode", self.mode],
                 env=environment,
                 stdin=subprocess.DEVNULL,
                 stdout=out,
@@ -68,15 +68,15 @@ class System:
                 start_new_session=True,
             )
 
-    def said(self) -> str:
+    def read_output(self) -> str:
         """All that it ever wrote to the terminal."""
-        return self._out.read_text()
+        return self._output_path.read_text()
 
-    async def ready(self) -> None:
+    async def wait_until_ready(self) -> None:
         """Returns when everything in it works."""
-        async with httpx.AsyncClient(base_url=self.url, timeout=5) as http, asyncio.timeout(PATIENCE):
+        async with httpx.AsyncClient(base_url=self.url, timeout=5) as http, asyncio.timeout(TEST_TIMEOUT_SECONDS):
             while not await self._is_ready(http):
-                assert self.process.poll() is None, f"it ended by itself:\n{self.said()}"
+                assert self.process.poll() is None, f"it ended by itself:\n{self.read_output()}"
                 await asyncio.sleep(0.1)
 
     async def _is_ready(self, http: httpx.AsyncClient) -> bool:
@@ -90,92 +90,94 @@ class System:
         lock = self.home / "postgres" / "lock"
         return lock.exists() and lock.read_text() == str(self.process.pid)
 
-    def family(self) -> set[Running]:
+    def collect_processes(self) -> set[ProcessIdentity]:
         """It and everything below it now."""
-        found = below(self.process.pid)
-        self.seen |= found
-        return found
+        processes = find_process_tree(self.process.pid)
+        self.known_processes |= processes
+        return processes
 
-    def postmaster(self) -> list[int]:
+    def find_postmaster_pids(self) -> list[int]:
         """The first process of its PostgreSQL, where that is up."""
-        return self._children("postgres")
+        return self._find_children("postgres")
 
-    def broker(self) -> list[int]:
+    def find_broker_pids(self) -> list[int]:
         """Its Kafka, where that is up."""
-        return self._children("java")
+        return self._find_children("java")
 
-    def _children(self, name: str) -> list[int]:
-        below = (r.pid for r in self.family() if _parent(r.pid) == self.process.pid)
-        return [pid for pid in below if _name(pid) == name]
+    def _find_children(self, name: str) -> list[int]:
+        child_pids = (r.pid for r in self.collect_processes() if _get_parent_pid(r.pid) == self.process.pid)
+        return [pid for pid in child_pids if _get_process_name(pid) == name]
 
-    def backends(self) -> list[int]:
+    def find_backend_pids(self) -> list[int]:
         """The other processes of its PostgreSQL."""
-        first = self.postmaster()
-        return [r.pid for r in self.family() if _parent(r.pid) in first]
+        postmasters = self.find_postmaster_pids()
+        return [r.pid for r in self.collect_processes() if _get_parent_pid(r.pid) in postmasters]
 
     def kill(self) -> None:
-        self.family()
+        self.collect_processes()
         self.process.kill()
         self.process.wait()
 
-    async def stop(self, how: signal.Signals) -> int:
+    async def stop(self, stop_signal: signal.Signals) -> int:
         """Ask it to stop; returns its exit code once it has."""
-        self.family()
-        self.process.send_signal(how)
-        return await self.ended()
+        self.collect_processes()
+        self.process.send_signal(stop_signal)
+        return await self.wait_for_exit()
 
-    async def ended(self) -> int:
+    async def wait_for_exit(self) -> int:
         """Its exit code, once it has one."""
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             while (code := self.process.poll()) is None:
                 await asyncio.sleep(0.05)
         return code
 
-    async def nothing_left(self) -> set[Running]:
+    async def find_leftover_processes(self) -> set[ProcessIdentity]:
         """Who of all that ever belonged to it still runs, when they had time to end."""
-        until = time.monotonic() + 20
-        while (left := {r for r in self.seen if of(r.pid) == r}) and time.monotonic() < until:
+        deadline = time.monotonic() + 20
+        while (
+            survivors := {r for r in self.known_processes if identify_process(r.pid) == r}
+        ) and time.monotonic() < deadline:
             await asyncio.sleep(0.05)
-        return left
+        return survivors
 
 
-def free_port() -> int:
+def find_free_port() -> int:
     with socket.create_server(("127.0.0.1", 0)) as listener:
         return int(listener.getsockname()[1])
 
 
-def below(pid: int) -> set[Running]:
+def find_process_tree(pid: int) -> set[ProcessIdentity]:
     """A process with its descendants."""
     children: dict[int, list[int]] = {}
     for other in (int(p.name) for p in Path("/proc").iterdir() if p.name.isdigit()):
-        children.setdefault(_parent(other), []).append(other)
-    found, todo = set(), [pid]
-    while todo:
-        one = todo.pop()
-        todo += children.get(one, [])
-        found |= {r} if (r := of(one)) else set()
-    return found
+        children.setdefault(_get_parent_pid(other), []).append(other)
+    processes, pending = set(), [pid]
+    while pending:
+        current_pid = pending.pop()
+        pending += children.get(current_pid, [])
+        processes |= {r} if (r := identify_process(current_pid)) else set()
+    return processes
 
 
-def of(pid: int) -> Running | None:
+def identify_process(pid: int) -> ProcessIdentity | None:
     """The process with this number, unless it has ended."""
-    state = _stat(pid)
-    return Running(pid, state[19]) if state and state[0] not in "ZX" else None
+    state = _read_stat(pid)
+    return ProcessIdentity(pid, state[19]) if state and state[0] not in "ZX" else None
 
 
-def _parent(pid: int) -> int:
-    state = _stat(pid)
+def _get_parent_pid(pid: int) -> int:
+    state = _read_stat(pid)
     return int(state[1]) if state else 0
 
 
-def _name(pid: int) -> str:
+def _get_process_name(pid: int) -> str:
     try:
         return Path(f"/proc/{pid}/comm").read_text().strip()
     except OSError:
         return ""
 
 
-def _stat(pid: int) -> list[str]:
+def _read_stat(pid: int) -> list[str]:
     """/proc/pid/stat from the state on: state, parent …, begun at index 19."""
     try:
         return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()

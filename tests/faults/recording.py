@@ -3,25 +3,25 @@
 from collections.abc import Awaitable, Callable
 
 from shared.contracts.intake import ApplicationAdmitted
-from shared.kernel.log import Row
-from shared.kernel.work import UnitOfWork
-from shared.transport.parked import Seal
-from tests.kafka.facts import body
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+from shared.transport.dead_letters import DeadLetterCipher
+from tests.kafka.sample_events import read_example_body
 
-SEAL = Seal(b"the installation's secret")
-ADMITTED = ApplicationAdmitted.model_validate_json(body("ApplicationAdmitted"))
+CIPHER = DeadLetterCipher(b"the installation's secret")
+ADMITTED_EVENT = ApplicationAdmitted.model_validate_json(read_example_body("ApplicationAdmitted"))
 
 
-def admitting(application: str) -> Callable[[UnitOfWork], Awaitable[str]]:
+def build_admit_command(application: str) -> Callable[[UnitOfWork], Awaitable[str]]:
     async def command(work: UnitOfWork) -> str:
-        await work.about(application)
-        return str(work.record(application, ADMITTED))
+        await work.prepare_to_record(application)
+        return str(work.record(application, ADMITTED_EVENT))
 
     return command
 
 
-async def when_admitted_then_note(work: UnitOfWork, row: Row) -> None:
+async def when_admitted_then_note(work: UnitOfWork, row: EventRow) -> None:
     """Its fact is about another subject, to which it doesn't react again."""
     if not (row.subject or "").startswith("note"):
-        await work.about(f"note-{row.subject}")
-        work.record(f"note-{row.subject}", ADMITTED)
+        await work.prepare_to_record(f"note-{row.subject}")
+        work.record(f"note-{row.subject}", ADMITTED_EVENT)

@@ -12,64 +12,64 @@ from pathlib import Path
 
 import asyncpg
 
-from deploy.child import StartFailed
+from deploy.child import ServerStartFailed
 from deploy.postgres.embedded import EmbeddedPostgres
-from tests.faults.trial import trial
+from tests.faults.fault_run import start_fault_run
 from tests.support.waiting import eventually
 
-SIZE = "size=256m,mode=0700"
-LONGER = 6
+TMPFS_OPTIONS = "size=256m,mode=0700"
+OUTAGE_SECONDS = 6
 """Seconds: a command is tried anew for four before its sender is told."""
 BLOCK = b"\0" * 65536
 
 
-def fill(folder: Path) -> None:
+def fill_disk(folder: Path) -> None:
     """Until nothing more goes in."""
     with (folder / "filling").open("ab", buffering=0) as file, suppress(OSError):
         while file.write(BLOCK):
             pass
 
 
-async def tables_cannot_grow(folder: Path) -> None:
-    fill(folder)
+async def block_table_growth(folder: Path) -> None:
+    fill_disk(folder)
     await asyncio.sleep(2)
     (folder / "filling").unlink()
 
 
-async def log_cannot_grow(postgres: EmbeddedPostgres) -> None:
+async def block_wal_growth(postgres: EmbeddedPostgres) -> None:
     """To be felt at once, the log's present file is declared full."""
-    fill(postgres.folder)
+    fill_disk(postgres.folder)
     with suppress(OSError, asyncpg.PostgresError, asyncpg.InterfaceError):
         connection = await asyncpg.connect(postgres.dsn("postgres"))
         for _ in range(20):
             await connection.execute("select pg_logical_emit_message(true, 'full', repeat('x', 4000000))")
     await eventually(lambda: asyncio.sleep(0, not postgres.is_running))
-    with suppress(StartFailed):
+    with suppress(ServerStartFailed):
         postgres.start()
-    await asyncio.sleep(LONGER)
+    await asyncio.sleep(OUTAGE_SECONDS)
     (postgres.folder / "filling").unlink()
     postgres.stop()
     postgres.start()
 
 
-def small(disk: Path) -> None:
+def mount_small_disk(disk: Path) -> None:
     disk.mkdir(mode=0o700, parents=True)
-    subprocess.run(["mount", "-t", "tmpfs", "-o", SIZE, "tmpfs", disk], check=True)
+    subprocess.run(["mount", "-t", "tmpfs", "-o", TMPFS_OPTIONS, "tmpfs", disk], check=True)
 
 
 async def main(folder: Path) -> dict[str, object]:
     home = folder / "home"
-    small(home / "postgres")
+    mount_small_disk(home / "postgres")
     with EmbeddedPostgres(home) as postgres:
-        async with trial(postgres, None, folder) as trying:
-            await trying.while_cases_run(lambda: tables_cannot_grow(postgres.folder))
-            first = len(trying.clients.unavailable)
-            await trying.while_cases_run(lambda: log_cannot_grow(postgres))
+        async with start_fault_run(postgres, None, folder) as fault_run:
+            await fault_run.inject_while_cases_run(lambda: block_table_growth(postgres.folder))
+            first = len(fault_run.clients.retry_after_values)
+            await fault_run.inject_while_cases_run(lambda: block_wal_growth(postgres))
             return {
-                "unavailable": [first, len(trying.clients.unavailable) - first],
-                "retry_after": sorted(set(map(str, trying.clients.unavailable))),
-                "commands": len(trying.journal.told()),
-                "wrong": await trying.wrong(),
+                "unavailable": [first, len(fault_run.clients.retry_after_values) - first],
+                "retry_after": sorted(set(map(str, fault_run.clients.retry_after_values))),
+                "commands": len(fault_run.journal.list_commands()),
+                "wrong": await fault_run.find_damage(),
             }
 
 

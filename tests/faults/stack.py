@@ -14,30 +14,30 @@ from typing import Any, Self
 import httpx
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from reglament.stack.control import NothingRuns, ProcessRow, known
-from tests.faults.process import COMMAND, Running, free_port
-from tests.faults.process import below as family_of
-from tests.faults.process import of as process_of
-from tests.support.waiting import PATIENCE
+from reglament.stack.control import ProcessRow, StackNotRunning, read_state
+from tests.faults.process import REGLAMENT_EXECUTABLE, ProcessIdentity, find_free_port
+from tests.faults.process import find_process_tree as family_of
+from tests.faults.process import identify_process as process_of
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 
 @dataclass
-class Stack:
+class StackProcess:
     """One home with its own port. `seen`: every process that has ever belonged to it."""
 
     home: Path
     brokers: int = 1
-    each: int = 2
-    port: int = field(default_factory=free_port)
-    seen: set[Running] = field(default_factory=set)
+    replicas: int = 2
+    port: int = field(default_factory=find_free_port)
+    known_processes: set[ProcessIdentity] = field(default_factory=set)
 
     def __enter__(self) -> Self:
         """Start it, with so many workers and APIs of `each` service."""
         self.home.mkdir(mode=0o700, parents=True, exist_ok=True)
-        counts = ["--brokers", self.brokers, "--workers", self.each, "--apis", self.each]
-        with self._out.open("a") as out:
+        counts = ["--brokers", self.brokers, "--workers", self.replicas, "--apis", self.replicas]
+        with self._output_path.open("a") as out:
             self.process = subprocess.Popen(
-                [COMMAND, "stack", *map(str, counts)],
+                [REGLAMENT_EXECUTABLE, "stack", *map(str, counts)],
                 env=self._environment,
                 stdin=subprocess.DEVNULL,
                 stdout=out,
@@ -47,41 +47,41 @@ class Stack:
         return self
 
     def __exit__(self, *_: object) -> None:
-        self.seen |= family_of(self.process.pid)
+        self.known_processes |= family_of(self.process.pid)
         self.process.kill()
         self.process.wait()
-        for left in {r for r in self.seen if process_of(r.pid) == r}:
+        for survivor in {r for r in self.known_processes if process_of(r.pid) == r}:
             with suppress(ProcessLookupError):
-                os.kill(left.pid, signal.SIGKILL)
+                os.kill(survivor.pid, signal.SIGKILL)
 
     @property
     def url(self) -> str:
         return f"http://127.0.0.1:{self.port}"
 
     @property
-    def _out(self) -> Path:
+    def _output_path(self) -> Path:
         return self.home.parent / "stack.out"
 
     @property
     def _environment(self) -> dict[str, str]:
-        ours = {"REGLAMENT_HOME": str(self.home), "PORT": str(self.port), "OTEL_EXPORTER_OTLP_ENDPOINT": ""}
-        return {name: value for name, value in os.environ.items() if name != "KAFKA_BOOTSTRAP"} | ours
+        overrides = {"REGLAMENT_HOME": str(self.home), "PORT": str(self.port), "OTEL_EXPORTER_OTLP_ENDPOINT": ""}
+        return {name: value for name, value in os.environ.items() if name != "KAFKA_BOOTSTRAP"} | overrides
 
-    def rows(self) -> list[ProcessRow]:
+    def list_processes(self) -> list[ProcessRow]:
         """Its long-running processes, as `reglament ps` lists them."""
         try:
-            return known(self.home).processes
-        except NothingRuns:
-            assert self.process.poll() is None, f"it ended by itself:\n{self._out.read_text()}"
+            return read_state(self.home).processes
+        except StackNotRunning:
+            assert self.process.poll() is None, f"it ended by itself:\n{self._output_path.read_text()}"
             return []
 
-    async def ready(self) -> float:
+    async def wait_until_ready(self) -> float:
         """Returns when everything in it works, with the seconds that this took."""
-        begun = time.monotonic()
-        async with httpx.AsyncClient(base_url=self.url, timeout=5) as http, asyncio.timeout(PATIENCE):
-            while not ((rows := self.rows()) and all(r.ready for r in rows) and await self._is_ready(http)):
+        started_at = time.monotonic()
+        async with httpx.AsyncClient(base_url=self.url, timeout=5) as http, asyncio.timeout(TEST_TIMEOUT_SECONDS):
+            while not ((rows := self.list_processes()) and all(r.ready for r in rows) and await self._is_ready(http)):
                 await asyncio.sleep(0.05)
-        return time.monotonic() - begun
+        return time.monotonic() - started_at
 
     async def _is_ready(self, http: httpx.AsyncClient) -> bool:
         with suppress(httpx.TransportError):
@@ -89,29 +89,35 @@ class Stack:
         return False
 
     async def kill(self, row: ProcessRow) -> None:
-        self.seen |= family_of(self.process.pid)
+        self.known_processes |= family_of(self.process.pid)
         if row.pid:
             with suppress(ProcessLookupError):
                 os.kill(row.pid, signal.SIGKILL)
 
-    async def do(self, *command: str) -> Any:
+    async def run_cli(self, *command: str) -> Any:
         """A command of the command line; what it printed as JSON. AssertionError when it fails."""
         running = await asyncio.create_subprocess_exec(
-            COMMAND, *command, env=self._environment, stdout=asyncio.subprocess.PIPE, stderr=asyncio.subprocess.PIPE
+            REGLAMENT_EXECUTABLE,
+            *command,
+            env=self._environment,
+            stdout=asyncio.subprocess.PIPE,
+            stderr=asyncio.subprocess.PIPE,
         )
-        out, said = await running.communicate()
-        assert running.returncode == 0, f"{command}: {out.decode()[-3000:]}{said.decode()[-3000:]}"
+        out, errors = await running.communicate()
+        assert running.returncode == 0, f"{command}: {out.decode()[-3000:]}{errors.decode()[-3000:]}"
         return json.loads(out) if "--json" in command else None
 
-    async def nothing_left(self) -> set[Running]:
+    async def find_leftover_processes(self) -> set[ProcessIdentity]:
         """Who of all that ever belonged to it still runs, when they had time to end."""
-        until = time.monotonic() + 20
-        while (left := {r for r in self.seen if process_of(r.pid) == r}) and time.monotonic() < until:
+        deadline = time.monotonic() + 20
+        while (
+            survivors := {r for r in self.known_processes if process_of(r.pid) == r}
+        ) and time.monotonic() < deadline:
             await asyncio.sleep(0.05)
-        return left
+        return survivors
 
 
-class AsAdministrator:
+class AdministratorAccess:
     """The databases of a stack as its administrator reaches them: by the socket, without a password."""
 
     def __init__(self, home: Path) -> None:

@@ -9,40 +9,40 @@ from zoneinfo import ZoneInfo
 import httpx
 
 from reglament.client.client import Answered, Client
-from reglament.demo.driver import Driver
-from reglament.demo.stage import Stage
+from reglament.demo.driver import CaseDriver
+from reglament.demo.environment import DemoEnvironment
 from reglament.demo.worked_case import CaseAct
 
-AHEAD = timedelta(minutes=10)
+SITTING_LEAD_TIME = timedelta(minutes=10)
 """Legal time runs on while servers are away: a sitting has to be still ahead when its convocation gets through."""
 
 
 @dataclass
-class SharedStage(Stage):
+class SharedStage(DemoEnvironment):
     """A stage for many cases at once: nobody sets the clock back, nobody sets it while somebody fixes a date."""
 
-    clock: asyncio.Lock = field(default_factory=asyncio.Lock)
-    door: asyncio.Lock = field(default_factory=asyncio.Lock)
+    clock_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
+    login_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
 
     async def begin(self, day: datetime) -> None:
         """Only here the clock may go back: from the machine's day to that of the cases."""
         await super().move_clock(day)
-        await self.set(day)
+        await self.prepare(day)
 
     async def move_clock(self, to: datetime) -> None:
-        async with self.clock:
+        async with self.clock_lock:
             if await self.now() < to:
                 await super().move_clock(to)
 
     async def now(self) -> datetime:
         return datetime.fromisoformat((await self.operator.get("/api/demonstration/v1/clock"))["now"])
 
-    async def as_(self, handle: str) -> Client:
-        async with self.door:
-            return await super().as_(handle)
+    async def get_client(self, handle: str) -> Client:
+        async with self.login_lock:
+            return await super().get_client(handle)
 
 
-class Story(Driver):
+class RealTimeDriver(CaseDriver):
     """A worked case whose acts take place when they are done."""
 
     stage: SharedStage
@@ -50,27 +50,29 @@ class Story(Driver):
     async def play(self) -> dict[str, Any]:
         state: dict[str, Any] = {}
         for act in self.worked.acts:
-            now = self._local(await self.stage.now())
-            state = await self.settled(await self.doing(act.do)(act.model_copy(update={"at": now, "receipt": None})))
+            now = self._format_local_time(await self.stage.now())
+            state = await self.wait_for_automatic_steps(
+                await self.get_action_method(act.do)(act.model_copy(update={"at": now, "receipt": None}))
+            )
         return state
 
-    async def state(self, after: str) -> dict[str, Any]:
+    async def fetch_state(self, after: str) -> dict[str, Any]:
         while True:
             try:
-                return await super().state(after)
+                return await super().fetch_state(after)
             except Answered as answered:
                 if answered.status != httpx.codes.NOT_FOUND:
                     raise
             await asyncio.sleep(0.1)  # its registration is on the way
 
     async def convene(self, act: CaseAct) -> str:
-        async with self.stage.clock:
-            self.starts_at = await self.stage.now() + AHEAD
-            return await super().convene(act.model_copy(update={"sitting": self._local(self.starts_at)}))
+        async with self.stage.clock_lock:
+            self.starts_at = await self.stage.now() + SITTING_LEAD_TIME
+            return await super().convene(act.model_copy(update={"sitting": self._format_local_time(self.starts_at)}))
 
     async def sit(self, act: CaseAct) -> str:
         await self.stage.move_clock(self.starts_at)
         return await super().sit(act)
 
-    def _local(self, at: datetime) -> str:
+    def _format_local_time(self, at: datetime) -> str:
         return at.astimezone(ZoneInfo(self.stage.zone)).replace(tzinfo=None).isoformat()

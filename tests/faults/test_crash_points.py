@@ -6,46 +6,66 @@ from uuid import uuid4
 import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from shared.kernel import points
-from shared.transport.cluster import Cluster, create_topics
-from tests.faults.crashing import CASES, CRASHES, case, points_in, reached, world
-from tests.faults.recording import SEAL
-from tests.kafka.running import Link
+from shared.kernel.runtime import failpoints
+from shared.transport.cluster import KafkaCluster, create_topics
+from tests.faults.crashing import (
+    CASE_COUNT,
+    CRASH_COUNT,
+    build_case_id,
+    crash_if_armed,
+    find_failpoints,
+    start_crashable_system,
+)
+from tests.faults.recording import CIPHER
+from tests.kafka.running import KafkaLink
 
-EACH = 8
+EVENTS_PER_CASE = 8
 """Facts of each case: twenty crashes between two commands each are 40 commands, on five cases in turn."""
-KNOWN = {case(n): EACH for n in range(CASES)} | {f"note-{case(n)}": EACH for n in range(CASES)}
+EXPECTED_EVENT_COUNTS = {build_case_id(n): EVENTS_PER_CASE for n in range(CASE_COUNT)} | {
+    f"note-{build_case_id(n)}": EVENTS_PER_CASE for n in range(CASE_COUNT)
+}
 """What anybody knows in the end: the facts of the cases, and for each of them one that the reaction noted."""
 
 
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")  # who is killed closes nothing
 @pytest.mark.parametrize("over_kafka", [False, True], ids=["of the kernel", "of the transport"])
-async def test_dying_at_any_point_changes_nothing(
+async def test_crash_at_any_failpoint_changes_nothing(
     over_kafka: bool, postgres: EmbeddedPostgres, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(points, "reached", reached)
+    monkeypatch.setattr(failpoints, "reached", crash_if_armed)
     bootstrap = request.getfixturevalue("kafka") if over_kafka else None
-    named = points_in("transport" if over_kafka else "kernel")
-    assert len(named) >= 5
-    found = await asyncio.gather(*(dying_at(point, postgres, bootstrap) for point in named))
-    assert dict(zip(named, found, strict=True)) == {point: [] for point in named}
+    failpoint_names = find_failpoints("transport" if over_kafka else "kernel")
+    assert len(failpoint_names) >= 5
+    problems = await asyncio.gather(*(crash_repeatedly(point, postgres, bootstrap) for point in failpoint_names))
+    assert dict(zip(failpoint_names, problems, strict=True)) == {point: [] for point in failpoint_names}
 
 
-async def dying_at(point: str, postgres: EmbeddedPostgres, bootstrap: str | None) -> list[str]:
+async def crash_repeatedly(point: str, postgres: EmbeddedPostgres, bootstrap: str | None) -> list[str]:
     """Twenty times, in a world of its own; what is wrong with it afterwards."""
-    small = await world(postgres, await topics_at(bootstrap) if bootstrap else None)
-    for crash in range(CRASHES):
-        await small.crash_at(point, first=2 * crash)
-    await small.quiet()
-    found = await small.damage()
-    known = {"intake": await small.facts("intake"), "commission": await small.facts("commission")}
-    found += [f"{who} knows {facts}" for who, facts in known.items() if facts != KNOWN]
-    found += [f"the view shows {shown}"] if (shown := await small.shown()) != KNOWN else []
-    await small.close()
-    return found
+    system = await start_crashable_system(postgres, await create_link(bootstrap) if bootstrap else None)
+    for crash in range(CRASH_COUNT):
+        await system.crash_at(point, first=2 * crash)
+    await system.wait_until_idle()
+    problems = await system.find_damage()
+    event_counts = {
+        "intake": await system.count_events("intake"),
+        "commission": await system.count_events("commission"),
+    }
+    problems += [
+        f"{service_name} knows {events}"
+        for service_name, events in event_counts.items()
+        if events != EXPECTED_EVENT_COUNTS
+    ]
+    problems += (
+        [f"the view shows {projected}"]
+        if (projected := await system.read_projected_counts()) != EXPECTED_EVENT_COUNTS
+        else []
+    )
+    await system.close()
+    return problems
 
 
-async def topics_at(bootstrap: str) -> Link:
-    link = Link(Cluster(bootstrap, prefix=f"{uuid4().hex[:8]}."), SEAL)
+async def create_link(bootstrap: str) -> KafkaLink:
+    link = KafkaLink(KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}."), CIPHER)
     await create_topics(link.cluster)
     return link

@@ -12,17 +12,17 @@ from tests.support.stores import ROOT
 
 pytestmark = pytest.mark.server
 
-NAMESPACE = ["unshare", "--mount"] if os.geteuid() == 0 else ["unshare", "--map-root-user", "--mount"]
+UNSHARE_COMMAND = ["unshare", "--mount"] if os.geteuid() == 0 else ["unshare", "--map-root-user", "--mount"]
 
 
-def test_all_goes_on_when_there_is_space_again(tmp_path: Path) -> None:
-    if subprocess.run([*NAMESPACE, "mount", "-t", "tmpfs", "tmpfs", "/mnt"], capture_output=True).returncode:
+def test_system_recovers_from_a_full_disk_without_damage(tmp_path: Path) -> None:
+    if subprocess.run([*UNSHARE_COMMAND, "mount", "-t", "tmpfs", "tmpfs", "/mnt"], capture_output=True).returncode:
         pytest.skip("A FULL DISK ISN'T TRIED: neither root's mounts nor user namespaces are allowed here")
-    command = [*NAMESPACE, sys.executable, "-m", "tests.faults.small_disk", str(tmp_path)]
-    ran = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=200)
-    assert ran.returncode == 0, ran.stderr[-5000:]
-    found = json.loads(ran.stdout.splitlines()[-1])
-    print(found)
-    assert found["wrong"] == []
-    assert found["retry_after"] == ["2"]
-    assert all(found["unavailable"])
+    command = [*UNSHARE_COMMAND, sys.executable, "-m", "tests.faults.small_disk", str(tmp_path)]
+    result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=200)
+    assert result.returncode == 0, result.stderr[-5000:]
+    report = json.loads(result.stdout.splitlines()[-1])
+    print(report)
+    assert report["wrong"] == []
+    assert report["retry_after"] == ["2"]
+    assert all(report["unavailable"])

@@ -4,88 +4,88 @@ from collections.abc import Awaitable, Callable
 
 import pytest
 
-from reglament.demo.driver import Driver
-from services.notification.cabinet import views
-from services.notification.cabinet.document import Document, document
+from reglament.demo.driver import CaseDriver
+from services.notification.cabinet import projections
+from services.notification.cabinet.state import JsonObject, build_state
 from shared.case.case import Case
-from tests.faults.house import House, failing
+from tests.faults.in_process import InProcessSystem, make_reactions_fail
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.alone
 
-NOTICES = "select count(*) from events where subject = $1 and type = 'ApplicantNotified' and origin is null"
+COUNT_NOTICES_SQL = "select count(*) from events where subject = $1 and type = 'ApplicantNotified' and origin is null"
 
 
 @pytest.fixture
-def broken(monkeypatch: pytest.MonkeyPatch) -> set[str]:
+def failing_subjects(monkeypatch: pytest.MonkeyPatch) -> set[str]:
     """The subjects whose facts notification can't react to, for a bug of ours: whichever comes late would tell of all."""
-    return failing(monkeypatch, "ApplicationRegistered", "ApplicationAdmitted")
+    return make_reactions_fail(monkeypatch, "ApplicationRegistered", "ApplicationAdmitted")
 
 
-class TestWhenAReactionFailsForOneCase:
-    async def test_it_is_parked_others_pass_and_a_retry_over_rest_mends_it(
-        self, embedded: House, broken: set[str]
+class TestFailingReactionForOneCase:
+    async def test_failed_reaction_is_dead_lettered_alone_and_recovers_on_retry(
+        self, embedded: InProcessSystem, failing_subjects: set[str]
     ) -> None:
-        unlucky = await embedded.do("register")
-        broken.add(unlucky.application)
-        await embedded.do("check", driver=unlucky)
-        lucky = await embedded.do("register", "check")
-        await eventually(notified(embedded, lucky.application))
+        unlucky = await embedded.play_acts("register")
+        failing_subjects.add(unlucky.application)
+        await embedded.play_acts("check", driver=unlucky)
+        lucky = await embedded.play_acts("register", "check")
+        await eventually(build_notified_check(embedded, lucky.application))
 
-        (parked,) = await embedded.held("notification")
+        (parked,) = await embedded.list_parked_events("notification")
         assert (parked["reader"], parked["subject"]) == ("notification-reactions", unlucky.application)
-        assert parked["error"].startswith("ZeroDivisionError at house.py")
-        assert not await notified(embedded, unlucky.application)()
+        assert parked["error"].startswith("ZeroDivisionError at in_process.py")
+        assert not await build_notified_check(embedded, unlucky.application)()
 
         retry = f"/api/notification/v1/parked/notification-reactions/{unlucky.application}/retry"
         await embedded.operator.command(retry)  # not mended yet: it is parked again
-        assert [p["subject"] for p in await embedded.held("notification")] == [unlucky.application]
-        broken.clear()
+        assert [p["subject"] for p in await embedded.list_parked_events("notification")] == [unlucky.application]
+        failing_subjects.clear()
         await embedded.operator.command(retry)
-        assert await notified(embedded, unlucky.application)()
-        assert await embedded.held("notification") == []
+        assert await build_notified_check(embedded, unlucky.application)()
+        assert await embedded.list_parked_events("notification") == []
 
 
-class TestWhenAViewCannotBeFoldedForOneCase:
-    async def test_its_row_stays_as_it_was_others_pass_and_a_retry_over_rest_mends_it(
-        self, embedded: House, monkeypatch: pytest.MonkeyPatch
+class TestFailingProjectionForOneCase:
+    async def test_failed_fold_keeps_old_row_and_recovers_on_retry(
+        self, embedded: InProcessSystem, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        unlucky = await embedded.do("register")
-        await eventually(open_in(unlucky, "check"))
+        unlucky = await embedded.play_acts("register")
+        await eventually(build_open_step_check(unlucky, "check"))
         with monkeypatch.context() as bug:
-            bug.setattr(views, "document", failing_for(unlucky.application))
-            await embedded.do("check", driver=unlucky)
-            lucky = await embedded.do("register", "check")
-            await eventually(open_in(lucky, "convene"))
-            (parked,) = await embedded.held("notification")
+            bug.setattr(projections, "build_state", build_failing_renderer(unlucky.application))
+            await embedded.play_acts("check", driver=unlucky)
+            lucky = await embedded.play_acts("register", "check")
+            await eventually(build_open_step_check(lucky, "convene"))
+            (parked,) = await embedded.list_parked_events("notification")
             assert (parked["reader"], parked["subject"]) == ("cabinet", unlucky.application)
             assert parked["error"].startswith("ZeroDivisionError at test_failing_readers.py")
-            assert await open_in(unlucky, "check")()
+            assert await build_open_step_check(unlucky, "check")()
         await embedded.operator.command(f"/api/notification/v1/parked/cabinet/{unlucky.application}/retry")
-        assert await embedded.held("notification") == []
-        await eventually(open_in(unlucky, "convene"))
+        assert await embedded.list_parked_events("notification") == []
+        await eventually(build_open_step_check(unlucky, "convene"))
 
 
-def notified(house: House, application: str) -> Callable[[], Awaitable[bool]]:
-    async def told() -> bool:
-        return bool(await house.system.nodes["notification"].log.pool.fetchval(NOTICES, application))
+def build_notified_check(system: InProcessSystem, application: str) -> Callable[[], Awaitable[bool]]:
+    async def is_notified() -> bool:
+        return bool(await system.system.nodes["notification"].store.pool.fetchval(COUNT_NOTICES_SQL, application))
 
-    return told
+    return is_notified
 
 
-def open_in(driver: Driver, step: str) -> Callable[[], Awaitable[bool]]:
+def build_open_step_check(driver: CaseDriver, step: str) -> Callable[[], Awaitable[bool]]:
     """Whether the applicant's cabinet shows this step alone as open."""
 
-    async def shown() -> bool:
-        return [s["step"] for s in (await driver.state(""))["open"]] == [step]
+    async def is_only_open_step() -> bool:
+        return [s["step"] for s in (await driver.fetch_state(""))["open"]] == [step]
 
-    return shown
+    return is_only_open_step
 
 
-def failing_for(application: str) -> Callable[[Case], Document]:
-    def faulty(case: Case) -> Document:
+def build_failing_renderer(application: str) -> Callable[[Case], JsonObject]:
+    def faulty(case: Case) -> JsonObject:
         if case.subject == application:
             raise ZeroDivisionError
-        return document(case)
+        return build_state(case)
 
     return faulty

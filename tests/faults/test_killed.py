@@ -12,39 +12,41 @@ from pathlib import Path
 import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from tests.faults import counting
+from tests.faults import damage
 from tests.faults.journal import Journal
-from tests.faults.ordeal import Ordeal, nodes_of
-from tests.faults.outcomes import otherwise
-from tests.faults.process import System
+from tests.faults.outcomes import find_deviations
+from tests.faults.process import SystemProcess
+from tests.faults.system_chaos import SystemChaosRun, open_nodes
 from tests.support.variations import exhaustive_case
-from tests.support.waiting import PATIENCE
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.alone
 
 
 @pytest.mark.parametrize(("mode", "seconds"), [("embedded", 12), exhaustive_case("kafka", 12)])
-async def test_each_acknowledged_command_took_effect_once_and_each_case_ended_as_worked_out(
+async def test_random_kills_lose_no_command_and_every_case_ends_as_expected(
     mode: str, seconds: float, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("reglament.client.client.PATIENCE", PATIENCE)
-    monkeypatch.setattr("reglament.demo.playing.PATIENCE", PATIENCE)
-    seed, began = int(os.environ.get("FAULTS_SEED") or time.time()), time.monotonic()
+    monkeypatch.setattr("reglament.client.client.PATIENCE", TEST_TIMEOUT_SECONDS)
+    monkeypatch.setattr("reglament.demo.case_player.PATIENCE", TEST_TIMEOUT_SECONDS)
+    seed, started_at = int(os.environ.get("FAULTS_SEED") or time.time()), time.monotonic()
     print(f"FAULTS_SEED={seed}")
-    with System(tmp_path / "home", mode) as system, Journal(tmp_path / "journal") as journal:
-        ordeal = Ordeal(system, journal, random.Random(seed))
-        await system.ready()
-        await ordeal.run(seconds * float(os.environ.get("FAULTS_TIMES") or 1))
+    with SystemProcess(tmp_path / "home", mode) as system, Journal(tmp_path / "journal") as journal:
+        chaos_run = SystemChaosRun(system, journal, random.Random(seed))
+        await system.wait_until_ready()
+        await chaos_run.run(seconds * float(os.environ.get("FAULTS_TIMES") or 1))
         assert await system.stop(signal.SIGTERM) == 0
-        assert await system.nothing_left() == set()
-        told = journal.told()
+        assert await system.find_leftover_processes() == set()
+        commands = journal.list_commands()
     with EmbeddedPostgres(system.home) as postgres:
-        async with nodes_of(postgres) as nodes:
-            logs = {service: node.log for service, node in nodes.items()}
-            found = await counting.damage(logs, told)
-            found += [line for node in nodes.values() for line in await counting.views(node)]
-            found += await otherwise(logs, ordeal.states)
-            facts = await counting.numbers(logs)
-    print(f"{mode}: killed {dict(ordeal.kills)}; {len(told)} commands, {journal.repeated} times sent again for want")
-    print(f"of an answer; {len(ordeal.states)} cases; facts {facts}; {time.monotonic() - began:.0f} s")
-    assert found == []
+        async with open_nodes(postgres) as nodes:
+            stores = {service: node.store for service, node in nodes.items()}
+            problems = await damage.find_damage(stores, commands)
+            problems += [line for node in nodes.values() for line in await damage.check_read_models(node)]
+            problems += await find_deviations(stores, chaos_run.states)
+            event_counts = await damage.count_own_events(stores)
+    print(
+        f"{mode}: killed {dict(chaos_run.kills)}; {len(commands)} commands, {journal.retry_count} times sent again for want"
+    )
+    print(f"of an answer; {len(chaos_run.states)} cases; facts {event_counts}; {time.monotonic() - started_at:.0f} s")
+    assert problems == []

@@ -12,100 +12,109 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from services.commission.main import app, build
-from shared.kernel import points
-from shared.kernel.log import Log
-from shared.kernel.tasks import ended
-from tests.commission.district import NUMBERS, District
-from tests.commission.office import EXECUTOR, HEAD, KEY, SECRET, Office
-from tests.faults.crashing import Crash, points_in
-from tests.support.stores import FixedClock, fresh_log, fresh_vault
+from shared.kernel.runtime import failpoints
+from shared.kernel.runtime.cancellation import cancel_and_wait
+from shared.kernel.store.event_store import EventStore
+from tests.commission.district import IINS, District
+from tests.commission.office import EXECUTOR, HEAD, SECRET, TOKEN_SIGNING_KEY, CommissionDriver
+from tests.faults.crashing import Crash, find_failpoints
+from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
 
-OURS: ContextVar[bool] = ContextVar("ours", default=False)
+IS_CRASH_TARGET: ContextVar[bool] = ContextVar("ours", default=False)
 """Other tests' services live on in this process."""
 
 
 @dataclass
-class Mortal:
+class CrashingOffice:
     """`spared`: how often it may still pass the point; below nought always."""
 
-    office: Office
-    served: Any
+    office: CommissionDriver
+    app: Any
     point: str = ""
-    spared: int = -1
-    deaths: int = 0
-    died: asyncio.Event = field(default_factory=asyncio.Event)
+    passes_left: int = -1
+    crash_count: int = 0
+    crashed: asyncio.Event = field(default_factory=asyncio.Event)
 
     def reached(self, point: str) -> None:
-        if OURS.get() and point == self.point:
-            self.spared -= 1
-            if self.spared == -1:
-                self.died.set()
+        if IS_CRASH_TARGET.get() and point == self.point:
+            self.passes_left -= 1
+            if self.passes_left == -1:
+                self.crashed.set()
                 raise Crash(point)
 
-    async def through(self, who: UUID, path: str, **said: Any) -> None:
+    async def send_with_crashes(self, account: UUID, path: str, **body: Any) -> None:
         """A command and all that follows from it, sent again after each death; every life passes the point once more."""
         key = str(uuid4())
 
-        async def done() -> None:
-            await self.office.do(who, path, key=key, **said)
-            await self.office.settled()
+        async def send_and_settle() -> None:
+            await self.office.post_ok(account, path, key=key, **body)
+            await self.office.wait_until_processed()
 
-        for self.spared in count():
-            doing, dying = asyncio.ensure_future(done()), asyncio.ensure_future(self.died.wait())
-            await asyncio.wait({doing, dying}, return_when=asyncio.FIRST_COMPLETED)
-            self.spared = -1
-            if not self.died.is_set():
-                await ended(dying)
-                return doing.result()
-            await self._born_again(doing)
+        for self.passes_left in count():
+            command_task, crash_signal = (
+                asyncio.ensure_future(send_and_settle()),
+                asyncio.ensure_future(self.crashed.wait()),
+            )
+            await asyncio.wait({command_task, crash_signal}, return_when=asyncio.FIRST_COMPLETED)
+            self.passes_left = -1
+            if not self.crashed.is_set():
+                await cancel_and_wait(crash_signal)
+                return command_task.result()
+            await self._restart(command_task)
         raise AssertionError
 
-    async def _born_again(self, doing: asyncio.Task[None]) -> None:
+    async def _restart(self, command_task: asyncio.Task[None]) -> None:
         office = self.office
-        office.node.log.pool.terminate()
-        await ended(doing)
+        office.node.store.pool.terminate()
+        await cancel_and_wait(command_task)
         await office.node.stop()
-        self.deaths += 1
-        self.died.clear()
-        log = await Log("commission", office.log.dsn, size=4).open()
-        office.node = self.served.state.node = build(log, office.vault, office.clock)
+        self.crash_count += 1
+        self.crashed.clear()
+        store = await EventStore("commission", office.store.dsn, pool_size=4).open()
+        office.node = self.app.state.node = build(store, office.vault, office.clock)
         await office.node.start()
 
 
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")  # who is killed closes nothing
-async def test_dying_at_any_point_pays_everybody_once(
+async def test_crash_at_any_failpoint_pays_everybody_once(
     postgres: EmbeddedPostgres, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    log, vault, ours = await fresh_log(postgres, "commission"), await fresh_vault(postgres), OURS.set(True)
-    node = build(await Log("commission", log.dsn, size=4).open(), vault, FixedClock())
+    store, vault, context_token = (
+        await open_empty_store(postgres, "commission"),
+        await open_empty_vault(postgres),
+        IS_CRASH_TARGET.set(True),
+    )
+    node = build(await EventStore("commission", store.dsn, pool_size=4).open(), vault, FixedClock())
     await node.start()
-    served = app(node, KEY.public_key(), SECRET)
-    async with httpx.AsyncClient(transport=httpx.ASGITransport(served), base_url="http://commission") as client:
-        mortal = Mortal(Office(log, vault, node, client), served)
-        monkeypatch.setattr(points, "reached", mortal.reached)
+    service_app = app(node, TOKEN_SIGNING_KEY.public_key(), SECRET)
+    async with httpx.AsyncClient(transport=httpx.ASGITransport(service_app), base_url="http://commission") as client:
+        crashing_office = CrashingOffice(CommissionDriver(store, vault, node, client), service_app)
+        monkeypatch.setattr(failpoints, "reached", crashing_office.reached)
         try:
-            for mortal.point in points_in("kernel"):
-                mortal.deaths = 0
-                await a_month(mortal, await District(mortal.office).founded())
-                assert mortal.deaths, mortal.point
+            for crashing_office.point in find_failpoints("kernel"):
+                crashing_office.crash_count = 0
+                await play_one_month(crashing_office, await District(crashing_office.office).set_up())
+                assert crashing_office.crash_count, crashing_office.point
         finally:
-            OURS.reset(ours)
-            await mortal.office.node.stop()
-            for opened in (mortal.office.node.log, log, vault.pool):
+            IS_CRASH_TARGET.reset(context_token)
+            await crashing_office.office.node.stop()
+            for opened in (crashing_office.office.node.store, store, vault.pool):
                 await opened.close()
 
 
-async def a_month(mortal: Mortal, district: District) -> None:
+async def play_one_month(crashing_office: CrashingOffice, district: District) -> None:
     """Of six on a list one has it from another and one dies: 5 × 10 605 = 53 025 by both lists, and 9 × 1 000 to an applicant."""
-    await district.approved([2])
-    listed, own = await district.proposed([0, 1], [2, 3], [4, 5]), await district.applied(0)
-    await mortal.through(HEAD, f"/determinations/{listed}/grant")
-    await mortal.through(HEAD, f"/determinations/{own}/grant", what="monthly")
-    await mortal.through(
-        EXECUTOR, f"{district.at}/circumstances", number=NUMBERS[4], ground="death", since="2016-04-17"
+    await district.create_approved_list([2])
+    listed, own = await district.propose_list([0, 1], [2, 3], [4, 5]), await district.create_application(0)
+    await crashing_office.send_with_crashes(HEAD, f"/determinations/{listed}/grant")
+    await crashing_office.send_with_crashes(HEAD, f"/determinations/{own}/grant", what="monthly")
+    await crashing_office.send_with_crashes(
+        EXECUTOR, f"{district.payments_path}/circumstances", number=IINS[4], ground="death", since="2016-04-17"
     )
-    await mortal.through(EXECUTOR, f"/lists/{listed}/payment")
-    await mortal.through(EXECUTOR, f"{district.at}/pay-lists")
-    assert await district.sums(f"/lists/{listed}/pay-list.xlsx") == [(who, "10605.00") for who in (0, 1, 3, 5)]
-    assert await district.sums(f"{district.at}/pay-lists/1") == [(0, "1000.00")]
-    assert (await district.pay_list(), await district.money()) == ([], ("62025.00", "0.00"))
+    await crashing_office.send_with_crashes(EXECUTOR, f"/lists/{listed}/payment")
+    await crashing_office.send_with_crashes(EXECUTOR, f"{district.payments_path}/pay-lists")
+    assert await district.read_paid_sums(f"/lists/{listed}/pay-list.xlsx") == [
+        (who, "10605.00") for who in (0, 1, 3, 5)
+    ]
+    assert await district.read_paid_sums(f"{district.payments_path}/pay-lists/1") == [(0, "1000.00")]
+    assert (await district.issue_pay_list(), await district.get_reserved_and_owed()) == ([], ("62025.00", "0.00"))

@@ -11,69 +11,91 @@ import pytest
 from aiokafka import AIOKafkaConsumer
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from shared.kernel.answers import IdempotencyKey
-from shared.kernel.follow import MOVE, cursor
-from shared.kernel.log import LOST, OWN_PUBLIC, PUBLIC, START, Log
+from shared.kernel.commands.idempotency import IdempotencyKey
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.node import Node
-from shared.kernel.vault import Vault
-from shared.kernel.work import SYSTEM
-from shared.telemetry.correlation import correlated
-from shared.transport.cluster import Cluster, create_topics
-from shared.transport.copying import copying
-from tests.faults import counting
-from tests.faults.journal import Told
-from tests.faults.recording import SEAL, admitting, when_admitted_then_note
-from tests.kafka.running import Link, copies, running
-from tests.support.stores import FixedClock, fresh_log, fresh_vault, spoil, tiny_service
+from shared.kernel.store.event_store import (
+    CONNECTION_ERRORS,
+    OWN_PUBLIC_EVENTS_FILTER,
+    PUBLIC_EVENTS_FILTER,
+    START_POSITION,
+    EventStore,
+)
+from shared.kernel.store.vault import Vault
+from shared.kernel.subscriptions.subscription import MOVE_CHECKPOINT_SQL, get_or_create_checkpoint
+from shared.telemetry.correlation import use_correlation
+from shared.transport.cluster import KafkaCluster, create_topics
+from shared.transport.copying import copy_events_forever
+from tests.faults import damage
+from tests.faults.journal import SentCommand
+from tests.faults.recording import CIPHER, build_admit_command, when_admitted_then_note
+from tests.kafka.running import KafkaLink, run_loops, wait_for_copies
+from tests.support.stores import (
+    FixedClock,
+    build_minimal_service,
+    exclude_from_reuse,
+    open_empty_store,
+    open_empty_vault,
+)
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.alone
 
 
 @dataclass
-class Pair:
+class ServicePair:
     """Intake, whose facts the commission reads, and all that those who sent commands were told."""
 
     intake: Node
-    commission: Log
-    told: list[Told]
+    commission: EventStore
+    commands: list[SentCommand]
 
     async def admit(self, key: str | None = None) -> None:
         """A command that writes one more fact about an application each time that it takes effect."""
-        known = key or str(uuid4())
-        with correlated(UUID(known)):
-            done = await self.intake.perform(admitting(known), SYSTEM, IdempotencyKey("clerk", known, "body"))
-        self.told.append(Told(known, "POST /admission", "body", done.result, done.token))
+        command_key = key or str(uuid4())
+        with use_correlation(UUID(command_key)):
+            command_result = await self.intake.execute(
+                build_admit_command(command_key), SYSTEM_ACTOR, IdempotencyKey("clerk", command_key, "body")
+            )
+        self.commands.append(
+            SentCommand(command_key, "POST /admission", "body", command_result.result, command_result.token)
+        )
 
-    async def copied(self, facts: int) -> None:
+    async def copy_until(self, event_count: int) -> None:
         """The copying of the system as it is, until the commission has so many facts."""
-        async with running(copying(self.intake.log, self.commission, SEAL)):
-            await copies(self.commission, facts)
+        async with run_loops(copy_events_forever(self.intake.store, self.commission, CIPHER)):
+            await wait_for_copies(self.commission, event_count)
 
-    async def damage(self) -> list[str]:
-        return await counting.damage({"intake": self.intake.log, "commission": self.commission}, self.told)
+    async def find_damage(self) -> list[str]:
+        return await damage.find_damage({"intake": self.intake.store, "commission": self.commission}, self.commands)
 
 
 @pytest.fixture
-async def pair(postgres: EmbeddedPostgres) -> AsyncIterator[Pair]:
-    async with paired(postgres) as made:
-        yield made
+async def pair(postgres: EmbeddedPostgres) -> AsyncIterator[ServicePair]:
+    async with open_service_pair(postgres) as services:
+        yield services
 
 
 @asynccontextmanager
-async def paired(postgres: EmbeddedPostgres) -> AsyncIterator[Pair]:
-    intake, commission = await fresh_log(postgres, "intake"), await fresh_log(postgres, "commission")
-    vault = await fresh_vault(postgres)
-    yield Pair(node(intake, vault), commission, [])
+async def open_service_pair(postgres: EmbeddedPostgres) -> AsyncIterator[ServicePair]:
+    intake, commission = await open_empty_store(postgres, "intake"), await open_empty_store(postgres, "commission")
+    vault = await open_empty_vault(postgres)
+    yield ServicePair(build_node(intake, vault), commission, [])
     for pool in (intake.pool, commission.pool, vault.pool):
         await pool.close()
 
 
-def node(log: Log, vault: Vault) -> Node:
-    return Node(tiny_service(log.service), log, vault, FixedClock(), {"ApplicationAdmitted": when_admitted_then_note})
+def build_node(store: EventStore, vault: Vault) -> Node:
+    return Node(
+        build_minimal_service(store.service),
+        store,
+        vault,
+        FixedClock(),
+        {"ApplicationAdmitted": when_admitted_then_note},
+    )
 
 
-async def as_superuser(postgres: EmbeddedPostgres, *settings: str) -> None:
+async def set_server_settings(postgres: EmbeddedPostgres, *settings: str) -> None:
     """In force at once, for all sessions."""
     connection = await asyncpg.connect(postgres.dsn("postgres"))
     try:
@@ -85,10 +107,10 @@ async def as_superuser(postgres: EmbeddedPostgres, *settings: str) -> None:
         await connection.close()
 
 
-async def as_owner(log: Log, *statements: str) -> None:
+async def execute_as_owner(store: EventStore, *statements: str) -> None:
     """What the service's own role may not do."""
-    name = await log.pool.fetchval("select current_user")
-    connection = await asyncpg.connect(log.dsn.replace(f"//{name}@", f"//{name}_owner@"))
+    name = await store.pool.fetchval("select current_user")
+    connection = await asyncpg.connect(store.dsn.replace(f"//{name}@", f"//{name}_owner@"))
     try:
         for statement in statements:
             await connection.execute(statement)
@@ -96,134 +118,144 @@ async def as_owner(log: Log, *statements: str) -> None:
         await connection.close()
 
 
-class TestWithEveryGuardInItsPlace:
-    async def test_the_count_finds_nothing(self, pair: Pair) -> None:
+class TestAllSafeguardsActive:
+    async def test_no_damage_is_found_with_all_safeguards(self, pair: ServicePair) -> None:
         await pair.admit()
-        await pair.admit(pair.told[0].key)  # repeated: answered as at first
+        await pair.admit(pair.commands[0].key)  # repeated: answered as at first
         await pair.admit()
-        await pair.copied(2)
+        await pair.copy_until(2)
         await pair.commission.pool.execute("delete from cursors")
-        await pair.copied(2)
-        assert await pair.damage() == []
+        await pair.copy_until(2)
+        assert await pair.find_damage() == []
 
 
-class TestWhenACursorIsSavedBeforeTheEffect:
-    async def test_what_was_under_way_when_the_process_died_is_lost(self, pair: Pair) -> None:
+class TestCheckpointSavedBeforeEffect:
+    async def test_checkpoint_saved_before_effect_loses_events(self, pair: ServicePair) -> None:
         await pair.admit()
         await pair.admit()
-        (_, last) = await pair.intake.log.read(START, OWN_PUBLIC)
-        await cursor(pair.commission, "copy:intake")
-        await pair.commission.pool.execute(MOVE, "copy:intake", *START, *last.place)  # and here the process is killed
+        (_, last) = await pair.intake.store.read_after(START_POSITION, OWN_PUBLIC_EVENTS_FILTER)
+        await get_or_create_checkpoint(pair.commission, "copy:intake")
+        await pair.commission.pool.execute(
+            MOVE_CHECKPOINT_SQL, "copy:intake", *START_POSITION, *last.global_position
+        )  # and here the process is killed
         await pair.admit()
-        await pair.copied(1)
-        lost = [t.after for t in pair.told[:2]]
-        assert len(lost) == len(await pair.damage()) == 2
-        assert all(line.startswith("commission lacks intake's fact") for line in await pair.damage())
+        await pair.copy_until(1)
+        lost = [t.after for t in pair.commands[:2]]
+        assert len(lost) == len(await pair.find_damage()) == 2
+        assert all(line.startswith("commission lacks intake's fact") for line in await pair.find_damage())
 
 
-class TestWhenACursorIsSavedApartFromTheEffect:
-    async def test_a_reaction_takes_effect_twice(self, pair: Pair) -> None:
+class TestCheckpointSavedAfterEffect:
+    async def test_checkpoint_saved_separately_duplicates_a_reaction(self, pair: ServicePair) -> None:
         await pair.admit()
-        effect = await pair.intake.reactor.handle(await pair.intake.log.read(START, PUBLIC))
+        effect = await pair.intake.reactor.handle(
+            await pair.intake.store.read_after(START_POSITION, PUBLIC_EVENTS_FILTER)
+        )
         assert effect
-        async with pair.intake.log.pool.acquire() as connection, connection.transaction():
+        async with pair.intake.store.pool.acquire() as connection, connection.transaction():
             await effect(connection)  # and here, before the cursor is saved, the process is killed
-        async with running(pair.intake.reactor.run()):
-            await eventually(lambda: _facts(pair.intake.log, 3))
-        await pair.copied(3)
-        (line,) = await pair.damage()
+        async with run_loops(pair.intake.reactor.run()):
+            await eventually(lambda: _has_event_count(pair.intake.store, 3))
+        await pair.copy_until(3)
+        (line,) = await pair.find_damage()
         assert line.startswith("intake: reaction to")
         assert line.endswith("took effect 2 times")
 
 
-class TestWhenARecordIsAcknowledgedBeforeItIsAppended:
-    async def test_what_was_under_way_when_the_process_died_is_lost(self, pair: Pair, kafka: str) -> None:
-        link = Link(Cluster(kafka, prefix=f"{uuid4().hex[:8]}."), SEAL)
+class TestRecordAcknowledgedBeforeAppend:
+    async def test_acknowledging_kafka_record_before_append_loses_events(self, pair: ServicePair, kafka: str) -> None:
+        link = KafkaLink(KafkaCluster(kafka, prefix=f"{uuid4().hex[:8]}."), CIPHER)
         await create_topics(link.cluster)
         await pair.admit()
         await pair.admit()
-        async with running(link.relay(pair.intake.log)):
+        async with run_loops(link.relay(pair.intake.store)):
             await _acknowledge(link, 2)  # and here, before the append, the process is killed
             await pair.admit()
-            async with running(link.receive(pair.commission)):
-                await copies(pair.commission, 1)
-        assert len(await pair.damage()) == 2
-        assert all(line.startswith("commission lacks intake's fact") for line in await pair.damage())
+            async with run_loops(link.receive(pair.commission)):
+                await wait_for_copies(pair.commission, 1)
+        assert len(await pair.find_damage()) == 2
+        assert all(line.startswith("commission lacks intake's fact") for line in await pair.find_damage())
 
 
-class TestWithoutAUniquePlaceInTheLog:
-    async def test_what_is_sent_again_is_doubled(self, pair: Pair) -> None:
-        await as_owner(spoil(pair.commission), "alter table events drop constraint events_pkey", "drop index events_id")
+class TestWithoutUniqueConstraints:
+    async def test_without_unique_constraints_resent_events_are_duplicated(self, pair: ServicePair) -> None:
+        await execute_as_owner(
+            exclude_from_reuse(pair.commission),
+            "alter table events drop constraint events_pkey",
+            "drop index events_id",
+        )
         await pair.admit()
-        await pair.copied(1)
+        await pair.copy_until(1)
         await pair.commission.pool.execute("delete from cursors")  # everything is sent again
-        await pair.copied(2)
-        doubled = [line for line in await pair.damage() if line.endswith("2 times")]
-        assert [line.split()[1] for line in doubled] == [f"{pair.told[0].after}", "fact"]
+        await pair.copy_until(2)
+        doubled = [line for line in await pair.find_damage() if line.endswith("2 times")]
+        assert [line.split()[1] for line in doubled] == [f"{pair.commands[0].after}", "fact"]
 
 
-class TestWhenTheAnswerIsNotKeptWithTheFacts:
-    async def test_a_repeated_command_takes_effect_twice(self, pair: Pair) -> None:
+class TestWithoutIdempotencyRecord:
+    async def test_without_idempotency_record_repeated_command_runs_twice(self, pair: ServicePair) -> None:
         await pair.admit()
-        await pair.intake.log.pool.execute("delete from answers")
-        await pair.admit(pair.told[0].key)
-        await pair.copied(2)
-        assert await pair.damage() == [f"intake: command {pair.told[0].key} took effect 2 times"]
+        await pair.intake.store.pool.execute("delete from answers")
+        await pair.admit(pair.commands[0].key)
+        await pair.copy_until(2)
+        assert await pair.find_damage() == [f"intake: command {pair.commands[0].key} took effect 2 times"]
 
 
-class TestWhenACommandIsAcknowledgedBeforeItIsCommitted:
-    async def test_its_fact_is_lost(self, pair: Pair) -> None:
-        work = await pair.intake.work()
-        result = await admitting("abai")(work)
-        pair.told.append(Told("key", "POST /admission", "body", result, work.token()))  # and the process is killed
-        assert await pair.damage() == ["POST /admission was acknowledged with intake:abai@1, which is lost"]
+class TestAcknowledgedBeforeCommit:
+    async def test_acknowledging_before_commit_loses_the_event(self, pair: ServicePair) -> None:
+        work = await pair.intake.begin_work()
+        result = await build_admit_command("abai")(work)
+        pair.commands.append(
+            SentCommand("key", "POST /admission", "body", result, work.build_consistency_token())
+        )  # and the process is killed
+        assert await pair.find_damage() == ["POST /admission was acknowledged with intake:abai@1, which is lost"]
 
 
-class TestWhenACommitIsNotDurable:
-    async def test_what_was_acknowledged_is_lost_with_a_killed_server(self, tmp_path: Path) -> None:
+class TestNonDurableCommit:
+    async def test_asynchronous_commit_loses_acknowledged_event_on_kill(self, tmp_path: Path) -> None:
         with EmbeddedPostgres(tmp_path / "home") as weak:
-            async with paired(weak) as pair:
+            async with open_service_pair(weak) as pair:
                 await pair.admit()
-                await as_superuser(weak, "synchronous_commit = off", "wal_writer_delay = '10s'")
+                await set_server_settings(weak, "synchronous_commit = off", "wal_writer_delay = '10s'")
                 await pair.admit()
                 weak.kill()
                 weak.start()
-                for log in (pair.intake.log, pair.commission):
-                    with suppress(*LOST):  # the first to ask finds all sessions gone
-                        await log.pool.execute("select")
-                await pair.copied(1)
-                assert await pair.damage() == [
-                    f"POST /admission was acknowledged with {pair.told[1].after}, which is lost"
+                for store in (pair.intake.store, pair.commission):
+                    with suppress(*CONNECTION_ERRORS):  # the first to ask finds all sessions gone
+                        await store.pool.execute("select")
+                await pair.copy_until(1)
+                assert await pair.find_damage() == [
+                    f"POST /admission was acknowledged with {pair.commands[1].after}, which is lost"
                 ]
 
 
-class TestWhenSomebodyChangesWhatHappened:
-    async def test_its_text_no_longer_fits_its_hash_nor_its_copy(self, pair: Pair) -> None:
+class TestTamperedEvents:
+    async def test_altered_event_matches_neither_its_hash_nor_its_copy(self, pair: ServicePair) -> None:
         await pair.admit()
-        await pair.copied(1)
-        await as_owner(pair.intake.log, "update events set data = replace(data, '{', '{ ')")
-        stream, changed = pair.told[0].after.partition("@")[0], await pair.damage()
+        await pair.copy_until(1)
+        await execute_as_owner(pair.intake.store, "update events set data = replace(data, '{', '{ ')")
+        stream, changed = pair.commands[0].after.partition("@")[0], await pair.find_damage()
         assert changed[0] == f"intake: {stream}@1: it isn't as it was written"
         assert changed[1].startswith("commission has intake's fact")
 
-    async def test_a_fact_taken_out_leaves_a_gap(self, pair: Pair) -> None:
+    async def test_deleted_event_leaves_a_version_gap(self, pair: ServicePair) -> None:
         await pair.admit()
-        await pair.intake.log.pool.execute("delete from answers")
-        await pair.admit(pair.told[0].key)
-        await as_owner(pair.intake.log, "delete from events where version = 1")
-        stream = pair.told[0].after.partition("@")[0]
-        assert f"intake: {stream}@2: it comes after version 0" in await pair.damage()
+        await pair.intake.store.pool.execute("delete from answers")
+        await pair.admit(pair.commands[0].key)
+        await execute_as_owner(pair.intake.store, "delete from events where version = 1")
+        stream = pair.commands[0].after.partition("@")[0]
+        assert f"intake: {stream}@2: it comes after version 0" in await pair.find_damage()
 
 
-async def _facts(log: Log, number: int) -> bool:
-    return len(await log.read(START, PUBLIC)) >= number
+async def _has_event_count(store: EventStore, number: int) -> bool:
+    return len(await store.read_after(START_POSITION, PUBLIC_EVENTS_FILTER)) >= number
 
 
-async def _acknowledge(link: Link, records: int) -> None:
+async def _acknowledge(link: KafkaLink, records: int) -> None:
     """Take so many records as the commission's receiver would, and acknowledge them."""
     topic, group = link.cluster.prefix + "ApplicationAdmitted", link.cluster.prefix + "commission"
     consumer = AIOKafkaConsumer(
-        topic, **link.cluster.options, group_id=group, auto_offset_reset="earliest", enable_auto_commit=False
+        topic, **link.cluster.client_options, group_id=group, auto_offset_reset="earliest", enable_auto_commit=False
     )
     async with consumer:
         for _ in range(records):

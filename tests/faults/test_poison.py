@@ -8,76 +8,80 @@ import pytest
 from aiokafka import AIOKafkaProducer
 
 from reglament.client.client import Answered
-from shared.transport.wire import Record, sent
-from tests.faults.house import House
-from tests.kafka.facts import fact
-from tests.kafka.poison import KINDS
+from shared.transport.wire import WireRecord, encode_event
+from tests.faults.in_process import InProcessSystem
+from tests.kafka.poison import POISON_KINDS
+from tests.kafka.sample_events import build_sample_event
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.alone
 
-PRESCRIBED = ("body not JSON", "header not UTF-8", "type unknown on the topic", "stream of another owner")
-RECORDS = "/api/commission/v1/records/parked"
+TESTED_POISON_KINDS = ("body not JSON", "header not UTF-8", "type unknown on the topic", "stream of another owner")
+PARKED_RECORDS_URL = "/api/commission/v1/records/parked"
 
 
-def stray(subject: UUID | None = None) -> Record:
+def build_stray_record(subject: UUID | None = None) -> WireRecord:
     """A sound record of intake's about a case that nobody knows."""
-    return sent("intake", fact("intake", "ApplicationAdmitted", subject or uuid4(), 1))
+    return encode_event("intake", build_sample_event("intake", "ApplicationAdmitted", subject or uuid4(), 1))
 
 
-async def send(house: House, *records: Record) -> None:
-    cluster = house.system.cluster
+async def send(system: InProcessSystem, *records: WireRecord) -> None:
+    cluster = system.system.cluster
     assert cluster
-    async with AIOKafkaProducer(**cluster.options) as producer:
+    async with AIOKafkaProducer(**cluster.client_options) as producer:
         for topic, key, value, headers in records:
             await producer.send_and_wait(cluster.prefix + topic, value, key=key, headers=list(headers))
 
 
-async def parked(house: House, count: int) -> list[dict[str, object]]:
-    async def there() -> bool:
-        return len(await house.records("commission")) >= count
+async def wait_for_parked_records(system: InProcessSystem, count: int) -> list[dict[str, object]]:
+    async def has_enough() -> bool:
+        return len(await system.list_parked_records("commission")) >= count
 
-    await eventually(there)
-    return await house.records("commission")
+    await eventually(has_enough)
+    return await system.list_parked_records("commission")
 
 
-class TestWhenPoisonComesWhileACaseRuns:
-    async def test_each_is_parked_with_its_reason_and_the_case_moves_on(self, over_kafka: House) -> None:
-        case = await over_kafka.do("register")
-        await send(over_kafka, *(KINDS[kind][0](stray()) for kind in PRESCRIBED))
-        await over_kafka.do("check", "convene", driver=case)
-        found = await parked(over_kafka, len(PRESCRIBED))
-        assert {p["reason"] for p in found} == {KINDS[kind][1] for kind in PRESCRIBED}
-        assert {p["topic"] for p in found} == {"ApplicationAdmitted"}
+class TestPoisonInRunningSystem:
+    async def test_poison_records_are_dead_lettered_while_the_case_continues(self, over_kafka: InProcessSystem) -> None:
+        case = await over_kafka.play_acts("register")
+        await send(over_kafka, *(POISON_KINDS[kind][0](build_stray_record()) for kind in TESTED_POISON_KINDS))
+        await over_kafka.play_acts("check", "convene", driver=case)
+        parked_records = await wait_for_parked_records(over_kafka, len(TESTED_POISON_KINDS))
+        assert {p["reason"] for p in parked_records} == {POISON_KINDS[kind][1] for kind in TESTED_POISON_KINDS}
+        assert {p["topic"] for p in parked_records} == {"ApplicationAdmitted"}
         assert case.sitting
 
-        for record in found:
-            await over_kafka.operator.command(f"{RECORDS}/{record['record']}", method="DELETE")
-        assert await over_kafka.records("commission") == []
+        for record in parked_records:
+            await over_kafka.operator.command(f"{PARKED_RECORDS_URL}/{record['record']}", method="DELETE")
+        assert await over_kafka.list_parked_records("commission") == []
 
-    async def test_the_operator_sees_it_raw_and_a_retry_before_the_mend_says_why_not(self, over_kafka: House) -> None:
-        await send(over_kafka, KINDS["body not JSON"][0](stray()))
-        (found,) = await parked(over_kafka, 1)
-        record = f"{RECORDS}/{found['record']}"
-        shown = await over_kafka.operator.get(record)
-        assert b64decode(shown["value"]) == b"{'a': 1}"
+    async def test_operator_sees_raw_record_and_premature_retry_gives_the_reason(
+        self, over_kafka: InProcessSystem
+    ) -> None:
+        await send(over_kafka, POISON_KINDS["body not JSON"][0](build_stray_record()))
+        (dead_letter,) = await wait_for_parked_records(over_kafka, 1)
+        record = f"{PARKED_RECORDS_URL}/{dead_letter['record']}"
+        raw_record = await over_kafka.operator.get(record)
+        assert b64decode(raw_record["value"]) == b"{'a': 1}"
         with pytest.raises(Answered) as answered:
             await over_kafka.operator.command(f"{record}/retry")
         assert answered.value.problem["code"] == "still-unfit"
         assert "the body isn't JSON" in json.dumps(answered.value.problem)
-        assert len(await over_kafka.records("commission")) == 1
+        assert len(await over_kafka.list_parked_records("commission")) == 1
         await over_kafka.operator.command(record, method="DELETE")
 
-    async def test_after_the_mend_a_retry_lets_it_in(self, over_kafka: House, monkeypatch: pytest.MonkeyPatch) -> None:
+    async def test_retry_stores_the_record_after_the_fix(
+        self, over_kafka: InProcessSystem, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
         """The mend: code that knows the type. Until then it knew the topic under another type."""
-        log = over_kafka.system.nodes["commission"].log
-        record = stray()
+        store = over_kafka.system.nodes["commission"].store
+        record = build_stray_record()
         with monkeypatch.context() as older:
             older.setattr("shared.transport.wire.BY_NAME", {})
             await send(over_kafka, record)
-            (found,) = await parked(over_kafka, 1)
-        assert found["reason"] == "no fact has this topic"
-        await over_kafka.operator.command(f"{RECORDS}/{found['record']}/retry")
-        assert await over_kafka.records("commission") == []
-        (row,) = await log.subjects([(record.key or b"").decode()])
+            (dead_letter,) = await wait_for_parked_records(over_kafka, 1)
+        assert dead_letter["reason"] == "no fact has this topic"
+        await over_kafka.operator.command(f"{PARKED_RECORDS_URL}/{dead_letter['record']}/retry")
+        assert await over_kafka.list_parked_records("commission") == []
+        (row,) = await store.read_subjects([(record.key or b"").decode()])
         assert (row.data.encode(), row.type, row.origin) == (record.value, "ApplicationAdmitted", "intake")

@@ -13,61 +13,64 @@ import asyncpg
 import httpx
 import pytest
 
-from deploy.postgres.binaries import binary
+from deploy.postgres.binaries import find_postgres_binary
 from deploy.postgres.embedded import EmbeddedPostgres
-from deploy.postgres.folders import make_private
-from deploy.postgres.provision import database
+from deploy.postgres.folders import make_private_folder
+from deploy.postgres.provision import get_database_name
 from reglament.client.client import Answered, Client
 from reglament.client.stuck import stuck
 from reglament.client.verify import Verification
-from reglament.demo.worked_case import CaseAct, instant
-from reglament.demo.worked_cases import load
+from reglament.demo.worked_case import CaseAct, parse_local_time
+from reglament.demo.worked_cases import load_worked_case
 from reglament.storage.home import Home
-from tests.faults.house import PROCEDURE
-from tests.faults.process import COMMAND, System
-from tests.faults.story import SharedStage, Story
+from tests.faults.in_process import PROCEDURE
+from tests.faults.process import REGLAMENT_EXECUTABLE, SystemProcess
+from tests.faults.story import RealTimeDriver, SharedStage
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.server
 
-FIRST, SECOND = ("register", "check"), ("convene", "sit", "decide")
+ACTS_BEFORE_BACKUP = ("register", "check")
+ACTS_AFTER_BACKUP = ("convene", "sit", "decide")
 
 
 class Installation:
     """A demonstration that is stopped and started, with one case under way."""
 
-    def __init__(self, system: System, http: httpx.AsyncClient) -> None:
+    def __init__(self, system: SystemProcess, http: httpx.AsyncClient) -> None:
         self.system, self.http = system, http
-        self.published, self.worked = load(PROCEDURE, "granted")
+        self.published, self.worked = load_worked_case(PROCEDURE, "granted")
 
     async def begin(self) -> None:
-        await self.system.ready()
+        await self.system.wait_until_ready()
         operator = Client(self.http, Home.open(self.system.home).operator_token())
         self.stage = SharedStage(self.http, operator, self.published)
-        await self.stage.begin(instant("2019-11-25 09:00", self.stage.zone))
-        self.story = Story(self.stage, self.worked)
+        await self.stage.begin(parse_local_time("2019-11-25 09:00", self.stage.zone))
+        self.story = RealTimeDriver(self.stage, self.worked)
 
-    async def do(self, *acts: str) -> None:
+    async def play_acts(self, *acts: str) -> None:
         for act in (a for a in self.worked.acts if a.do in acts):
-            await self.story.settled(await self.story.doing(act.do)(await self._now(act)))
+            await self.story.wait_for_automatic_steps(
+                await self.story.get_action_method(act.do)(await self._date_act_now(act))
+            )
 
-    async def everybody_knows(self) -> None:
+    async def wait_until_replicated(self) -> None:
         """What was done has come to all neighbours: `do` waits for those alone who have to act next."""
-        assert await self.verified() == []
+        assert await self.summarize_differences() == []
 
-    async def _now(self, act: CaseAct) -> CaseAct:
-        return act.model_copy(update={"at": self.story._local(await self.stage.now()), "receipt": None})
+    async def _date_act_now(self, act: CaseAct) -> CaseAct:
+        return act.model_copy(update={"at": self.story._format_local_time(await self.stage.now()), "receipt": None})
 
-    async def verification(self, patience: float) -> list[dict[str, str]]:
-        told = await Verification(self.stage.operator, lambda _: None, patience).run()
-        return list(told["differences"])
+    async def list_differences(self, timeout_seconds: float) -> list[dict[str, str]]:
+        report = await Verification(self.stage.operator, lambda _: None, timeout_seconds).run()
+        return list(report["differences"])
 
-    async def verified(self, patience: float = 20) -> list[tuple[str, str]]:
-        return [(d["service"], d["what"]) for d in await self.verification(patience)]
+    async def summarize_differences(self, timeout_seconds: float = 20) -> list[tuple[str, str]]:
+        return [(d["service"], d["what"]) for d in await self.list_differences(timeout_seconds)]
 
-    async def believe_it_whole(self) -> None:
+    async def clear_restore_guard(self) -> None:
         """Somebody takes away what it knows that it lacks."""
-        connection = await asyncpg.connect(EmbeddedPostgres(self.system.home).dsn(database("commission")))
+        connection = await asyncpg.connect(EmbeddedPostgres(self.system.home).dsn(get_database_name("commission")))
         await connection.execute("delete from missing")
         await connection.close()
 
@@ -77,134 +80,153 @@ class Installation:
     async def has_forked(self) -> bool:
         """All neighbours keep what they couldn't take, and `stuck` shows it."""
         waiting = [(e["service"], e["kind"]) for e in (await stuck(self.stage.operator))["waiting"]]
-        return {(one, "record") for one in ("expertise", "intake", "notification")} <= set(waiting)
+        return {(service_name, "record") for service_name in ("expertise", "intake", "notification")} <= set(waiting)
 
-    def reglament(self, *arguments: str, home: Path | None = None) -> Any:
+    def run_cli(self, *arguments: str, home: Path | None = None) -> Any:
         environment = {**os.environ, "REGLAMENT_HOME": str(home or self.system.home)}
-        done = subprocess.run([COMMAND, *arguments, "--json"], env=environment, capture_output=True, text=True)
-        assert done.returncode == 0, done.stderr
-        return json.loads(done.stdout)
+        result = subprocess.run(
+            [REGLAMENT_EXECUTABLE, *arguments, "--json"], env=environment, capture_output=True, text=True
+        )
+        assert result.returncode == 0, result.stderr
+        return json.loads(result.stdout)
 
     def crash(self) -> None:
         """The server and its PostgreSQL at once."""
-        postmasters = self.system.postmaster()
+        postmasters = self.system.find_postmaster_pids()
         self.system.kill()
         for pid in postmasters:
             subprocess.run(["kill", "-9", str(pid)], check=False)
 
-    async def alive(self) -> None:
+    async def wait_until_alive(self) -> None:
         """It answers, ready or not."""
 
-        async def answers() -> bool:
+        async def is_alive() -> bool:
             try:
                 return (await self.http.get("/health")).is_success
             except httpx.TransportError:
                 return False
 
-        await eventually(answers)
+        await eventually(is_alive)
 
 
 @pytest.fixture
 async def installation(tmp_path: Path) -> AsyncIterator[Installation]:
-    with System(tmp_path / "home") as system:
+    with SystemProcess(tmp_path / "home") as system:
         async with httpx.AsyncClient(base_url=system.url, timeout=30) as http:
             installation = Installation(system, http)
             await installation.begin()
             yield installation
 
 
-def base_backup(home: Path, to: Path) -> None:
+def take_base_backup(home: Path, to: Path) -> None:
     """A copy of the whole cluster while it runs, as PostgreSQL makes it."""
     host = EmbeddedPostgres(home).socket
-    command: list[str | Path] = [binary("pg_basebackup"), "-h", host, "-U", "postgres", "-D", to, "--checkpoint=fast"]
+    command: list[str | Path] = [
+        find_postgres_binary("pg_basebackup"),
+        "-h",
+        host,
+        "-U",
+        "postgres",
+        "-D",
+        to,
+        "--checkpoint=fast",
+    ]
     subprocess.run(command, check=True, capture_output=True)
 
 
-def recovered(base: Path, crashed: Path, home: Path) -> EmbeddedPostgres:
+def prepare_recovered_home(base: Path, crashed: Path, home: Path) -> EmbeddedPostgres:
     """The base in a home of its own, with the write-ahead log of the crashed cluster to its end."""
     home.mkdir(mode=0o700)
     for name in ("installation.json", "secret", "signing-key.pem", "shown"):
         shutil.copy2(crashed / name, home / name)
     postgres = EmbeddedPostgres(home)
-    make_private(postgres.folder)
+    make_private_folder(postgres.folder)
     shutil.copytree(base, postgres.data)
     shutil.copytree(crashed / "postgres" / "data" / "pg_wal", postgres.data / "pg_wal", dirs_exist_ok=True)
     return postgres
 
 
-class TestWhenAServiceIsRestoredFromYesterday:
-    async def test_it_takes_no_commands_and_verify_lists_what_it_lacks(
+class TestRestoreFromOldBackup:
+    async def test_restored_service_refuses_commands_and_verify_lists_missing_events(
         self, installation: Installation, tmp_path: Path
     ) -> None:
-        await installation.do(*FIRST)
-        installation.reglament("backup", str(tmp_path / "yesterday"))
-        await installation.do(*SECOND)
-        await installation.everybody_knows()
+        await installation.play_acts(*ACTS_BEFORE_BACKUP)
+        installation.run_cli("backup", str(tmp_path / "yesterday"))
+        await installation.play_acts(*ACTS_AFTER_BACKUP)
+        await installation.wait_until_replicated()
         installation.system.kill()
-        told = installation.reglament("restore", str(tmp_path / "yesterday"), "--service", "commission")
+        report = installation.run_cli("restore", str(tmp_path / "yesterday"), "--service", "commission")
         # Of the commission's: the sitting fixed; the case scheduled, its sitting held, decided.
-        assert told == {"restored": "commission", "missing": 4}
+        assert report == {"restored": "commission", "missing": 4}
         installation.system.start()
-        await installation.alive()
+        await installation.wait_until_alive()
 
         with pytest.raises(Answered) as refused:
-            await installation.do("draw-protocol")
+            await installation.play_acts("draw-protocol")
         assert (refused.value.status, refused.value.problem["code"]) == (503, "restored-behind")
         ready = (await installation.http.get("/ready")).json()
         assert ready["failing"]["commission.log"] == "RestoredBehind"
-        (told,) = [e for e in (await stuck(installation.stage.operator))["waiting"] if e["kind"] == "log"]
-        assert (told["service"], told["what"]) == (
+        (report,) = [e for e in (await stuck(installation.stage.operator))["waiting"] if e["kind"] == "log"]
+        assert (report["service"], report["what"]) == (
             "commission",
             "it takes no commands: neighbours have 4 of its facts that it lacks",
         )
         neighbours = ("expertise", "intake", "notification")
-        missing = sorted([("commission", f"it is missing here, {one} has it") for one in neighbours] * 4)
-        found: list[tuple[str, str]] = []
+        missing = sorted(
+            [("commission", f"it is missing here, {service_name} has it") for service_name in neighbours] * 4
+        )
+        differences: list[tuple[str, str]] = []
 
-        async def four_facts_at_three_neighbours() -> bool:
-            found[:] = sorted(await installation.verified(patience=1))
-            return found == missing
+        async def has_expected_differences() -> bool:
+            differences[:] = sorted(await installation.summarize_differences(timeout_seconds=1))
+            return differences == missing
 
         with suppress(TimeoutError):
-            await eventually(four_facts_at_three_neighbours)
-        assert found == missing
+            await eventually(has_expected_differences)
+        assert differences == missing
 
-    async def test_what_it_would_write_in_their_place_is_parked_at_its_neighbours(
+    async def test_diverging_events_of_restored_service_are_dead_lettered_by_others(
         self, installation: Installation, tmp_path: Path
     ) -> None:
-        await installation.do(*FIRST)
-        installation.reglament("backup", str(tmp_path / "yesterday"), "--service", "commission")
-        await installation.do("convene")
-        await installation.everybody_knows()
+        await installation.play_acts(*ACTS_BEFORE_BACKUP)
+        installation.run_cli("backup", str(tmp_path / "yesterday"), "--service", "commission")
+        await installation.play_acts("convene")
+        await installation.wait_until_replicated()
         installation.system.kill()
-        installation.reglament("restore", str(tmp_path / "yesterday"), "--service", "commission")
+        installation.run_cli("restore", str(tmp_path / "yesterday"), "--service", "commission")
         installation.system.start()
-        await installation.alive()
-        await installation.believe_it_whole()
+        await installation.wait_until_alive()
+        await installation.clear_restore_guard()
         await eventually(installation.is_ready)
-        await installation.story.doing("convene")(installation.worked.acts[2])  # once more, as if it had never been
+        await installation.story.get_action_method("convene")(
+            installation.worked.acts[2]
+        )  # once more, as if it had never been
 
         await eventually(installation.has_forked)
-        place = f"commission:{installation.story.application}@1"
-        told = [(d["service"], d["subject"], d["what"]) for d in await installation.verification(patience=1)]
-        assert ("notification", place, "it isn't what commission wrote") in told
+        stream_version = f"commission:{installation.story.application}@1"
+        report = [
+            (d["service"], d["subject"], d["what"]) for d in await installation.list_differences(timeout_seconds=1)
+        ]
+        assert ("notification", stream_version, "it isn't what commission wrote") in report
 
 
-class TestWhenItIsRestoredWithTheLogUpToTheCrash:
-    async def test_it_ends_like_an_undisturbed_run(self, installation: Installation, tmp_path: Path) -> None:
-        await installation.do(*FIRST)
-        base_backup(installation.system.home, tmp_path / "base")
-        await installation.do(*SECOND)
+class TestRestoreWithWriteAheadLog:
+    async def test_case_ends_normally_after_restore_with_full_wal(
+        self, installation: Installation, tmp_path: Path
+    ) -> None:
+        await installation.play_acts(*ACTS_BEFORE_BACKUP)
+        take_base_backup(installation.system.home, tmp_path / "base")
+        await installation.play_acts(*ACTS_AFTER_BACKUP)
         installation.crash()
-        beside = tmp_path / "beside"
-        recovered(tmp_path / "base", installation.system.home, beside)
-        installation.reglament("backup", str(tmp_path / "now"), home=beside)
-        told = installation.reglament("restore", str(tmp_path / "now"), "--service", "commission")
-        assert told == {"restored": "commission", "missing": 0}
+        recovered_home = tmp_path / "beside"
+        prepare_recovered_home(tmp_path / "base", installation.system.home, recovered_home)
+        installation.run_cli("backup", str(tmp_path / "now"), home=recovered_home)
+        report = installation.run_cli("restore", str(tmp_path / "now"), "--service", "commission")
+        assert report == {"restored": "commission", "missing": 0}
         installation.system.start()
-        await installation.system.ready()
+        await installation.system.wait_until_ready()
 
-        await installation.do("draw-protocol", "sign-protocol", "approve-protocol", "notify", "sign-contract")
-        state = await installation.story.state("")
+        await installation.play_acts("draw-protocol", "sign-protocol", "approve-protocol", "notify", "sign-contract")
+        state = await installation.story.fetch_state("")
         assert state["result"]["outcome"] == "contract"
-        assert await installation.verified() == []
+        assert await installation.summarize_differences() == []

@@ -11,32 +11,32 @@ from pathlib import Path
 import pytest
 
 from tests.faults.journal import Journal
-from tests.faults.siege import Operation, Siege, away, rolling_restart, scaled
-from tests.faults.stack import Stack
+from tests.faults.stack import StackProcess
+from tests.faults.stack_chaos import Operation, StackChaosRun, keep_down, rolling_restart, scale_workers
 
 pytestmark = pytest.mark.alone
 
-KILLS = 12
+KILL_COUNT = 12
 OPERATIONS: tuple[Operation, ...] = (
-    lambda stack: away(stack, "database", 5),
-    lambda stack: scaled(stack, "notification", 3, 1, 2),
+    lambda stack: keep_down(stack, "database", 5),
+    lambda stack: scale_workers(stack, "notification", 3, 1, 2),
     lambda stack: rolling_restart(stack, "commission"),
 )
 
 
-async def test_each_acknowledged_command_took_effect_once_and_each_case_ended_as_worked_out(
+async def test_random_stack_kills_lose_no_command_and_every_case_ends_as_expected(
     tmp_path: Path, exhaustive: bool
 ) -> None:
     seed = int(os.environ.get("FAULTS_SEED") or time.time())
     print(f"FAULTS_SEED={seed}")
-    with Stack(tmp_path / "home") as stack, Journal(tmp_path / "journal") as journal:
-        siege = Siege(stack, journal, random.Random(seed))
-        print(f"ready after {await stack.ready():.0f} s")
-        await siege.run(KILLS if exhaustive else KILLS // 2, OPERATIONS)
-        found = await siege.damage()
+    with StackProcess(tmp_path / "home") as stack, Journal(tmp_path / "journal") as journal:
+        chaos_run = StackChaosRun(stack, journal, random.Random(seed))
+        print(f"ready after {await stack.wait_until_ready():.0f} s")
+        await chaos_run.run(KILL_COUNT if exhaustive else KILL_COUNT // 2, OPERATIONS)
+        problems = await chaos_run.find_damage()
         print(
-            f"killed {dict(siege.kills)}, the longest recovery {max(siege.recoveries):.1f} s; {len(siege.cases)} cases"
+            f"killed {dict(chaos_run.kills)}, the longest recovery {max(chaos_run.recoveries):.1f} s; {len(chaos_run.cases)} cases"
         )
-        await stack.do("down")
-        assert await stack.nothing_left() == set()
-    assert found == []
+        await stack.run_cli("down")
+        assert await stack.find_leftover_processes() == set()
+    assert problems == []

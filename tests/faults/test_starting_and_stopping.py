@@ -11,63 +11,63 @@ from pathlib import Path
 import pytest
 
 from reglament.storage.home import Home
-from tests.faults.process import System, free_port
+from tests.faults.process import SystemProcess, find_free_port
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.alone
 
 
 @pytest.fixture
-def system(tmp_path: Path) -> Iterator[System]:
-    with System(tmp_path / "home") as running:
+def system(tmp_path: Path) -> Iterator[SystemProcess]:
+    with SystemProcess(tmp_path / "home") as running:
         yield running
 
 
-class TestWhileItServes:
-    async def test_a_second_start_on_its_home_says_so_and_the_first_serves_on(self, system: System) -> None:
-        await system.ready()
-        elsewhere = System(system.home, port=free_port(), name="elsewhere")
-        on_its_port = System(system.home, port=system.port, name="on its port")
+class TestRunningSystem:
+    async def test_second_start_in_same_home_is_refused_and_first_keeps_serving(self, system: SystemProcess) -> None:
+        await system.wait_until_ready()
+        elsewhere = SystemProcess(system.home, port=find_free_port(), name="elsewhere")
+        on_its_port = SystemProcess(system.home, port=system.port, name="on its port")
         for other in (elsewhere, on_its_port):
             other.start()
         for other in (elsewhere, on_its_port):
-            assert await other.ended() == 2
-            assert other.said() == f"It runs already: open {system.url}/\n"
-        await system.ready()
+            assert await other.wait_for_exit() == 2
+            assert other.read_output() == f"It runs already: open {system.url}/\n"
+        await system.wait_until_ready()
         assert await system.stop(signal.SIGINT) == 0
-        assert system.said().endswith("Stopped.\n")
-        assert await system.nothing_left() == set()
+        assert system.read_output().endswith("Stopped.\n")
+        assert await system.find_leftover_processes() == set()
 
-    async def test_a_postgres_that_dies_is_started_again_and_dies_with_it(self, system: System) -> None:
-        await system.ready()
-        (server,) = system.postmaster()
+    async def test_killed_postgres_is_restarted_and_exits_with_the_system(self, system: SystemProcess) -> None:
+        await system.wait_until_ready()
+        (server,) = system.find_postmaster_pids()
         os.kill(server, signal.SIGKILL)
-        await eventually(lambda: asyncio.sleep(0, system.postmaster() not in ([], [server])))
-        await system.ready()
+        await eventually(lambda: asyncio.sleep(0, system.find_postmaster_pids() not in ([], [server])))
+        await system.wait_until_ready()
         system.kill()
-        assert await system.nothing_left() == set()
+        assert await system.find_leftover_processes() == set()
 
 
-class TestWhenItsPortIsTaken:
-    async def test_it_says_so_and_leaves_the_home_as_new_as_it_was(self, tmp_path: Path) -> None:
+class TestPortTaken:
+    async def test_taken_port_is_reported_and_home_stays_untouched(self, tmp_path: Path) -> None:
         with socket.create_server(("127.0.0.1", 0)) as other:
             port = other.getsockname()[1]
-            system = System(tmp_path / "home", port=port)
+            system = SystemProcess(tmp_path / "home", port=port)
             system.start()
-            assert await system.ended() == 2
-        assert system.said() == f"Port {port} is taken by another program; set PORT to another one.\n"
+            assert await system.wait_for_exit() == 2
+        assert system.read_output() == f"Port {port} is taken by another program; set PORT to another one.\n"
         assert not (system.home / "postgres").exists()
         Home.open(system.home, demonstration=False)  # it may become a real one still
 
 
-class TestWhenItIsInterruptedWhileItStarts:
-    async def test_it_stops_without_a_trace(self, tmp_path: Path) -> None:
+class TestInterruptedStart:
+    async def test_interrupted_start_exits_cleanly(self, tmp_path: Path) -> None:
         """Once early, while PostgreSQL's cluster is made, and once later, on the home that this leaves."""
-        system = System(tmp_path / "home")
-        for how, latest in ((signal.SIGINT, 0.3), (signal.SIGTERM, 1.5)):
+        system = SystemProcess(tmp_path / "home")
+        for stop_signal, max_delay in ((signal.SIGINT, 0.3), (signal.SIGTERM, 1.5)):
             system.start()
             await eventually(lambda: asyncio.sleep(0, system.owns_its_home()))
-            await asyncio.sleep(random.uniform(0, latest))
-            assert await system.stop(how) == 0
-            assert "Traceback" not in system.said()
-            assert await system.nothing_left() == set()
+            await asyncio.sleep(random.uniform(0, max_delay))
+            assert await system.stop(stop_signal) == 0
+            assert "Traceback" not in system.read_output()
+            assert await system.find_leftover_processes() == set()

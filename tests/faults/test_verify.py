@@ -9,35 +9,35 @@ from typing import Any
 import asyncpg
 import pytest
 
-from deploy.postgres.provision import database
+from deploy.postgres.provision import get_database_name
 from reglament.client import stuck, trace
 from reglament.client.verify import Verification
-from reglament.demo.driver import Driver
+from reglament.demo.driver import CaseDriver
 from services.notification.reactions import REACTIONS
-from shared.kernel.checks import waiting
-from shared.kernel.follow import stands
-from shared.kernel.log import Row
-from shared.kernel.work import UnitOfWork
-from tests.faults.house import House
+from shared.kernel.checks import delays
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+from shared.kernel.subscriptions.subscription import find_checkpoint
+from tests.faults.in_process import InProcessSystem
 from tests.support.waiting import eventually
 
-NEWEST = "select * from events where subject = $1 and origin is null order by version desc limit 1"
-OF_THE_CASE = ("ApplicationRegistered", "ApplicationAdmitted")
+SELECT_NEWEST_EVENT_SQL = "select * from events where subject = $1 and origin is null order by version desc limit 1"
+CASE_EVENTS = ("ApplicationRegistered", "ApplicationAdmitted")
 
 
-async def verified(house: House, patience: float = 1) -> dict[str, Any]:
-    return await Verification(house.operator, lambda _: None, patience).run()
+async def run_verify(system: InProcessSystem, timeout_seconds: float = 1) -> dict[str, Any]:
+    return await Verification(system.operator, lambda _: None, timeout_seconds).run()
 
 
-async def differences(house: House) -> list[tuple[str, str, str, str]]:
-    found = (await verified(house))["differences"]
-    return [(d["service"], d["check"], d["subject"], d["what"]) for d in found]
+async def list_differences(system: InProcessSystem) -> list[tuple[str, str, str, str]]:
+    findings = (await run_verify(system))["differences"]
+    return [(d["service"], d["check"], d["subject"], d["what"]) for d in findings]
 
 
 @asynccontextmanager
-async def behind_its_back(house: House, service: str) -> AsyncIterator[asyncpg.Connection]:
+async def connect_as_superuser(system: InProcessSystem, service: str) -> AsyncIterator[asyncpg.Connection]:
     """What nobody of the system may do."""
-    connection = await asyncpg.connect(house.system.postgres.dsn(database(service)))
+    connection = await asyncpg.connect(system.system.postgres.dsn(get_database_name(service)))
     try:
         yield connection
     finally:
@@ -45,147 +45,157 @@ async def behind_its_back(house: House, service: str) -> AsyncIterator[asyncpg.C
 
 
 @pytest.fixture
-async def case(embedded: House) -> Driver:
+async def case(embedded: InProcessSystem) -> CaseDriver:
     """A case that was admitted, and of which everybody knows."""
-    driver = await embedded.do("register", "check")
+    driver = await embedded.play_acts("register", "check")
     await eventually(lambda: is_clean(embedded))
     return driver
 
 
-async def is_clean(house: House) -> bool:
-    return bool((await verified(house))["clean"])
+async def is_clean(system: InProcessSystem) -> bool:
+    return bool((await run_verify(system))["clean"])
 
 
-class TestWhenNothingIsWrong:
-    async def test_every_fact_was_compared(self, embedded: House, case: Driver) -> None:
-        told = await verified(embedded)
-        assert told["differences"] == []
+class TestVerifyHealthySystem:
+    async def test_verify_compares_all_events_and_finds_nothing(
+        self, embedded: InProcessSystem, case: CaseDriver
+    ) -> None:
+        report = await run_verify(embedded)
+        assert report["differences"] == []
         # At least: three editions; registered and admitted; told to the applicant.
-        assert told["facts"]["intake"] >= 5
-        assert told["facts"]["notification"] >= 1
+        assert report["facts"]["intake"] >= 5
+        assert report["facts"]["notification"] >= 1
 
 
-class TestWhenAFactWasChanged:
-    async def test_the_chain_and_the_copies_tell(self, embedded: House, case: Driver) -> None:
-        async with behind_its_back(embedded, "intake") as intake:
-            (fact,) = await intake.fetch(NEWEST, case.application)
-            place = f"{fact['stream']}@{fact['version']}"
-            await intake.execute("update events set data = data || ' ' where id = $1", fact["id"])
-            found = await differences(embedded)
-            await intake.execute("update events set data = $2 where id = $1", fact["id"], fact["data"])
-        assert found == [
-            ("intake", "stream", place, "it isn't as it was written"),
-            ("expertise", "copy", place, "it isn't what intake wrote"),
-            ("commission", "copy", place, "it isn't what intake wrote"),
-            ("notification", "copy", place, "it isn't what intake wrote"),
+class TestVerifyAlteredEvent:
+    async def test_altered_event_is_found_by_hash_chain_and_copies(
+        self, embedded: InProcessSystem, case: CaseDriver
+    ) -> None:
+        async with connect_as_superuser(embedded, "intake") as intake:
+            (event,) = await intake.fetch(SELECT_NEWEST_EVENT_SQL, case.application)
+            stream_version = f"{event['stream']}@{event['version']}"
+            await intake.execute("update events set data = data || ' ' where id = $1", event["id"])
+            findings = await list_differences(embedded)
+            await intake.execute("update events set data = $2 where id = $1", event["id"], event["data"])
+        assert findings == [
+            ("intake", "stream", stream_version, "it isn't as it was written"),
+            ("expertise", "copy", stream_version, "it isn't what intake wrote"),
+            ("commission", "copy", stream_version, "it isn't what intake wrote"),
+            ("notification", "copy", stream_version, "it isn't what intake wrote"),
         ]
         assert await is_clean(embedded)
 
 
-class TestWhenAFactIsGone:
-    async def test_a_neighbour_that_lacks_it_is_named(
-        self, embedded: House, case: Driver, monkeypatch: pytest.MonkeyPatch
+class TestVerifyDeletedEvent:
+    async def test_service_that_lacks_a_copy_is_named(
+        self, embedded: InProcessSystem, case: CaseDriver, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        async with behind_its_back(embedded, "commission") as commission:
+        async with connect_as_superuser(embedded, "commission") as commission:
             stream = f"intake:{case.application}"
             await commission.execute("delete from events where stream = $1 and version = 1", stream)
-            assert await differences(embedded) == [("commission", "copy", f"{stream}@1", "it hasn't come")]
-            monkeypatch.setattr(waiting, "PATIENCE", timedelta(0))
-            told = await stuck.stuck(embedded.operator)
+            assert await list_differences(embedded) == [("commission", "copy", f"{stream}@1", "it hasn't come")]
+            monkeypatch.setattr(delays, "DELAY_THRESHOLD", timedelta(0))
+            report = await stuck.stuck(embedded.operator)
             await commission.execute("delete from cursors where name = 'copy:intake'")  # everything is sent again
-        (gap,) = [entry for entry in told["waiting"] if entry["kind"] == "gap"]
+        (gap,) = [entry for entry in report["waiting"] if entry["kind"] == "gap"]
         assert (gap["service"], gap["what"]) == ("commission", f"{stream}@1 hasn't come")
-        assert gap["number"] == await number(embedded, case)
+        assert gap["number"] == await fetch_application_number(embedded, case)
         await eventually(lambda: is_clean(embedded))
 
-    async def test_from_its_owner_the_neighbours_have_it(self, embedded: House, case: Driver) -> None:
-        async with behind_its_back(embedded, "intake") as intake:
-            (fact,) = await intake.fetch(NEWEST, case.application)
-            place = f"{fact['stream']}@{fact['version']}"
-            await intake.execute("delete from events where id = $1", fact["id"])
-            found = [d for d in await differences(embedded) if d[1] == "copy"]
+    async def test_event_deleted_at_its_owner_is_found_through_copies(
+        self, embedded: InProcessSystem, case: CaseDriver
+    ) -> None:
+        async with connect_as_superuser(embedded, "intake") as intake:
+            (event,) = await intake.fetch(SELECT_NEWEST_EVENT_SQL, case.application)
+            stream_version = f"{event['stream']}@{event['version']}"
+            await intake.execute("delete from events where id = $1", event["id"])
+            findings = [d for d in await list_differences(embedded) if d[1] == "copy"]
             await intake.execute(
                 "insert into events overriding system value select * from jsonb_populate_record(null::events, $1::jsonb)",
-                await as_json(fact),
+                await serialize_row(event),
             )
-        assert found == [
-            ("intake", "copy", place, "it is missing here, expertise has it"),
-            ("intake", "copy", place, "it is missing here, commission has it"),
-            ("intake", "copy", place, "it is missing here, notification has it"),
+        assert findings == [
+            ("intake", "copy", stream_version, "it is missing here, expertise has it"),
+            ("intake", "copy", stream_version, "it is missing here, commission has it"),
+            ("intake", "copy", stream_version, "it is missing here, notification has it"),
         ]
         assert await is_clean(embedded)
 
 
-class TestWhenAReadModelIsNotItsFold:
-    async def test_its_row_is_named(self, embedded: House, case: Driver) -> None:
-        async with behind_its_back(embedded, "notification") as store:
+class TestVerifyReadModels:
+    async def test_altered_read_model_row_is_named(self, embedded: InProcessSystem, case: CaseDriver) -> None:
+        async with connect_as_superuser(embedded, "notification") as store:
             await store.execute("update views.cabinet set version = version + 1 where subject = $1", case.application)
-        wrong = ("notification", "view", f"cabinet/{case.application}", "it isn't what its facts say")
-        assert await differences(embedded) == [wrong]
+        expected = ("notification", "view", f"cabinet/{case.application}", "it isn't what its facts say")
+        assert await list_differences(embedded) == [expected]
         await embedded.operator.command("/api/notification/v1/views/cabinet/rebuild")
         assert await is_clean(embedded)
 
-    async def test_a_row_of_nothing_is_named(self, embedded: House, case: Driver) -> None:
-        async with behind_its_back(embedded, "notification") as store:
+    async def test_read_model_row_without_events_is_named(self, embedded: InProcessSystem, case: CaseDriver) -> None:
+        async with connect_as_superuser(embedded, "notification") as store:
             await store.execute("update views.queue set subject = 'zzz' where subject = $1", case.application)
-        found = await differences(embedded)
-        assert [d[2] for d in found] == [f"queue/{case.application}", "queue/zzz"]
+        findings = await list_differences(embedded)
+        assert [d[2] for d in findings] == [f"queue/{case.application}", "queue/zzz"]
         await embedded.operator.command("/api/notification/v1/views/queue/rebuild")
 
 
-class TestWhenAReactionLeftNothing:
-    async def test_what_it_has_still_to_write_is_named(self, embedded: House, monkeypatch: pytest.MonkeyPatch) -> None:
-        async def idle(work: UnitOfWork, row: Row) -> None:
+class TestVerifyMissingEffect:
+    async def test_missing_reaction_effect_is_named(
+        self, embedded: InProcessSystem, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        async def idle(work: UnitOfWork, row: EventRow) -> None:
             pass
 
         with monkeypatch.context() as asleep:
-            for name in OF_THE_CASE:  # whichever comes later would tell of both
+            for name in CASE_EVENTS:  # whichever comes later would tell of both
                 asleep.setitem(REACTIONS, name, idle)
-            case = await embedded.do("register", "check")
-            await eventually(lambda: has_come_to(embedded, case))
-        left = "its reaction has still to write notice.sent, ApplicantNotified"
-        unwritten = {("notification", "effect", f"{name}: {left}") for name in OF_THE_CASE}
+            case = await embedded.play_acts("register", "check")
+            await eventually(lambda: has_handled_case(embedded, case))
+        message = "its reaction has still to write notice.sent, ApplicantNotified"
+        unwritten = {("notification", "effect", f"{name}: {message}") for name in CASE_EVENTS}
 
         async def is_named() -> bool:
             """A subject of which more is just coming isn't judged."""
-            found = [(service, check, what) for service, check, _, what in await differences(embedded)]
-            return len(found) == 1 and found[0] in unwritten
+            findings = [(service, check, what) for service, check, _, what in await list_differences(embedded)]
+            return len(findings) == 1 and findings[0] in unwritten
 
         await eventually(is_named)
-        async with behind_its_back(embedded, "notification") as store:  # it reads everything again
+        async with connect_as_superuser(embedded, "notification") as store:  # it reads everything again
             await store.execute("update cursors set tx = '0', position = 0 where name = 'notification-reactions'")
         await eventually(lambda: is_clean(embedded))
-        assert (await trace.trace(embedded.operator, await number(embedded, case)))["facts"]
+        assert (await trace.trace(embedded.operator, await fetch_application_number(embedded, case)))["facts"]
 
 
-class TestWhenAReactionHappenedTwice:
-    async def test_its_cause_is_named(self, embedded: House, case: Driver) -> None:
-        async with behind_its_back(embedded, "notification") as store:
-            (told,) = await store.fetch(
+class TestVerifyDuplicateEffect:
+    async def test_cause_of_duplicate_reaction_is_named(self, embedded: InProcessSystem, case: CaseDriver) -> None:
+        async with connect_as_superuser(embedded, "notification") as store:
+            (notice,) = await store.fetch(
                 "select id, tx, meta::jsonb ->> 'cause' as cause from events where type = 'ApplicantNotified'"
                 " and subject = $1",
                 case.application,
             )
-            await store.execute("update events set tx = '3' where id = $1", told["id"])
-            found = [d for d in await differences(embedded) if d[1] == "effect"]
-            await store.execute("update events set tx = $2 where id = $1", told["id"], told["tx"])
-        assert found == [("notification", "effect", told["cause"], "it was reacted to 2 times")]
+            await store.execute("update events set tx = '3' where id = $1", notice["id"])
+            findings = [d for d in await list_differences(embedded) if d[1] == "effect"]
+            await store.execute("update events set tx = $2 where id = $1", notice["id"], notice["tx"])
+        assert findings == [("notification", "effect", notice["cause"], "it was reacted to 2 times")]
 
 
-class TestAnOpenTransaction:
-    async def test_is_named_with_its_process(self, embedded: House, case: Driver) -> None:
-        async with behind_its_back(embedded, "commission") as holder, holder.transaction():
+class TestStuckOpenTransaction:
+    async def test_open_transaction_is_reported_with_its_process(
+        self, embedded: InProcessSystem, case: CaseDriver
+    ) -> None:
+        async with connect_as_superuser(embedded, "commission") as holder, holder.transaction():
             await holder.execute("select pg_current_xact_id()")
-            told = await stuck.stuck(embedded.operator)
-            assert told["oldest_transaction"]["pid"] == holder.get_server_pid()
-            assert told["oldest_transaction"]["state"] == "idle in transaction"
-        assert told["waiting"] == []
+            report = await stuck.stuck(embedded.operator)
+            assert report["oldest_transaction"]["pid"] == holder.get_server_pid()
+            assert report["oldest_transaction"]["state"] == "idle in transaction"
+        assert report["waiting"] == []
 
 
-class TestATrace:
-    async def test_shows_what_led_to_what(self, embedded: House, case: Driver) -> None:
-        told = await trace.trace(embedded.operator, await number(embedded, case))
-        (registered,) = told["facts"]
+class TestTraceCommand:
+    async def test_trace_shows_the_causal_chain_of_events(self, embedded: InProcessSystem, case: CaseDriver) -> None:
+        report = await trace.trace(embedded.operator, await fetch_application_number(embedded, case))
+        (registered,) = report["facts"]
         # The admission rests on the registration; the notice tells of the admission.
         (admitted,) = registered["facts"]
         (notified,) = admitted["facts"]
@@ -198,19 +208,24 @@ class TestATrace:
         assert notified["cause"] in (registered["id"], admitted["id"])  # a batch may hold both: it sees the case whole
 
 
-async def number(house: House, case: Driver) -> str:
-    facts = await house.operator.get(f"/api/intake/v1/facts/{case.application}")
-    return str(facts[0]["data"]["number"])
+async def fetch_application_number(system: InProcessSystem, case: CaseDriver) -> str:
+    events = await system.operator.get(f"/api/intake/v1/facts/{case.application}")
+    return str(events[0]["data"]["number"])
 
 
-async def has_come_to(house: House, case: Driver) -> bool:
+async def has_handled_case(system: InProcessSystem, case: CaseDriver) -> bool:
     """Whether notification has taken up registration and admission, and holds neither back until the edition has come."""
-    log = house.system.nodes["notification"].log
-    facts = [row for row in await log.subjects([case.application]) if row.type in OF_THE_CASE]
-    at = await stands(log, "notification-reactions")
-    held = await log.pool.fetchval("select count(*) from held where subject = $1", case.application)
-    return len(facts) == 2 and not held and at is not None and at >= max(row.place for row in facts)
+    store = system.system.nodes["notification"].store
+    events = [row for row in await store.read_subjects([case.application]) if row.type in CASE_EVENTS]
+    checkpoint = await find_checkpoint(store, "notification-reactions")
+    held_count = await store.pool.fetchval("select count(*) from held where subject = $1", case.application)
+    return (
+        len(events) == 2
+        and not held_count
+        and checkpoint is not None
+        and checkpoint >= max(row.global_position for row in events)
+    )
 
 
-async def as_json(row: asyncpg.Record) -> str:
+async def serialize_row(row: asyncpg.Record) -> str:
     return json.dumps(dict(row), default=str)

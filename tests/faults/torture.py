@@ -16,41 +16,58 @@ from pathlib import Path
 from typing import Any
 
 from tests.faults.journal import Journal
-from tests.faults.siege import Operation, Siege, away, rolling_restart, scaled, tally
-from tests.faults.stack import Stack
+from tests.faults.stack import StackProcess
+from tests.faults.stack_chaos import (
+    Operation,
+    StackChaosRun,
+    count_damage_by_kind,
+    keep_down,
+    rolling_restart,
+    scale_workers,
+)
 
-LONG = 100
+LONG_RUN_KILLS = 100
 """From so many kills on the servers are away for a whole minute, and every service is restarted."""
 
 
-async def torture(kills: int, brokers: int, seed: int, folder: Path) -> tuple[dict[str, Any], list[str]]:
-    gone = 60 if kills >= LONG else 5
-    services = () if kills >= LONG else ("intake",)
+async def run_torture(kills: int, brokers: int, seed: int, folder: Path) -> tuple[dict[str, Any], list[str]]:
+    outage_seconds = 60 if kills >= LONG_RUN_KILLS else 5
+    services = () if kills >= LONG_RUN_KILLS else ("intake",)
     operations: tuple[Operation, ...] = (
-        lambda stack: scaled(stack, "notification", 3, 1, 2),
+        lambda stack: scale_workers(stack, "notification", 3, 1, 2),
         lambda stack: rolling_restart(stack, *services),
-        lambda stack: away(stack, "database", gone),
-        lambda stack: away(stack, "broker", gone),
+        lambda stack: keep_down(stack, "database", outage_seconds),
+        lambda stack: keep_down(stack, "broker", outage_seconds),
     )
-    with Stack(folder / "home", brokers) as stack, Journal(folder / "journal") as journal:
-        siege = Siege(stack, journal, random.Random(seed))
-        await stack.ready()
-        telling = asyncio.ensure_future(tell(siege))
-        await siege.run(kills, operations)
-        telling.cancel()
-        found = await siege.damage()
-        await stack.do("down")
-        found += [f"process {left.pid} is left" for left in await stack.nothing_left()]
-    done = {"kills": dict(siege.kills), "cases": len(siege.cases), "facts": siege.facts, **tally(found)}
-    return done | {"longest_recovery_seconds": round(max(siege.recoveries, default=0), 1), "seed": seed}, found
+    with StackProcess(folder / "home", brokers) as stack, Journal(folder / "journal") as journal:
+        chaos_run = StackChaosRun(stack, journal, random.Random(seed))
+        await stack.wait_until_ready()
+        progress_task = asyncio.ensure_future(print_progress(chaos_run))
+        await chaos_run.run(kills, operations)
+        progress_task.cancel()
+        problems = await chaos_run.find_damage()
+        await stack.run_cli("down")
+        problems += [f"process {leftover.pid} is left" for leftover in await stack.find_leftover_processes()]
+    summary = {
+        "kills": dict(chaos_run.kills),
+        "cases": len(chaos_run.cases),
+        "facts": chaos_run.event_count,
+        **count_damage_by_kind(problems),
+    }
+    return summary | {
+        "longest_recovery_seconds": round(max(chaos_run.recoveries, default=0), 1),
+        "seed": seed,
+    }, problems
 
 
-async def tell(siege: Siege) -> None:
+async def print_progress(chaos_run: StackChaosRun) -> None:
     """Every ten seconds on standard error, how far it is."""
     while True:
-        told = len(siege.journal.told())
+        command_count = len(chaos_run.journal.list_commands())
         print(
-            f"{sum(siege.kills.values())} kills, {len(siege.cases)} cases, {told} commands", file=sys.stderr, flush=True
+            f"{sum(chaos_run.kills.values())} kills, {len(chaos_run.cases)} cases, {command_count} commands",
+            file=sys.stderr,
+            flush=True,
         )
         await asyncio.sleep(10)
 
@@ -60,13 +77,13 @@ def main() -> int:
     parser.add_argument("--kills", type=int, default=200)
     parser.add_argument("--brokers", type=int, default=3, choices=(1, 3))
     parser.add_argument("--seed", type=int, default=int(time.time()))
-    given = parser.parse_args()
+    arguments = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # a stack in its own session would live on
     with tempfile.TemporaryDirectory(prefix="torture-") as folder:
-        summary, found = asyncio.run(torture(given.kills, given.brokers, given.seed, Path(folder)))
-    print("\n".join(found), file=sys.stderr)
+        summary, problems = asyncio.run(run_torture(arguments.kills, arguments.brokers, arguments.seed, Path(folder)))
+    print("\n".join(problems), file=sys.stderr)
     print(json.dumps(summary))
-    return 1 if found else 0
+    return 1 if problems else 0
 
 
 if __name__ == "__main__":

@@ -11,77 +11,77 @@ from pathlib import Path
 from typing import Any
 from uuid import UUID
 
-from shared.case.facts import Fact
+from shared.case.events import CaseEvent
 from shared.case.progress import OpenStep, Progress
 from shared.contracts.common import CaseFact
 from shared.procedure.act import Edition
-from shared.procedure.editions import Published, load_all
+from shared.procedure.editions import PublishedEdition, load_all_editions
 
-HERE = Path(__file__).parent
+HISTORIES_DIR = Path(__file__).parent
 
 
 @dataclass(frozen=True)
 class History:
     procedure: str
     branch: str
-    facts: tuple[Fact, ...]
+    events: tuple[CaseEvent, ...]
     expected: tuple[dict[str, Any], ...]
 
     @property
     def edition(self) -> Edition:
-        return editions()[self.procedure].edition
+        return load_editions()[self.procedure].edition
 
     def __str__(self) -> str:
         return f"{self.procedure}/{self.branch}"
 
 
 @lru_cache
-def editions() -> dict[str, Published]:
-    return load_all()
+def load_editions() -> dict[str, PublishedEdition]:
+    return load_all_editions()
 
 
 @lru_cache
-def histories() -> tuple[History, ...]:
-    return tuple(read(path) for path in sorted(HERE.glob("*/*/*.json")))
+def load_all_histories() -> tuple[History, ...]:
+    return tuple(read_history_file(path) for path in sorted(HISTORIES_DIR.glob("*/*/*.json")))
 
 
-def history(name: str) -> History:
+def load_history(name: str) -> History:
     """One by its procedure and branch, `act/procedure/branch`."""
-    return read(HERE / f"{name}.json")
+    return read_history_file(HISTORIES_DIR / f"{name}.json")
 
 
-def read(path: Path) -> History:
-    told = json.loads(path.read_text())
+def read_history_file(path: Path) -> History:
+    data = json.loads(path.read_text())
     return History(
-        procedure=path.parent.relative_to(HERE).as_posix(),
+        procedure=path.parent.relative_to(HISTORIES_DIR).as_posix(),
         branch=path.stem,
-        facts=tuple(_fact(fact) for fact in told["facts"]),
-        expected=tuple(told["expected"]),
+        events=tuple(_parse_event(event) for event in data["facts"]),
+        expected=tuple(data["expected"]),
     )
 
 
-def _fact(told: dict[str, Any]) -> Fact:
-    body = CaseFact.model_validate(told["data"])
-    return Fact(UUID(told["id"]), told["source"], told["version"], told["name"], body)
+def _parse_event(data: dict[str, Any]) -> CaseEvent:
+    body = CaseFact.model_validate(data["data"])
+    return CaseEvent(UUID(data["id"]), data["source"], data["version"], data["name"], body)
 
 
-def shown(progress: Progress) -> dict[str, Any]:
+def progress_to_json(progress: Progress) -> dict[str, Any]:
     """Progress as the files write it."""
     ended = progress.ended
     return {
         "done": [f"{c.step.code}.{c.outcome}" for c in progress.done],
-        "open": [_open(o) for o in progress.open],
+        "open": [_open_step_to_json(o) for o in progress.open_steps],
         "reopened": list(progress.reopened),
-        "ended": ended and {"outcome": ended.outcome, "by": str(ended.by.id)},
+        "ended": ended and {"outcome": ended.outcome, "by": str(ended.ending_event.id)},
         "custodian": progress.custodian,
-        "later": sorted(str(f.id) for f in progress.later),
-        "waiting": {str(i): [str(w) for w in waited] for i, waited in progress.waiting.items()},
+        "later": sorted(str(f.id) for f in progress.late_events),
+        "waiting": {str(i): [str(w) for w in waited] for i, waited in progress.missing_dependencies.items()},
     }
 
 
-def _open(step: OpenStep) -> dict[str, Any]:
-    return {"step": step.step.code, "missing": list(step.missing), "since": _instant(step.since)}
+def _open_step_to_json(step: OpenStep) -> dict[str, Any]:
+    return {"step": step.step.code, "missing": list(step.missing_parts), "since": _format_instant(step.since)}
 
 
-def _instant(at: datetime | None) -> str | None:
+def _format_instant(at: datetime | None) -> str | None:
     return f"{at:%Y-%m-%dT%H:%M:%SZ}" if at else None

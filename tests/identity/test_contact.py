@@ -2,9 +2,9 @@
 
 import pytest
 
-from shared.identity.contact import phone
+from shared.identity.contact import normalize_phone
 
-KEPT = "+77010000001"
+NORMALIZED_PHONE = "+77010000001"
 
 
 @pytest.mark.parametrize(
@@ -16,19 +16,19 @@ KEPT = "+77010000001"
         "7 701 000 00 01",
         "701 000 00 01",
         "0077010000001",
-        f" {KEPT} ",
+        f" {NORMALIZED_PHONE} ",
     ],
 )
-def test_a_number_of_the_country_gets_its_one_form(written: str) -> None:
-    assert phone(written) == KEPT
+def test_kazakhstan_phone_number_is_normalized(written: str) -> None:
+    assert normalize_phone(written) == NORMALIZED_PHONE
 
 
 @pytest.mark.parametrize(
     ("written", "kept"), [("+49 30 1234567", "+49301234567"), ("12345", "12345"), ("ask Aliya", "askAliya")]
 )
-def test_others_lose_their_blanks_alone(written: str, kept: str) -> None:
-    assert phone(written) == kept
+def test_other_phone_numbers_only_lose_separators(written: str, kept: str) -> None:
+    assert normalize_phone(written) == kept
 
 
-def test_what_is_no_text_is_left_to_be_refused() -> None:
-    assert phone(87010000001) == 87010000001
+def test_non_string_phone_is_returned_unchanged() -> None:
+    assert normalize_phone(87010000001) == 87010000001

@@ -12,52 +12,52 @@ from shared.identity.number import (
     NotTwelveDigits,
     NumberWarning,
     WrongCheckDigit,
-    born,
-    check_digit,
+    compute_check_digit,
+    find_number_warning,
     parse_bin,
+    parse_birth_date,
     parse_iin,
-    warning,
 )
 
-ELEVEN = st.text("0123456789", min_size=11, max_size=11)
+ELEVEN_DIGITS = st.text("0123456789", min_size=11, max_size=11)
 
 
-def first_sum(eleven: str) -> int:
-    return sum(place * int(digit) for place, digit in enumerate(eleven, start=1)) % 11
+def compute_first_remainder(eleven: str) -> int:
+    return sum(index * int(digit) for index, digit in enumerate(eleven, start=1)) % 11
 
 
-def changed(eleven: str, place: int, by: int) -> str:
-    return eleven[:place] + str((int(eleven[place]) + by) % 10) + eleven[place + 1 :]
+def change_digit(eleven: str, index: int, by: int) -> str:
+    return eleven[:index] + str((int(eleven[index]) + by) % 10) + eleven[index + 1 :]
 
 
-class TestWhenTheFirstSumDecides:
-    def test_a_right_iin_is_taken(self) -> None:
+class TestFirstWeightedSum:
+    def test_valid_iin_is_accepted(self) -> None:
         # 9·1 + 1·4 + 1·6 + 3·7 + 1·11 = 51 = 4·11 + 7
         assert parse_iin(" 900101300017 ") == "900101300017"
 
-    def test_a_right_bin_is_taken(self) -> None:
+    def test_valid_bin_is_accepted(self) -> None:
         # 1·1 + 1·4 + 4·5 = 25 = 2·11 + 3
         assert parse_bin("100140000003") == "100140000003"
 
-    def test_another_check_digit_is_refused(self) -> None:
+    def test_wrong_check_digit_is_refused(self) -> None:
         with pytest.raises(WrongCheckDigit):
             parse_iin("900101300018")
 
 
-class TestWhenTheFirstSumLeavesTen:
-    def test_the_second_sum_decides(self) -> None:
+class TestSecondWeightedSum:
+    def test_second_sum_gives_check_digit_if_first_remainder_is_ten(self) -> None:
         # first: 9·1 + 1·4 + 1·6 + 3·7 + 8·10 + 1·11 = 131 = 11·11 + 10
         # second: 9·3 + 1·6 + 1·8 + 3·9 + 8·1 + 1·2 = 78 = 7·11 + 1
         assert parse_iin("900101300811") == "900101300811"
 
     @pytest.mark.parametrize("last", "0123456789")
-    def test_ten_again_is_a_number_never_issued(self, last: str) -> None:
+    def test_number_is_never_issued_if_both_remainders_are_ten(self, last: str) -> None:
         # first: 120 = 10·11 + 10; second: 9·3 + 1·6 + 1·8 + 3·9 + 8·1 + 0·2 = 76 = 6·11 + 10
         with pytest.raises(NeverIssued):
             parse_bin("90010130080" + last)
 
 
-class TestWhenItIsNoNumber:
+class TestMalformedNumber:
     @pytest.mark.parametrize(
         "text", ["", "90010130001", "9001013000170", "90010130001x", "9001 01300017", "٩001013000"]
     )
@@ -66,47 +66,45 @@ class TestWhenItIsNoNumber:
             parse_iin(text)
 
 
-class TestLawsOfTheCheckDigit:
-    @given(ELEVEN)
-    def test_it_agrees_with_an_independent_library(self, eleven: str) -> None:
-        assert check_digit(eleven) == KAZ.IndividualIDNumber.checksum(eleven + "0")
+class TestCheckDigitProperties:
+    @given(ELEVEN_DIGITS)
+    def test_check_digit_agrees_with_an_independent_library(self, eleven: str) -> None:
+        assert compute_check_digit(eleven) == KAZ.IndividualIDNumber.checksum(eleven + "0")
 
-    @given(ELEVEN, st.integers(1, 9))
+    @given(ELEVEN_DIGITS, st.integers(1, 9))
     def test_a_changed_check_digit_is_always_refused(self, eleven: str, by: int) -> None:
-        digit = check_digit(eleven)
+        digit = compute_check_digit(eleven)
         assume(digit is not None)
         with pytest.raises(WrongCheckDigit):
             parse_iin(eleven + str((int(digit or 0) + by) % 10))
 
-    @given(ELEVEN, st.integers(0, 9), st.integers(1, 9))
-    def test_a_slip_in_the_first_ten_is_refused_where_the_first_sum_decides(
-        self, eleven: str, place: int, by: int
-    ) -> None:
-        slip = changed(eleven, place, by)
-        assume(10 not in (first_sum(eleven), first_sum(slip)))
+    @given(ELEVEN_DIGITS, st.integers(0, 9), st.integers(1, 9))
+    def test_typo_in_first_ten_digits_is_detected_by_first_sum(self, eleven: str, index: int, by: int) -> None:
+        mistyped = change_digit(eleven, index, by)
+        assume(10 not in (compute_first_remainder(eleven), compute_first_remainder(mistyped)))
         with pytest.raises(WrongCheckDigit):
-            parse_iin(slip + str(check_digit(eleven)))
+            parse_iin(mistyped + str(compute_check_digit(eleven)))
 
-    @given(ELEVEN, st.integers(1, 9))
-    def test_a_slip_in_the_eleventh_is_not_seen_where_the_first_sum_decides(self, eleven: str, by: int) -> None:
+    @given(ELEVEN_DIGITS, st.integers(1, 9))
+    def test_typo_in_eleventh_digit_is_not_detected_by_first_sum(self, eleven: str, by: int) -> None:
         # its weight is 11: nothing remains of it
-        assume(first_sum(eleven) != 10)
-        assert parse_iin(changed(eleven, 10, by) + str(check_digit(eleven)))
+        assume(compute_first_remainder(eleven) != 10)
+        assert parse_iin(change_digit(eleven, 10, by) + str(compute_check_digit(eleven)))
 
 
-class TestWhoseNumberItLooksLike:
+class TestNumberWarning:
     @pytest.mark.parametrize("number", ["900101300017", "201240000010"])
-    def test_that_of_the_applicants_own_kind_warns_of_nothing(self, number: str) -> None:
-        assert warning(number, "entrepreneur" if number[4] == "0" else "legal-entity") is None
+    def test_number_of_the_applicants_kind_gives_no_warning(self, number: str) -> None:
+        assert find_number_warning(number, "entrepreneur" if number[4] == "0" else "legal-entity") is None
 
-    def test_a_persons_given_for_a_legal_entity_is_a_warning(self) -> None:
-        assert warning("900101300017", "legal-entity") == NumberWarning.NOT_OF_A_LEGAL_ENTITY
+    def test_iin_given_for_a_legal_entity_gives_a_warning(self) -> None:
+        assert find_number_warning("900101300017", "legal-entity") == NumberWarning.NOT_OF_A_LEGAL_ENTITY
 
-    def test_a_legal_entitys_given_for_an_entrepreneur_is_one_too(self) -> None:
-        assert warning("201240000010", "entrepreneur") == NumberWarning.NOT_OF_AN_ENTREPRENEUR
+    def test_bin_given_for_an_entrepreneur_gives_a_warning(self) -> None:
+        assert find_number_warning("201240000010", "entrepreneur") == NumberWarning.NOT_OF_AN_ENTREPRENEUR
 
 
-class TestTheDayOfBirth:
+class TestBirthDate:
     @pytest.mark.parametrize(
         ("begins", "day"),
         [
@@ -119,5 +117,5 @@ class TestTheDayOfBirth:
             ("9902400", None),  # a BIN
         ],
     )
-    def test_is_told_by_seven_digits(self, begins: str, day: date | None) -> None:
-        assert born(begins + "00000") == day
+    def test_birth_date_is_read_from_the_first_seven_digits(self, begins: str, day: date | None) -> None:
+        assert parse_birth_date(begins + "00000") == day

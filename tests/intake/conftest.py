@@ -6,52 +6,52 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from reglament.demo.authority import DemonstrationAuthority
+from reglament.demo.certificate_authority import DemonstrationAuthority
 from services.intake.main import app, build, publish_editions
-from shared.eds.notary import Notary
+from shared.eds.notary import SignatureVerifier
 from shared.kernel.node import Node
-from shared.kernel.vault import Vault
-from shared.procedure.editions import Published, load_all
-from tests.intake.counter import MONDAY, SECRET, Counter
-from tests.intake.home import Visitor
-from tests.support.stores import FixedClock, fresh_log, fresh_vault
+from shared.kernel.store.vault import Vault
+from shared.procedure.editions import PublishedEdition, load_all_editions
+from tests.intake.intake_client import MONDAY, SECRET, IntakeClient
+from tests.intake.online_applicant import OnlineApplicant
+from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
 
 
 @pytest.fixture(scope="session")
-def procedures() -> dict[str, Published]:
-    return load_all()
+def procedures() -> dict[str, PublishedEdition]:
+    return load_all_editions()
 
 
 @pytest.fixture(scope="session")
 async def intake_vault(postgres: EmbeddedPostgres) -> AsyncIterator[Vault]:
-    vault = await fresh_vault(postgres)
+    vault = await open_empty_vault(postgres)
     yield vault
     await vault.pool.close()
 
 
 @pytest.fixture
 async def node(
-    postgres: EmbeddedPostgres, intake_vault: Vault, procedures: dict[str, Published]
+    postgres: EmbeddedPostgres, intake_vault: Vault, procedures: dict[str, PublishedEdition]
 ) -> AsyncIterator[Node]:
-    log = await fresh_log(postgres, "intake")
-    node = build(log, intake_vault, FixedClock(MONDAY))
+    store = await open_empty_store(postgres, "intake")
+    node = build(store, intake_vault, FixedClock(MONDAY))
     await publish_editions(node, procedures.values())
     await node.start()
     yield node
     await node.stop()
-    await log.close()
+    await store.close()
 
 
 @pytest.fixture
-async def counter(node: Node) -> AsyncIterator[Counter]:
+async def counter(node: Node) -> AsyncIterator[IntakeClient]:
     """The chancellery's counter, over REST."""
-    async with Counter.of(app(node, Ed25519PrivateKey.generate(), SECRET), node) as counter:
+    async with IntakeClient.connect(app(node, Ed25519PrivateKey.generate(), SECRET), node) as counter:
         yield counter
 
 
 @pytest.fixture
-def visitor(counter: Counter) -> Visitor:
+def visitor(counter: IntakeClient) -> OnlineApplicant:
     """Somebody at home, and an authority that vouches for them."""
     authority = DemonstrationAuthority(SECRET, counter.node.clock)
-    counter.app.state.notary = Notary(authority.trust)
-    return Visitor(counter, authority)
+    counter.app.state.notary = SignatureVerifier(authority.trust)
+    return OnlineApplicant(counter, authority)

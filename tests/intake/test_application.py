@@ -6,19 +6,20 @@ from uuid import UUID, uuid4
 import pytest
 
 from services.intake.application.domain import Application
-from services.intake.application.project import against_the_form, project_of
+from services.intake.application.project import build_project, check_form
 from services.intake.application.refusals import NothingToCorrect
 from services.intake.application.registration import ApplicantFiled, DocumentFiled, ProjectFiled, Registration
 from shared.contracts.personal import Personal
-from shared.procedure.editions import Published
+from shared.procedure.editions import PublishedEdition
 
-AT = datetime(2019, 11, 26, 4, tzinfo=UTC)
-PERSON, CLERK = uuid4(), uuid4()
+EVENT_TIME = datetime(2019, 11, 26, 4, tzinfo=UTC)
+PERSON = uuid4()
+CLERK = uuid4()
 GROUNDS = ("incomplete-package", "court-ban")
 
 
-def registered() -> Application:
-    given = {
+def make_application() -> Application:
+    personal_fields = {
         name: Personal(person=PERSON, text=text)
         for name, text in {
             "number": "900101300017",
@@ -30,13 +31,15 @@ def registered() -> Application:
     application = Application(
         application=uuid4(),
         registration=Registration(
-            happened_at=AT,
+            happened_at=EVENT_TIME,
             number="KRG/2019/000001",
             edition="0" * 64,
             procedure="karaganda-2019/new-business-ideas",
             provider="karaganda-region",
             channel="paper",
-            applicant=ApplicantFiled(kind="entrepreneur", account=PERSON, person=PERSON, language="kk", **given),
+            applicant=ApplicantFiled(
+                kind="entrepreneur", account=PERSON, person=PERSON, language="kk", **personal_fields
+            ),
             project=ProjectFiled(title="Наубайхана", kind_of_activity="Нан пісіру", amount="3000000.00"),
             documents=(DocumentFiled(code="business-plan", digest="a" * 64), DocumentFiled(code="identity", sheets=1)),
         ),
@@ -46,89 +49,91 @@ def registered() -> Application:
     return application
 
 
-def events(application: Application) -> list[str]:
+def collect_event_names(application: Application) -> list[str]:
     return [type(event).__name__ for event in application.collect_events()]
 
 
-class TestWhenRegistered:
-    def test_any_executor_may_admit(self) -> None:
-        application = registered()
-        application.admit("check", AT, None)
-        assert events(application) == ["Admitted"]
+class TestRegisteredApplication:
+    def test_admitting_records_an_admitted_event(self) -> None:
+        application = make_application()
+        application.admit("check", EVENT_TIME, None)
+        assert collect_event_names(application) == ["Admitted"]
 
-    def test_a_correction_remembers_what_was(self) -> None:
-        application = registered()
-        application.correct("applicant.name", "Асқар Бейсенов", "misspelt", AT)
+    def test_correction_records_the_old_and_new_value(self) -> None:
+        application = make_application()
+        application.correct("applicant.name", "Асқар Бейсенов", "misspelt", EVENT_TIME)
         [corrected] = application.collect_events()
         assert isinstance(corrected, Application.Corrected)
         assert (corrected.was.text, corrected.now.text) == ("Асқар", "Асқар Бейсенов")
         assert application.fields["applicant.name"] == "Асқар Бейсенов"
 
-    def test_the_value_that_it_has_is_no_correction(self) -> None:
-        application = registered()
-        application.correct("project.title", "Наубайхана", "misspelt", AT)
-        assert events(application) == []
+    def test_correcting_to_the_current_value_records_nothing(self) -> None:
+        application = make_application()
+        application.correct("project.title", "Наубайхана", "misspelt", EVENT_TIME)
+        assert collect_event_names(application) == []
 
-    def test_a_field_that_it_lacks_cannot_be_corrected(self) -> None:
+    def test_absent_field_cannot_be_corrected(self) -> None:
         with pytest.raises(NothingToCorrect):
-            registered().correct("representative.name", "Дана", "misspelt", AT)
+            make_application().correct("representative.name", "Дана", "misspelt", EVENT_TIME)
 
-    def test_asking_to_withdraw_again_adds_nothing_while_no_answer_came(self) -> None:
-        application = registered()
-        application.ask_to_withdraw("cabinet", AT, waiting=False)
-        application.ask_to_withdraw("cabinet", AT, waiting=True)
-        assert events(application) == ["AskedToWithdraw"]
+    def test_second_withdrawal_request_is_ignored_while_the_first_is_pending(self) -> None:
+        application = make_application()
+        application.ask_to_withdraw("cabinet", EVENT_TIME, already_pending=False)
+        application.ask_to_withdraw("cabinet", EVENT_TIME, already_pending=True)
+        assert collect_event_names(application) == ["WithdrawalAsked"]
 
-    def test_its_scans_are_what_is_sent_on(self) -> None:
-        assert registered().digests == ("a" * 64,)
+    def test_application_keeps_the_digests_of_its_scans(self) -> None:
+        assert make_application().digests == ("a" * 64,)
 
 
-class TestWhenAnExecutorWasNamed:
-    def test_naming_the_same_one_changes_nothing(self) -> None:
+class TestExecutorReassignment:
+    def test_assigning_the_same_executor_again_changes_nothing(self) -> None:
         executor = uuid4()
-        application = self._named(executor)
-        application.name_executor(executor, AT)
-        assert events(application) == []
+        application = self._make_assigned_application(executor)
+        application.name_executor(executor, EVENT_TIME)
+        assert collect_event_names(application) == []
 
-    def test_a_second_resolution_may_name_the_same_one(self) -> None:
+    def test_open_assignment_step_may_name_the_same_executor_again(self) -> None:
         executor = uuid4()
-        application = self._named(executor)
-        application.name_executor(executor, AT, opened=True)
-        assert events(application) == ["ExecutorNamed"]
+        application = self._make_assigned_application(executor)
+        application.name_executor(executor, EVENT_TIME, step_is_open=True)
+        assert collect_event_names(application) == ["ExecutorNamed"]
 
-    def _named(self, executor: UUID) -> Application:
-        application = registered()
-        application.name_executor(executor, AT)
+    def _make_assigned_application(self, executor: UUID) -> Application:
+        application = make_application()
+        application.name_executor(executor, EVENT_TIME)
         application.collect_events()
         return application
 
 
-class TestTheProjectAndItsForm:
-    def test_an_amount_in_words_doesnt_fit_a_form_that_says_nothing_of_it(
-        self, procedures: dict[str, Published]
+class TestProjectFormValidation:
+    def test_amount_must_be_numeric_even_if_the_form_has_no_rule_for_it(
+        self, procedures: dict[str, PublishedEdition]
     ) -> None:
         procedure = procedures["karaganda-2019/infrastructure"].edition.procedure
         open_to_all = procedure.form.model_copy(update={"project": {"required": ["title", "amount"]}})
-        given = {"title": "Наубайхана", "amount": "many"}
-        [wrong] = against_the_form(procedure.model_copy(update={"form": open_to_all}), given)
-        assert [(place, rule) for place, rule, _ in wrong.wrong] == [("/project/amount", "pattern")]
+        answers = {"title": "Наубайхана", "amount": "many"}
+        [refusal] = check_form(procedure.model_copy(update={"form": open_to_all}), answers)
+        assert [(pointer, rule) for pointer, rule, _ in refusal.schema_violations] == [("/project/amount", "pattern")]
 
-    def test_what_a_form_asks_beside_the_usual_is_kept(self, procedures: dict[str, Published]) -> None:
+    def test_procedure_specific_form_fields_are_stored(self, procedures: dict[str, PublishedEdition]) -> None:
         procedure = procedures["karaganda-2019/infrastructure"].edition.procedure
-        given = {"title": "Су құбыры", "object": "Су құбыры, 3 км", "amount": "100.50"}
-        assert list(against_the_form(procedure, given)) == []
-        project = project_of(given)
+        answers = {"title": "Су құбыры", "object": "Су құбыры, 3 км", "amount": "100.50"}
+        assert list(check_form(procedure, answers)) == []
+        project = build_project(answers)
         assert (project.kind_of_activity, project.other) == (None, {"object": "Су құбыры, 3 км"})
-        assert project.as_form() == given
+        assert project.as_form() == answers
 
     @pytest.mark.parametrize("amount", ["0", "-1", "1.5", "a million", "1e6"])
-    def test_an_amount_is_tenge_with_two_decimals_or_none(self, procedures: dict[str, Published], amount: str) -> None:
+    def test_an_amount_is_tenge_with_two_decimals_or_none(
+        self, procedures: dict[str, PublishedEdition], amount: str
+    ) -> None:
         procedure = procedures["karaganda-2019/new-business-ideas"].edition.procedure
-        [wrong] = against_the_form(procedure, {"title": "a", "kind_of_activity": "b", "amount": amount})
-        assert [(place, rule) for place, rule, _ in wrong.wrong] == [("/project/amount", "pattern")]
+        [refusal] = check_form(procedure, {"title": "a", "kind_of_activity": "b", "amount": amount})
+        assert [(pointer, rule) for pointer, rule, _ in refusal.schema_violations] == [("/project/amount", "pattern")]
 
-    def test_what_is_missing_is_named(self, procedures: dict[str, Published]) -> None:
+    def test_form_error_lists_each_missing_field(self, procedures: dict[str, PublishedEdition]) -> None:
         procedure = procedures["karaganda-2019/new-business-ideas"].edition.procedure
-        [wrong] = against_the_form(procedure, {"title": "a"})
-        missing = {(place, rule) for place, rule, _ in wrong.wrong}
+        [refusal] = check_form(procedure, {"title": "a"})
+        missing = {(pointer, rule) for pointer, rule, _ in refusal.schema_violations}
         assert missing == {("/project/amount", "required"), ("/project/kind_of_activity", "required")}

@@ -8,46 +8,50 @@ import pytest
 
 from services.intake.main import publish_editions
 from shared.identity.roles import Role
-from shared.procedure.editions import load_act, load_all, publish
-from tests.intake.archives import changed, copied, packed
-from tests.intake.counter import IDEAS, PREFIX, Counter, package
-from tests.intake.test_publishing_acts import send
+from shared.procedure.editions import load_act, load_all_editions, to_published_edition
+from tests.intake.archives import copy_act, replace_in_file, zip_act
+from tests.intake.intake_client import IDEAS_PROCEDURE, PREFIX, IntakeClient, package_body
+from tests.intake.test_publishing_acts import upload_act
 
-GRANTS = "shymkent-2019/new-business-ideas"
+GRANTS_PROCEDURE = "shymkent-2019/new-business-ideas"
 """Its calls: 4 to 15 November 2019, and from 3 February 2020 on."""
 PROVIDER = "shymkent-entrepreneurship"
-SOON = {"opens": "2019-11-25T09:00:00+06:00", "closes": "2019-12-06T18:00:00+06:00"}
+NEW_CALL = {"opens": "2019-11-25T09:00:00+06:00", "closes": "2019-12-06T18:00:00+06:00"}
 
 
-async def announced(counter: Counter, procedure: str = GRANTS, **call: str) -> tuple[int, str]:
+async def announce_call(counter: IntakeClient, procedure: str = GRANTS_PROCEDURE, **call: str) -> tuple[int, str]:
     """The status, and the code of the problem."""
-    answer = await counter.post(f"/procedures/{procedure}/calls", SOON | call, Role.OPERATOR, provider=None)
-    return answer.status_code, answer.json().get("code", "")
+    response = await counter.post(f"/procedures/{procedure}/calls", NEW_CALL | call, Role.OPERATOR, provider=None)
+    return response.status_code, response.json().get("code", "")
 
 
-async def calls(counter: Counter, procedure: str = GRANTS) -> list[tuple[str, str]]:
-    shown: dict[str, Any] = (await counter.client.get(f"{PREFIX}/procedures/{procedure}")).json()
-    return [(call["opens"], call["closes"]) for call in shown["procedure"]["calls"]["announced"]]
+async def get_call_periods(counter: IntakeClient, procedure: str = GRANTS_PROCEDURE) -> list[tuple[str, str]]:
+    data: dict[str, Any] = (await counter.client.get(f"{PREFIX}/procedures/{procedure}")).json()
+    return [(call["opens"], call["closes"]) for call in data["procedure"]["calls"]["announced"]]
 
 
-class TestACall:
-    async def test_lets_applications_in(self, counter: Counter) -> None:
-        filed = package(procedure=GRANTS)
-        refused = await counter.post("/applications", filed, provider=PROVIDER)
+class TestAnnouncingACall:
+    async def test_announced_call_accepts_applications(self, counter: IntakeClient) -> None:
+        body = package_body(procedure=GRANTS_PROCEDURE)
+        refused = await counter.post("/applications", body, provider=PROVIDER)
         assert refused.json()["code"] == "no-call-open"
-        await announced(counter)
-        taken = await counter.post("/applications", filed, provider=PROVIDER)
-        assert taken.status_code == 201, taken.text
+        await announce_call(counter)
+        accepted = await counter.post("/applications", body, provider=PROVIDER)
+        assert accepted.status_code == 201, accepted.text
 
-    async def test_stands_among_the_others_in_order(self, counter: Counter) -> None:
-        before = await calls(counter)
-        await announced(counter)
-        assert await calls(counter) == [before[0], ("2019-11-25T09:00:00", "2019-12-06T18:00:00"), *before[1:]]
+    async def test_announced_call_is_listed_in_date_order(self, counter: IntakeClient) -> None:
+        before = await get_call_periods(counter)
+        await announce_call(counter)
+        assert await get_call_periods(counter) == [
+            before[0],
+            ("2019-11-25T09:00:00", "2019-12-06T18:00:00"),
+            *before[1:],
+        ]
 
-    async def test_is_moved_by_another_in_its_place(self, counter: Counter) -> None:
-        await announced(counter)
-        assert await announced(counter, closes="2019-12-13T18:00:00+06:00", instead="2019-11-25") == (200, "")
-        assert [closes for _, closes in await calls(counter)][1] == "2019-12-13T18:00:00"
+    async def test_call_is_moved_by_announcing_a_replacement(self, counter: IntakeClient) -> None:
+        await announce_call(counter)
+        assert await announce_call(counter, closes="2019-12-13T18:00:00+06:00", instead="2019-11-25") == (200, "")
+        assert [closes for _, closes in await get_call_periods(counter)][1] == "2019-12-13T18:00:00"
 
     @pytest.mark.parametrize(
         ("call", "code"),
@@ -59,72 +63,83 @@ class TestACall:
             ({"opens": "2031-03-03T09:00:00+06:00", "closes": "2031-03-04T09:00:00+06:00"}, "not-in-force"),
         ],
     )
-    async def test_that_cannot_be_is_refused(self, counter: Counter, call: dict[str, str], code: str) -> None:
-        assert await announced(counter, **call) == (422, code)
+    async def test_invalid_call_is_refused(self, counter: IntakeClient, call: dict[str, str], code: str) -> None:
+        assert await announce_call(counter, **call) == (422, code)
 
-    async def test_that_is_in_the_way_is_told_by_the_acts_own_clock(self, counter: Counter) -> None:
-        await announced(counter)
-        told = (await counter.post(f"/procedures/{GRANTS}/calls", SOON, Role.OPERATOR, provider=None)).json()["detail"]
-        assert ("18:00" in told, "UTC" in told) == (True, False)
+    async def test_overlapping_call_is_reported_in_the_acts_time_zone(self, counter: IntakeClient) -> None:
+        await announce_call(counter)
+        detail = (
+            await counter.post(f"/procedures/{GRANTS_PROCEDURE}/calls", NEW_CALL, Role.OPERATOR, provider=None)
+        ).json()["detail"]
+        assert ("18:00" in detail, "UTC" in detail) == (True, False)
 
-    async def test_is_for_procedures_that_have_them(self, counter: Counter) -> None:
-        assert await announced(counter, IDEAS) == (409, "takes-applications-always")
+    async def test_call_is_refused_for_a_procedure_without_calls(self, counter: IntakeClient) -> None:
+        assert await announce_call(counter, IDEAS_PROCEDURE) == (409, "takes-applications-always")
 
-    async def test_is_offered_to_the_operator(self, counter: Counter) -> None:
-        offered = await counter.get(f"/procedures/{GRANTS}/commands", Role.OPERATOR, provider=None)
+    async def test_announce_call_is_available_only_for_procedures_with_calls(self, counter: IntakeClient) -> None:
+        offered = await counter.get(f"/procedures/{GRANTS_PROCEDURE}/commands", Role.OPERATOR, provider=None)
         assert "announce-call" in [command["name"] for command in offered.json()]
-        others = await counter.get(f"/procedures/{IDEAS}/commands", Role.OPERATOR, provider=None)
+        others = await counter.get(f"/procedures/{IDEAS_PROCEDURE}/commands", Role.OPERATOR, provider=None)
         assert "announce-call" not in [command["name"] for command in others.json()]
 
 
-TOBYL = "tobyl-2021/startups"
-FEBRUARY = ("2020-02-03T09:00:00", "2020-02-07T18:00:00")
+TOBYL_PROCEDURE = "tobyl-2021/startups"
+FEBRUARY_CALL = ("2020-02-03T09:00:00", "2020-02-07T18:00:00")
 
 
 @pytest.fixture
-async def act(counter: Counter, tmp_path: Path) -> Path:
+async def act(counter: IntakeClient, tmp_path: Path) -> Path:
     """Published, with a call of its own in February."""
-    act = copied(tmp_path)
-    changed(act / "act.yaml", "since: 2021-01-01", "since: 2019-01-01")
-    changed(act / "startups.yaml", "2021-02-01 09:00:00, closes: 2021-02-05", "2020-02-03 09:00:00, closes: 2020-02-07")
-    changed(act / "startups.yaml", "starts_on: 2021-02-01", "starts_on: 2020-02-03")
-    assert (await send(counter, packed(act))).status_code == 201
+    act = copy_act(tmp_path)
+    replace_in_file(act / "act.yaml", "since: 2021-01-01", "since: 2019-01-01")
+    replace_in_file(
+        act / "startups.yaml", "2021-02-01 09:00:00, closes: 2021-02-05", "2020-02-03 09:00:00, closes: 2020-02-07"
+    )
+    replace_in_file(act / "startups.yaml", "starts_on: 2021-02-01", "starts_on: 2020-02-03")
+    assert (await upload_act(counter, zip_act(act))).status_code == 201
     return act
 
 
-async def amended(counter: Counter, act: Path) -> list[tuple[str, str]]:
+async def republish_and_get_calls(counter: IntakeClient, act: Path) -> list[tuple[str, str]]:
     """The calls once it is published with another number."""
-    changed(act / "act.yaml", 'number: "7"', 'number: "8"')
-    assert (await send(counter, packed(act))).status_code == 201
-    return await calls(counter, TOBYL)
+    replace_in_file(act / "act.yaml", 'number: "7"', 'number: "8"')
+    assert (await upload_act(counter, zip_act(act))).status_code == 201
+    return await get_call_periods(counter, TOBYL_PROCEDURE)
 
 
-async def moved(counter: Counter, act: Path) -> None:
-    [own] = load_act(act)[0].edition.procedure.calls.announced
-    later = {"opens": "2020-02-03T09:00:00+06:00", "closes": "2020-02-14T18:00:00+06:00", "instead": own.code}
-    assert await announced(counter, TOBYL, **later) == (200, "")
+async def extend_february_call(counter: IntakeClient, act: Path) -> None:
+    [original_call] = load_act(act)[0].edition.procedure.calls.announced
+    later = {"opens": "2020-02-03T09:00:00+06:00", "closes": "2020-02-14T18:00:00+06:00", "instead": original_call.code}
+    assert await announce_call(counter, TOBYL_PROCEDURE, **later) == (200, "")
 
 
-class TestAnActPublishedAnew:
-    async def test_keeps_a_call_that_was_announced_also_once_it_is_over(self, counter: Counter, act: Path) -> None:
+class TestRepublishingAnAct:
+    async def test_republishing_keeps_an_announced_call_even_after_it_closed(
+        self, counter: IntakeClient, act: Path
+    ) -> None:
         """What was handed in on its last day may be registered on the next."""
-        assert await announced(counter, TOBYL) == (200, "")
+        assert await announce_call(counter, TOBYL_PROCEDURE) == (200, "")
         counter.node.clock.at += timedelta(days=14)
-        assert await amended(counter, act) == [("2019-11-25T09:00:00", "2019-12-06T18:00:00"), FEBRUARY]
+        assert await republish_and_get_calls(counter, act) == [
+            ("2019-11-25T09:00:00", "2019-12-06T18:00:00"),
+            FEBRUARY_CALL,
+        ]
 
-    async def test_moves_no_call_back(self, counter: Counter, act: Path) -> None:
-        await moved(counter, act)
-        assert await amended(counter, act) == [("2020-02-03T09:00:00", "2020-02-14T18:00:00")]
+    async def test_republishing_does_not_undo_a_moved_call(self, counter: IntakeClient, act: Path) -> None:
+        await extend_february_call(counter, act)
+        assert await republish_and_get_calls(counter, act) == [("2020-02-03T09:00:00", "2020-02-14T18:00:00")]
 
-    async def test_moves_one_that_its_files_give_new_dates(self, counter: Counter, act: Path) -> None:
-        await moved(counter, act)
-        changed(act / "startups.yaml", "closes: 2020-02-07", "closes: 2020-02-21")
-        assert await amended(counter, act) == [("2020-02-03T09:00:00", "2020-02-21T18:00:00")]
+    async def test_republishing_moves_a_call_whose_dates_changed_in_the_files(
+        self, counter: IntakeClient, act: Path
+    ) -> None:
+        await extend_february_call(counter, act)
+        replace_in_file(act / "startups.yaml", "closes: 2020-02-07", "closes: 2020-02-21")
+        assert await republish_and_get_calls(counter, act) == [("2020-02-03T09:00:00", "2020-02-21T18:00:00")]
 
-    async def test_from_a_folder_keeps_a_call_that_was_announced(self, counter: Counter) -> None:
-        await announced(counter)
-        before, edition = await calls(counter), load_all()[GRANTS].edition
+    async def test_publishing_from_a_folder_keeps_an_announced_call(self, counter: IntakeClient) -> None:
+        await announce_call(counter)
+        before, edition = await get_call_periods(counter), load_all_editions()[GRANTS_PROCEDURE].edition
         other = edition.model_copy(update={"act": edition.act.model_copy(update={"number": "754"})})
-        await publish_editions(counter.node, [publish(other)])
-        shown = (await counter.client.get(f"{PREFIX}/procedures/{GRANTS}")).json()
-        assert (shown["act"]["number"], await calls(counter)) == ("754", before)
+        await publish_editions(counter.node, [to_published_edition(other)])
+        data = (await counter.client.get(f"{PREFIX}/procedures/{GRANTS_PROCEDURE}")).json()
+        assert (data["act"]["number"], await get_call_periods(counter)) == ("754", before)

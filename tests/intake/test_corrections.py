@@ -12,66 +12,74 @@ from httpx import Response
 
 from services.intake.main import publish_editions
 from shared.identity.roles import Role
-from tests.intake.counter import IDEAS, IIN, PDF, Counter
-from tests.procedure.invented import varied
+from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, SAMPLE_PDF, IntakeClient
+from tests.procedure.builders import modified_edition
 from tests.support.stores import FixedClock
 
-ALLOWED = {"during": "check", "role": "executor", "term": {"working_days": 3}, "assumed": True}
-ASKED = {"documents": ["business-plan"], "reasons": "Бизнес-жоспарда бюджет жоқ."}
-ANSWER = {"documents": [{"code": "business-plan", "sheets": 22}]}
+CORRECTION_RULES = {"during": "check", "role": "executor", "term": {"working_days": 3}, "assumed": True}
+REQUEST_BODY = {"documents": ["business-plan"], "reasons": "Бизнес-жоспарда бюджет жоқ."}
+CORRECTED_DOCUMENTS_BODY = {"documents": [{"code": "business-plan", "sheets": 22}]}
 
 
-def local(day: int, hour: int, minute: int = 0) -> str:
+def almaty_time(day: int, hour: int, minute: int = 0) -> str:
     """November 2019 in Almaty."""
     return f"2019-11-{day}T{hour:02}:{minute:02}:00+06:00"
 
 
-class Desk:
+class CorrectableCase:
     """The counter, with a legal clock that a test sets, and one application."""
 
-    def __init__(self, counter: Counter, application: str) -> None:
+    def __init__(self, counter: IntakeClient, application: str) -> None:
         self.counter, self.application = counter, application
 
-    def now(self, day: int, hour: int, minute: int = 0) -> None:
+    def set_clock(self, day: int, hour: int, minute: int = 0) -> None:
         cast("FixedClock", self.counter.node.clock).at = datetime(2019, 11, day, hour - 6, minute, tzinfo=UTC)
 
-    async def ask(self, role: Role = Role.EXECUTOR, **changed: Any) -> Response:
-        return await self.counter.post(f"/applications/{self.application}/correction-requests", ASKED | changed, role)
+    async def request_corrections(self, role: Role = Role.EXECUTOR, **overrides: Any) -> Response:
+        return await self.counter.post(
+            f"/applications/{self.application}/correction-requests", REQUEST_BODY | overrides, role
+        )
 
-    async def answer(self, role: Role = Role.CHANCELLERY, **changed: Any) -> Response:
-        return await self.counter.post(f"/applications/{self.application}/corrected-documents", ANSWER | changed, role)
+    async def submit_corrections(self, role: Role = Role.CHANCELLERY, **overrides: Any) -> Response:
+        return await self.counter.post(
+            f"/applications/{self.application}/corrected-documents", CORRECTED_DOCUMENTS_BODY | overrides, role
+        )
 
-    async def admit(self, **said: Any) -> Response:
-        return await self.counter.post(f"/applications/{self.application}/admission", said, Role.EXECUTOR)
+    async def admit(self, **body: Any) -> Response:
+        return await self.counter.post(f"/applications/{self.application}/admission", body, Role.EXECUTOR)
 
-    async def check_due(self) -> str:
-        [opened] = (await self.counter.shown(self.application))["open"]
-        return str(opened["due"])
+    async def get_check_deadline(self) -> str:
+        [open_step] = (await self.counter.get_application(self.application))["open"]
+        return str(open_step["due"])
 
 
 @pytest.fixture
-async def desk(counter: Counter) -> Desk:
-    await publish_editions(counter.node, [varied(IDEAS, corrections=ALLOWED)])
-    return Desk(counter, await counter.registered())
+async def correctable_case(counter: IntakeClient) -> CorrectableCase:
+    await publish_editions(counter.node, [modified_edition(IDEAS_PROCEDURE, corrections=CORRECTION_RULES)])
+    return CorrectableCase(counter, await counter.register_application())
 
 
 class TestWhenCorrectionsAreAsked:
-    async def test_terms_stand_still_until_the_answer_or_the_end_of_the_term_for_it(self, desk: Desk) -> None:
-        assert await desk.check_due() == local(27, 18, 30)
-        desk.now(26, 11)
-        assert (await desk.ask()).status_code == 200
+    async def test_correction_request_pauses_time_limits_until_the_applicants_deadline(
+        self, correctable_case: CorrectableCase
+    ) -> None:
+        assert await correctable_case.get_check_deadline() == almaty_time(27, 18, 30)
+        correctable_case.set_clock(26, 11)
+        assert (await correctable_case.request_corrections()).status_code == 200
         # the answer's own term: Wednesday 27, Thursday 28, Friday 29; the check goes on on Tuesday 3 December (Monday the
         # 2nd is a day off): the 3rd and Wednesday the 4th
-        assert await desk.check_due() == "2019-12-04T18:30:00+06:00"
+        assert await correctable_case.get_check_deadline() == "2019-12-04T18:30:00+06:00"
 
-    async def test_both_instants_are_facts_and_the_package_is_the_corrected_one(self, desk: Desk) -> None:
-        desk.now(26, 11)
-        await desk.ask()
-        desk.now(27, 16)
-        assert (await desk.answer(at=local(27, 15))).status_code == 200
+    async def test_request_and_answer_are_published_and_the_package_is_updated(
+        self, correctable_case: CorrectableCase
+    ) -> None:
+        correctable_case.set_clock(26, 11)
+        await correctable_case.request_corrections()
+        correctable_case.set_clock(27, 16)
+        assert (await correctable_case.submit_corrections(at=almaty_time(27, 15))).status_code == 200
         # Tuesday 26 and Wednesday 27 have paused working time: Thursday 28, Friday 29
-        assert await desk.check_due() == local(29, 18, 30)
-        asked, answered = (await desk.counter.facts(desk.application))[-2:]
+        assert await correctable_case.get_check_deadline() == almaty_time(29, 18, 30)
+        asked, answered = (await correctable_case.counter.get_events(correctable_case.application))[-2:]
         assert (asked["type"], answered["type"]) == ("CorrectionsAsked", "PackageCorrected")
         assert (asked["data"]["happened_at"], asked["data"]["until"]) == (
             "2019-11-26T05:00:00Z",
@@ -82,113 +90,128 @@ class TestWhenCorrectionsAreAsked:
             asked["id"],
         )
         assert "бюджет" not in str(asked)
-        shown = await desk.counter.shown(desk.application)
-        assert [d["sheets"] for d in shown["documents"] if d["code"] == "business-plan"] == [22]
-        assert len(shown["documents"]) == 4
+        data = await correctable_case.counter.get_application(correctable_case.application)
+        assert [d["sheets"] for d in data["documents"] if d["code"] == "business-plan"] == [22]
+        assert len(data["documents"]) == 4
 
-    async def test_the_fact_of_the_check_says_the_pause(self, desk: Desk) -> None:
-        desk.now(26, 11)
-        await desk.ask()
-        desk.now(27, 15)
-        await desk.answer()
-        desk.now(28, 10)
-        assert (await desk.admit()).status_code == 200
-        step = (await desk.counter.facts(desk.application))[-1]["data"]["step"]
+    async def test_admission_event_explains_the_pause_in_its_deadline(self, correctable_case: CorrectableCase) -> None:
+        correctable_case.set_clock(26, 11)
+        await correctable_case.request_corrections()
+        correctable_case.set_clock(27, 15)
+        await correctable_case.submit_corrections()
+        correctable_case.set_clock(28, 10)
+        assert (await correctable_case.admit()).status_code == 200
+        step = (await correctable_case.counter.get_events(correctable_case.application))[-1]["data"]["step"]
         assert step["due"] == "2019-11-29T12:30:00Z"
         assert "paused" in [b["code"] for b in step["because"]]
 
-    async def test_meanwhile_the_check_waits(self, desk: Desk) -> None:
-        desk.now(26, 11)
-        await desk.ask()
-        desk.now(29, 18)
-        refused = await desk.admit()
+    async def test_admission_is_refused_while_corrections_are_awaited(self, correctable_case: CorrectableCase) -> None:
+        correctable_case.set_clock(26, 11)
+        await correctable_case.request_corrections()
+        correctable_case.set_clock(29, 18)
+        refused = await correctable_case.admit()
         assert (refused.status_code, refused.json()["code"]) == (409, "corrections-awaited")
-        desk.now(29, 18, 30)
-        assert (await desk.admit()).status_code == 200
+        correctable_case.set_clock(29, 18, 30)
+        assert (await correctable_case.admit()).status_code == 200
 
-    async def test_an_admission_dated_before_the_answer_is_refused(self, desk: Desk) -> None:
-        desk.now(26, 11)
-        await desk.ask()
-        desk.now(27, 15)
-        await desk.answer()
-        refused = await desk.admit(at=local(27, 14))
+    async def test_an_admission_dated_before_the_answer_is_refused(self, correctable_case: CorrectableCase) -> None:
+        correctable_case.set_clock(26, 11)
+        await correctable_case.request_corrections()
+        correctable_case.set_clock(27, 15)
+        await correctable_case.submit_corrections()
+        refused = await correctable_case.admit(at=almaty_time(27, 14))
         assert (refused.status_code, refused.json()["code"]) == (422, "before-its-ground")
 
-    async def test_the_applicant_answers_in_the_cabinet_with_a_scan_of_their_own(self, desk: Desk) -> None:
-        counter = desk.counter
-        desk.now(26, 11)
-        await desk.ask()
-        account = (await counter.shown(desk.application))["applicant"]["account"]
-        headers = counter.bearer(Role.APPLICANT, None, account) | {"Idempotency-Key": "12345678-scan"}
-        files = {"file": ("plan.pdf", PDF, "application/pdf")}
-        kept = await counter.client.post("/api/intake/v1/documents", data={"number": IIN}, files=files, headers=headers)
-        body = {"documents": [{"code": "business-plan", "digest": kept.json()["id"]}]}
-        path = f"/applications/{desk.application}/corrected-documents"
+    async def test_the_applicant_answers_in_the_cabinet_with_a_scan_of_their_own(
+        self, correctable_case: CorrectableCase
+    ) -> None:
+        counter = correctable_case.counter
+        correctable_case.set_clock(26, 11)
+        await correctable_case.request_corrections()
+        account = (await counter.get_application(correctable_case.application))["applicant"]["account"]
+        headers = counter.auth_headers(Role.APPLICANT, None, account) | {"Idempotency-Key": "12345678-scan"}
+        files = {"file": ("plan.pdf", SAMPLE_PDF, "application/pdf")}
+        uploaded = await counter.client.post(
+            "/api/intake/v1/documents", data={"number": IIN}, files=files, headers=headers
+        )
+        body = {"documents": [{"code": "business-plan", "digest": uploaded.json()["id"]}]}
+        path = f"/applications/{correctable_case.application}/corrected-documents"
         answered = await counter.post(path, body, Role.APPLICANT, provider=None, account=account)
         assert answered.status_code == 200, answered.text
-        fact = (await counter.facts(desk.application))[-1]
-        assert (fact["data"]["handed_in_through"], fact["meta"]["role"]) == ("cabinet", "applicant")
+        event = (await counter.get_events(correctable_case.application))[-1]
+        assert (event["data"]["handed_in_through"], event["meta"]["role"]) == ("cabinet", "applicant")
 
 
-class TestWhatIsRefused:
-    async def test_asking_again(self, desk: Desk) -> None:
-        desk.now(26, 11)
-        await desk.ask()
-        await desk.answer()
-        again = await desk.ask()
+class TestRefusedCorrections:
+    async def test_second_correction_request_is_refused(self, correctable_case: CorrectableCase) -> None:
+        correctable_case.set_clock(26, 11)
+        await correctable_case.request_corrections()
+        await correctable_case.submit_corrections()
+        again = await correctable_case.request_corrections()
         assert (again.status_code, again.json()["code"]) == (409, "asked-too-often")
 
-    async def test_asking_in_another_role(self, desk: Desk) -> None:
-        assert (await desk.ask(Role.HEAD)).json()["code"] == "not-your-provider"
+    async def test_correction_request_in_the_wrong_role_is_refused(self, correctable_case: CorrectableCase) -> None:
+        assert (await correctable_case.request_corrections(Role.HEAD)).json()["code"] == "not-your-provider"
 
-    async def test_asking_for_what_the_procedure_does_not_know(self, desk: Desk) -> None:
-        assert (await desk.ask(documents=["horoscope"])).json()["code"] == "unknown-documents"
+    async def test_correction_request_for_an_unknown_document_is_refused(
+        self, correctable_case: CorrectableCase
+    ) -> None:
+        assert (await correctable_case.request_corrections(documents=["horoscope"])).json()[
+            "code"
+        ] == "unknown-documents"
 
-    async def test_asking_once_the_check_is_done(self, desk: Desk) -> None:
-        await desk.admit()
-        assert (await desk.ask()).json()["code"] == "already-done"
+    async def test_correction_request_after_the_check_is_refused(self, correctable_case: CorrectableCase) -> None:
+        await correctable_case.admit()
+        assert (await correctable_case.request_corrections()).json()["code"] == "already-done"
 
-    async def test_an_answer_that_nobody_asked_for(self, desk: Desk) -> None:
-        assert (await desk.answer()).json()["code"] == "nothing-asked"
+    async def test_unrequested_corrections_are_refused(self, correctable_case: CorrectableCase) -> None:
+        assert (await correctable_case.submit_corrections()).json()["code"] == "nothing-asked"
 
-    async def test_a_second_answer(self, desk: Desk) -> None:
-        desk.now(26, 11)
-        await desk.ask()
-        await desk.answer()
-        assert (await desk.answer()).json()["code"] == "nothing-asked"
+    async def test_second_answer_to_a_correction_request_is_refused(self, correctable_case: CorrectableCase) -> None:
+        correctable_case.set_clock(26, 11)
+        await correctable_case.request_corrections()
+        await correctable_case.submit_corrections()
+        assert (await correctable_case.submit_corrections()).json()["code"] == "nothing-asked"
 
-    async def test_an_answer_after_its_term_in_each_language(self, desk: Desk) -> None:
-        desk.now(26, 11)
-        await desk.ask()
-        desk.now(29, 18, 31)
-        path = f"/applications/{desk.application}/corrected-documents"
-        answers = [await desk.counter.post(path, ANSWER, language=each) for each in ("kk", "ru", "en")]
-        assert {a.json()["code"] for a in answers} == {"answer-too-late"}
-        assert len({a.json()["title"] for a in answers}) == 3
+    async def test_late_corrections_are_refused_in_each_language(self, correctable_case: CorrectableCase) -> None:
+        correctable_case.set_clock(26, 11)
+        await correctable_case.request_corrections()
+        correctable_case.set_clock(29, 18, 31)
+        path = f"/applications/{correctable_case.application}/corrected-documents"
+        responses = [
+            await correctable_case.counter.post(path, CORRECTED_DOCUMENTS_BODY, language=language_code)
+            for language_code in ("kk", "ru", "en")
+        ]
+        assert {a.json()["code"] for a in responses} == {"answer-too-late"}
+        assert len({a.json()["title"] for a in responses}) == 3
 
-    async def test_an_answer_without_what_was_asked_for(self, desk: Desk) -> None:
-        desk.now(26, 11)
-        await desk.ask()
-        refused = await desk.answer(documents=[{"code": "identity", "sheets": 1}])
+    async def test_corrections_without_the_requested_document_are_refused(
+        self, correctable_case: CorrectableCase
+    ) -> None:
+        correctable_case.set_clock(26, 11)
+        await correctable_case.request_corrections()
+        refused = await correctable_case.submit_corrections(documents=[{"code": "identity", "sheets": 1}])
         assert (refused.status_code, refused.json()["code"]) == (422, "missing-documents")
 
-    async def test_an_answer_dated_before_the_request(self, desk: Desk) -> None:
-        desk.now(26, 11)
-        await desk.ask()
-        assert (await desk.answer(at=local(26, 10))).json()["code"] == "before-its-ground"
+    async def test_corrections_dated_before_the_request_are_refused(self, correctable_case: CorrectableCase) -> None:
+        correctable_case.set_clock(26, 11)
+        await correctable_case.request_corrections()
+        assert (await correctable_case.submit_corrections(at=almaty_time(26, 10))).json()["code"] == "before-its-ground"
 
-    async def test_a_scan_under_somebody_elses_number(self, desk: Desk) -> None:
-        counter = desk.counter
-        headers = counter.bearer(Role.APPLICANT, None) | {"Idempotency-Key": "12345678-other"}
-        files = {"file": ("plan.pdf", PDF, "application/pdf")}
+    async def test_applicant_cannot_upload_a_scan_under_another_iin(self, correctable_case: CorrectableCase) -> None:
+        counter = correctable_case.counter
+        headers = counter.auth_headers(Role.APPLICANT, None) | {"Idempotency-Key": "12345678-other"}
+        files = {"file": ("plan.pdf", SAMPLE_PDF, "application/pdf")}
         refused = await counter.client.post(
             "/api/intake/v1/documents", data={"number": IIN}, files=files, headers=headers
         )
         assert refused.json()["code"] == "unknown-account"
 
 
-class TestWhereTheDataDoNotAllowIt:
-    async def test_nothing_can_be_asked(self, counter: Counter) -> None:
-        desk = Desk(counter, await counter.registered())
-        refused = await desk.ask()
+class TestProcedureWithoutCorrections:
+    async def test_correction_request_is_refused_if_the_procedure_does_not_allow_it(
+        self, counter: IntakeClient
+    ) -> None:
+        desk = CorrectableCase(counter, await counter.register_application())
+        refused = await desk.request_corrections()
         assert (refused.status_code, refused.json()["code"]) == (409, "not-provided-for")

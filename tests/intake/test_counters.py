@@ -5,71 +5,83 @@ from typing import Any
 
 import pytest
 
-from services.intake.finding import views
-from services.intake.finding.commands import Filter
+from services.intake.search import projections
+from services.intake.search.commands import Filter
 from shared.identity.roles import Role
-from shared.procedure.editions import Published
-from tests.intake.counter import Counter, applicant, package
-from tests.intake.test_finding import found, listed, shown
+from shared.procedure.editions import PublishedEdition
+from tests.intake.intake_client import IntakeClient, applicant_body, package_body
+from tests.intake.test_search import list_titles, search_titles, wait_for_register
 from tests.support.stores import FixedClock
 
-HARDSHIP = "sozak-2015/hardship"
+HARDSHIP_PROCEDURE = "sozak-2015/hardship"
 
 
 @pytest.fixture
-def given(counter: Counter, procedures: dict[str, Published]) -> dict[str, Any]:
+def hardship_body(counter: IntakeClient, procedures: dict[str, PublishedEdition]) -> dict[str, Any]:
     """An application for assistance, on a day on which the act was in force."""
     counter.node.clock = FixedClock(datetime(2015, 11, 23, 4, 30, tzinfo=UTC))
-    asked = procedures[HARDSHIP].edition.procedure.documents
-    return package(
-        procedure=HARDSHIP,
+    required_documents = procedures[HARDSHIP_PROCEDURE].edition.procedure.documents
+    return package_body(
+        procedure=HARDSHIP_PROCEDURE,
         receipt="2015-11-23T10:10:00+06:00",
         unit="taukent",
-        applicant=applicant(kind="citizen"),
+        applicant=applicant_body(kind="citizen"),
         project={"title": "Үйдегі өрттің зардабы"},
-        documents=[{"code": document.code, "sheets": 1, "compared": True} for document in asked],
+        documents=[{"code": document.code, "sheets": 1, "compared": True} for document in required_documents],
     )
 
 
-async def test_the_akims_clerk_registers_and_has_the_receipt(counter: Counter, given: dict[str, Any]) -> None:
-    there = {"provider": "akim/taukent"}
-    done = (await counter.post("/applications", given, **there)).json()
-    assert (await counter.get(f"/applications/{done['id']}/receipt", **there)).json()["number"] == "SZK/2015/000001"
+async def test_akims_clerk_can_register_and_read_the_receipt(
+    counter: IntakeClient, hardship_body: dict[str, Any]
+) -> None:
+    at_akimat = {"provider": "akim/taukent"}
+    accepted = (await counter.post("/applications", hardship_body, **at_akimat)).json()
+    assert (await counter.get(f"/applications/{accepted['id']}/receipt", **at_akimat)).json()[
+        "number"
+    ] == "SZK/2015/000001"
 
 
 @pytest.mark.parametrize(
-    ("changed", "provider"), [({"unit": "sozak"}, "akim/taukent"), ({"counter": "akim"}, "sozak-social")]
+    ("overrides", "provider"), [({"unit": "sozak"}, "akim/taukent"), ({"counter": "akim"}, "sozak-social")]
 )
-async def test_nobody_registers_at_anothers(
-    counter: Counter, given: dict[str, Any], changed: dict[str, str], provider: str
+async def test_clerk_cannot_register_at_another_counter(
+    counter: IntakeClient, hardship_body: dict[str, Any], overrides: dict[str, str], provider: str
 ) -> None:
-    answer = await counter.post("/applications", given | changed, provider=provider)
-    assert answer.json()["code"] == "not-your-provider"
+    response = await counter.post("/applications", hardship_body | overrides, provider=provider)
+    assert response.json()["code"] == "not-your-provider"
 
 
-async def test_the_akims_clerk_is_asked_for_the_settlement(counter: Counter, given: dict[str, Any]) -> None:
-    answer = await counter.post("/applications", given | {"unit": None}, provider="akim/taukent")
-    assert answer.json()["code"] == "unit-missing"
+async def test_the_akims_clerk_is_asked_for_the_settlement(
+    counter: IntakeClient, hardship_body: dict[str, Any]
+) -> None:
+    response = await counter.post("/applications", hardship_body | {"unit": None}, provider="akim/taukent")
+    assert response.json()["code"] == "unit-missing"
 
 
-@pytest.mark.usefixtures("given")
+@pytest.mark.usefixtures("hardship_body")
 @pytest.mark.parametrize(("provider", "settlements"), [("akim/sozak", ["sozak"]), ("sozak-social", 12)])
 async def test_the_settlements_to_choose_from_are_those_of_the_callers_counter(
-    counter: Counter, provider: str, settlements: list[str] | int
+    counter: IntakeClient, provider: str, settlements: list[str] | int
 ) -> None:
-    offered = (await counter.get(f"/procedures/{HARDSHIP}/commands", provider=provider)).json()
+    offered = (await counter.get(f"/procedures/{HARDSHIP_PROCEDURE}/commands", provider=provider)).json()
     [register] = [command for command in offered if command["name"] == "register"]
-    units = [one["const"] for one in register["form"]["properties"]["unit"]["oneOf"]]
+    units = [option["const"] for option in register["form"]["properties"]["unit"]["oneOf"]]
     assert settlements in (units, len(units))
 
 
-async def test_an_application_is_found_where_it_was_handed_in_and_by_everybody_once(
-    counter: Counter, given: dict[str, Any]
+async def test_application_is_listed_once_for_its_counter_provider_and_auditor(
+    counter: IntakeClient, hardship_body: dict[str, Any]
 ) -> None:
-    await shown(counter, (await counter.post("/applications", given, provider="akim/taukent")).json()["id"])
+    await wait_for_register(
+        counter, (await counter.post("/applications", hardship_body, provider="akim/taukent")).json()["id"]
+    )
     for office, count in (("akim/taukent", 1), ("sozak-social", 1), ("akim/sozak", 0)):
         searched = await counter.post("/applications/searches", {"sought": "өрт"}, provider=office)
-        assert len(await listed(counter, provider=office)) == len(searched.json()["items"]) == count
-    assert len(await listed(counter, Role.AUDITOR, None)) == len(await found(counter, "өрт", Role.AUDITOR)) == 1
-    of_both = Filter().wanted(["akim/taukent", "sozak-social"], await counter.node.clock.now())
-    assert len(await views.listed(counter.node.log, of_both, 10)) == 1
+        assert len(await list_titles(counter, provider=office)) == len(searched.json()["items"]) == count
+    assert (
+        len(await list_titles(counter, Role.AUDITOR, None))
+        == len(await search_titles(counter, "өрт", Role.AUDITOR))
+        == 1
+    )
+    both_offices_query = Filter().to_query(["akim/taukent", "sozak-social"], await counter.node.clock.now())
+    assert len(await projections.list_rows(counter.node.store, both_offices_query, 10)) == 1

@@ -9,123 +9,133 @@ from httpx import Response
 
 from shared.contracts.intake import AbsencesRecorded
 from shared.identity.roles import Grant, Role
-from tests.intake.counter import BIN, IIN, OTHER_IIN, PDF, PREFIX, Counter, package
+from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PREFIX, SAMPLE_PDF, IntakeClient, package_body
 
-INNOVATION = "shymkent-2019/innovation-projects"
-NUMBERS = (OTHER_IIN, BIN)
-AWAY = {"since": "2019-11-25", "until": "2019-11-27"}
+INNOVATION_PROCEDURE = "shymkent-2019/innovation-projects"
+EXECUTOR_NUMBERS = (OTHER_IIN, BIN)
+ABSENCE_PERIOD = {"since": "2019-11-25", "until": "2019-11-27"}
 """Monday, the day on which everything here happens, and the day after."""
 
 
 @dataclass
-class Office:
+class ShymkentOffice:
     """Shymkent's counter with an application given to the first of two executors."""
 
-    counter: Counter
+    counter: IntakeClient
     provider: str
     application: str
-    named: UUID
+    assigned: UUID
     other: UUID
 
-    async def post(self, path: str, body: Any, role: Role = Role.HEAD, **more: Any) -> Response:
-        return await self.counter.post(path, body, role, **{"provider": self.provider, **more})
+    async def post(self, path: str, body: Any, role: Role = Role.HEAD, **options: Any) -> Response:
+        return await self.counter.post(path, body, role, **{"provider": self.provider, **options})
 
     async def assign(self, executor: UUID, **at: str) -> Response:
         return await self.post(f"/applications/{self.application}/executor", {"executor": str(executor), **at})
 
-    async def away(self, **changed: str) -> Response:
-        body = {"provider": self.provider, "deputy": str(self.other), **AWAY, **changed}
-        return await self.post(f"/executors/{self.named}/absences", body)
+    async def record_absence(self, **overrides: str) -> Response:
+        body = {"provider": self.provider, "deputy": str(self.other), **ABSENCE_PERIOD, **overrides}
+        return await self.post(f"/executors/{self.assigned}/absences", body)
 
-    async def back(self, day: str, **more: Any) -> Response:
-        return await self.post(f"/executors/{self.named}/return", {"provider": self.provider, "day": day}, **more)
+    async def record_return(self, day: str, **options: Any) -> Response:
+        return await self.post(f"/executors/{self.assigned}/return", {"provider": self.provider, "day": day}, **options)
 
-    async def listed(self, by_head_of: str) -> Response:
-        path, headers = f"{PREFIX}/executors/{self.named}/absences", self.counter.bearer(Role.HEAD, by_head_of)
+    async def list_absences(self, by_head_of: str) -> Response:
+        path, headers = f"{PREFIX}/executors/{self.assigned}/absences", self.counter.auth_headers(Role.HEAD, by_head_of)
         return await self.counter.client.get(path, headers=headers, params={"provider": self.provider})
 
     async def admit(self, executor: UUID) -> Response:
         return await self.post(f"/applications/{self.application}/admission", {}, Role.EXECUTOR, account=executor)
 
-    async def send(self, executor: UUID) -> Response:
-        shown = (await self.counter.get(f"/procedures/{INNOVATION}")).json()["procedure"]["documents"]
-        codes = [d["code"] for d in shown if d.get("required", True)]
-        scans = {code: (await self.counter.upload(PDF + code.encode())).json()["id"] for code in codes}
+    async def send_materials(self, executor: UUID) -> Response:
+        data = (await self.counter.get(f"/procedures/{INNOVATION_PROCEDURE}")).json()["procedure"]["documents"]
+        codes = [d["code"] for d in data if d.get("required", True)]
+        scans = {code: (await self.counter.upload(SAMPLE_PDF + code.encode())).json()["id"] for code in codes}
         path = f"/applications/{self.application}/materials"
         return await self.post(path, {"scans": scans}, Role.EXECUTOR, account=executor)
 
 
 @pytest.fixture
-async def office(counter: Counter) -> Office:
-    shown = (await counter.get(f"/procedures/{INNOVATION}")).json()
-    provider, known = shown["provider"], shown["procedure"]["documents"]
-    documents = [{"code": d["code"], "sheets": 1} for d in known if d.get("required", True)]
-    answer = await counter.post("/applications", package(procedure=INNOVATION, documents=documents), provider=provider)
+async def office(counter: IntakeClient) -> ShymkentOffice:
+    data = (await counter.get(f"/procedures/{INNOVATION_PROCEDURE}")).json()
+    provider, procedure_documents = data["provider"], data["procedure"]["documents"]
+    documents = [{"code": d["code"], "sheets": 1} for d in procedure_documents if d.get("required", True)]
+    response = await counter.post(
+        "/applications", package_body(procedure=INNOVATION_PROCEDURE, documents=documents), provider=provider
+    )
     grant = Grant(role=Role.EXECUTOR, provider=provider)
-    named, other = [await counter.official(number, grant) for number in NUMBERS]
-    office = Office(counter, provider, answer.json()["id"], named, other)
-    assert (await office.assign(named)).is_success
+    assigned, other = [await counter.create_official(number, grant) for number in EXECUTOR_NUMBERS]
+    office = ShymkentOffice(counter, provider, response.json()["id"], assigned, other)
+    assert (await office.assign(assigned)).is_success
     return office
 
 
-def code(answer: Response) -> tuple[int, str]:
-    return answer.status_code, answer.json()["code"]
+def status_and_code(response: Response) -> tuple[int, str]:
+    return response.status_code, response.json()["code"]
 
 
 class TestWhenAnExecutorWasNamed:
-    async def test_another_isnt_named_as_of_an_earlier_instant(self, office: Office) -> None:
+    async def test_reassignment_cannot_be_dated_before_the_assignment(self, office: ShymkentOffice) -> None:
         # named at 10:10, received at 10:05
-        assert code(await office.assign(office.other, at="2019-11-25T10:06:00+06:00")) == (422, "before-its-ground")
+        assert status_and_code(await office.assign(office.other, at="2019-11-25T10:06:00+06:00")) == (
+            422,
+            "before-its-ground",
+        )
 
-    async def test_another_is_named_also_when_the_case_has_been_handed_over(self, office: Office) -> None:
-        await office.admit(office.named)
-        assert (await office.send(office.named)).is_success
+    async def test_executor_can_be_reassigned_after_the_case_is_handed_over(self, office: ShymkentOffice) -> None:
+        await office.admit(office.assigned)
+        assert (await office.send_materials(office.assigned)).is_success
         assert (await office.assign(office.other)).is_success
-        sent, again = (await office.counter.facts(office.application))[-2:]
+        sent, again = (await office.counter.get_events(office.application))[-2:]
         assert (sent["type"], again["type"], again["data"]["step"]) == ("MaterialsSent", "ExecutorAssigned", None)
 
 
-class TestAnAbsence:
-    async def test_is_told_to_the_other_services_as_it_stands(self, office: Office) -> None:
-        await office.away()
-        await office.away(since="2019-12-02", until="2019-12-03")
-        told = await office.counter.node.log.stream(f"intake:{office.named}")
-        newest = AbsencesRecorded.model_validate_json(told[-1].data)
+class TestExecutorAbsence:
+    async def test_each_absence_event_lists_all_absences_of_the_executor(self, office: ShymkentOffice) -> None:
+        await office.record_absence()
+        await office.record_absence(since="2019-12-02", until="2019-12-03")
+        rows = await office.counter.node.store.read_stream(f"intake:{office.assigned}")
+        newest = AbsencesRecorded.model_validate_json(rows[-1].data)
         assert [(a.deputy, a.since.day) for a in newest.absences] == [(office.other, 25), (office.other, 2)]
 
-    async def test_is_listed_for_the_head(self, office: Office) -> None:
-        await office.away()
-        assert (await office.listed(office.provider)).json() == [{"deputy": str(office.other), **AWAY}]
-        assert code(await office.listed("elsewhere")) == (403, "not-your-provider")
+    async def test_only_the_providers_head_can_list_absences(self, office: ShymkentOffice) -> None:
+        await office.record_absence()
+        assert (await office.list_absences(office.provider)).json() == [{"deputy": str(office.other), **ABSENCE_PERIOD}]
+        assert status_and_code(await office.list_absences("elsewhere")) == (403, "not-your-provider")
 
-    async def test_lets_the_deputy_act_and_says_on_whose_behalf(self, office: Office) -> None:
-        await office.away()
+    async def test_deputy_can_act_and_the_event_records_on_whose_behalf(self, office: ShymkentOffice) -> None:
+        await office.record_absence()
         assert (await office.admit(office.other)).is_success
-        meta = (await office.counter.facts(office.application))[-1]["meta"]
-        assert (meta["account"], meta["on_behalf"]) == (str(office.other), str(office.named))
+        meta = (await office.counter.get_events(office.application))[-1]["meta"]
+        assert (meta["account"], meta["on_behalf"]) == (str(office.other), str(office.assigned))
 
-    async def test_doesnt_keep_the_absent_one_from_acting(self, office: Office) -> None:
-        await office.away()
-        assert (await office.admit(office.named)).is_success
-        assert "on_behalf" not in (await office.counter.facts(office.application))[-1]["meta"]
+    async def test_absent_executor_can_still_act(self, office: ShymkentOffice) -> None:
+        await office.record_absence()
+        assert (await office.admit(office.assigned)).is_success
+        assert "on_behalf" not in (await office.counter.get_events(office.application))[-1]["meta"]
 
-    async def test_of_days_to_come_lets_nobody_act_yet(self, office: Office) -> None:
-        await office.away(since="2019-11-26")
-        assert code(await office.admit(office.other)) == (403, "assigned-to-another")
+    async def test_deputy_cannot_act_before_the_absence_starts(self, office: ShymkentOffice) -> None:
+        await office.record_absence(since="2019-11-26")
+        assert status_and_code(await office.admit(office.other)) == (403, "assigned-to-another")
 
-    async def test_is_recorded_by_the_head_of_that_provider_alone(self, office: Office) -> None:
-        away = {"provider": office.provider, "deputy": str(office.other), **AWAY}
-        path = f"/executors/{office.named}/absences"
-        assert code(await office.counter.post(path, away, Role.HEAD)) == (403, "not-your-provider")
-        assert code(await office.counter.post(path, away, Role.EXECUTOR)) == (403, "wrong-role")
-        assert code(await office.back("2019-11-26", provider="elsewhere")) == (403, "not-your-provider")
+    async def test_only_the_providers_head_can_record_an_absence(self, office: ShymkentOffice) -> None:
+        body = {"provider": office.provider, "deputy": str(office.other), **ABSENCE_PERIOD}
+        path = f"/executors/{office.assigned}/absences"
+        assert status_and_code(await office.counter.post(path, body, Role.HEAD)) == (403, "not-your-provider")
+        assert status_and_code(await office.counter.post(path, body, Role.EXECUTOR)) == (403, "wrong-role")
+        assert status_and_code(await office.record_return("2019-11-26", provider="elsewhere")) == (
+            403,
+            "not-your-provider",
+        )
 
-    async def test_is_of_an_executor_of_that_provider(self, office: Office) -> None:
-        stranger = await office.counter.official(IIN, Grant(role=Role.EXECUTOR, provider="atyrau-entrepreneurship"))
-        assert code(await office.away(deputy=str(stranger))) == (422, "not-an-executor")
+    async def test_deputy_must_be_an_executor_of_the_same_provider(self, office: ShymkentOffice) -> None:
+        stranger = await office.counter.create_official(
+            IIN, Grant(role=Role.EXECUTOR, provider="atyrau-entrepreneurship")
+        )
+        assert status_and_code(await office.record_absence(deputy=str(stranger))) == (422, "not-an-executor")
 
-    async def test_ended_twice_on_the_same_day_is_ended_once(self, office: Office) -> None:
-        await office.away()
-        first, again = [await office.back("2019-11-26") for _ in range(2)]
+    async def test_recording_the_same_return_twice_publishes_once(self, office: ShymkentOffice) -> None:
+        await office.record_absence()
+        first, again = [await office.record_return("2019-11-26") for _ in range(2)]
         assert first.json()["after"].startswith("intake:")
         assert (again.status_code, again.json()["after"]) == (200, "")

@@ -2,15 +2,15 @@
 
 import pytest
 
-from services.intake.account.devices import DEVICES, named_by
-from shared.texts.texts import names
+from services.intake.account.devices import DEVICE_BY_PATTERN, parse_user_agent
+from shared.texts.texts import load_display_names
 
 WEBKIT = "AppleWebKit/605.1.15 (KHTML, like Gecko)"
 CHROME = "AppleWebKit/537.36 (KHTML, like Gecko) Chrome/131.0.0.0"
 
 
 @pytest.mark.parametrize(
-    ("header", "told"),
+    ("header", "expected"),
     [
         (
             f"Mozilla/5.0 (iPhone; CPU iPhone OS 17_5 like Mac OS X) {WEBKIT} Version/17.5 Safari/604.1",
@@ -28,9 +28,9 @@ CHROME = "AppleWebKit/537.36 (KHTML, like Gecko) Chrome/131.0.0.0"
         ("", "Неизвестное устройство"),
     ],
 )
-def test_a_browser_is_told_in_words(header: str, told: str) -> None:
-    assert named_by(header).told("ru") == told
+def test_user_agent_is_described_as_device_and_browser(header: str, expected: str) -> None:
+    assert parse_user_agent(header).describe("ru") == expected
 
 
 def test_every_device_has_a_name() -> None:
-    assert set(DEVICES.values()) == set(names("devices"))
+    assert set(DEVICE_BY_PATTERN.values()) == set(load_display_names("devices"))

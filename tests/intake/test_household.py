@@ -3,14 +3,18 @@
 import pytest
 
 from services.intake.application.commands import RelativeGiven
-from services.intake.application.household import against
-from shared.procedure.editions import ACTS, load_act
-from tests.intake.counter import IIN, OTHER_IIN
+from services.intake.application.household import check_household
+from shared.procedure.editions import BUILT_IN_ACTS_DIR, load_act
+from tests.intake.intake_client import IIN, OTHER_IIN
 
 BIN = "990140000384"
 
 
-@pytest.mark.parametrize(("number", "told"), [(OTHER_IIN, []), (IIN, ["named-twice"]), (BIN, ["not-of-the-household"])])
-def test_a_member_of_the_household_is_another_person(number: str, told: list[str]) -> None:
-    [procedure] = [p.edition.procedure for p in load_act(ACTS / "sozak-2015") if p.edition.procedure.means]
-    assert [one.code() for one in against([RelativeGiven(number=number, name="Аружан")], IIN, procedure)] == told
+@pytest.mark.parametrize(
+    ("number", "expected_codes"), [(OTHER_IIN, []), (IIN, ["named-twice"]), (BIN, ["not-of-the-household"])]
+)
+def test_household_member_cannot_be_the_applicant_or_an_organisation(number: str, expected_codes: list[str]) -> None:
+    [procedure] = [p.edition.procedure for p in load_act(BUILT_IN_ACTS_DIR / "sozak-2015") if p.edition.procedure.means]
+    assert [
+        refusal.code() for refusal in check_household([RelativeGiven(number=number, name="Аружан")], IIN, procedure)
+    ] == expected_codes

@@ -3,115 +3,121 @@
 from httpx import Response
 
 from shared.identity.roles import Role
-from shared.kernel.held import Hold, hold
-from shared.kernel.log import START
+from shared.kernel.store.event_store import START_POSITION
+from shared.kernel.subscriptions.held_events import HoldRequest, save_holds
 from shared.pagination import encode_cursor
-from shared.transport.parked import RecordPlace, RefusedRecord, Seal, park
-from shared.transport.wire import Record
-from tests.intake.counter import OTHER_IIN, PREFIX, SECRET, Counter, applicant
+from shared.transport.dead_letters import DeadLetterCipher, RecordLocation, RejectedRecord, save_dead_letters
+from shared.transport.wire import WireRecord
+from tests.intake.intake_client import OTHER_IIN, PREFIX, SECRET, IntakeClient, applicant_body
 from tests.support.waiting import eventually
 
-PLACE = RecordPlace("cluster", "ApplicationDecided", 0, 7)
-RAW = Record("ApplicationDecided", b"key", b"not JSON", (("ce_id", b"\xff"),))
+RECORD_POSITION = RecordLocation("cluster", "ApplicationDecided", 0, 7)
+INVALID_RECORD = WireRecord("ApplicationDecided", b"key", b"not JSON", (("ce_id", b"\xff"),))
 
 
-class TestWhenARecordIsParked:
-    async def test_it_is_listed_and_shown_as_it_came(self, counter: Counter) -> None:
-        record = await self._parked(counter)
-        [listed] = (await counter.get("/records/parked", Role.AUDITOR)).json()
-        assert (listed["record"], listed["reason"], listed["offset"]) == (record, "not JSON", 7)
+class TestDeadLetteredRecord:
+    async def test_dead_letter_is_listed_and_shown_with_its_raw_bytes(self, counter: IntakeClient) -> None:
+        record = await self._create_dead_letter(counter)
+        [entry] = (await counter.get("/records/parked", Role.AUDITOR)).json()
+        assert (entry["record"], entry["reason"], entry["offset"]) == (record, "not JSON", 7)
         raw = (await counter.get(f"/records/parked/{record}", Role.OPERATOR)).json()
         # base64 of "not JSON" and of the byte ff
         assert (raw["value"], raw["headers"]) == ("bm90IEpTT04=", [["ce_id", "/w=="]])
 
-    async def test_a_retry_that_fails_tells_why(self, counter: Counter) -> None:
-        record = await self._parked(counter)
+    async def test_retrying_a_still_invalid_dead_letter_is_refused(self, counter: IntakeClient) -> None:
+        record = await self._create_dead_letter(counter)
         refused = await counter.post(f"/records/parked/{record}/retry", role=Role.OPERATOR)
         assert (refused.status_code, refused.json()["code"]) == (409, "still-unfit")
 
-    async def test_it_can_be_given_up(self, counter: Counter) -> None:
-        record = await self._parked(counter)
+    async def test_dead_letter_can_be_discarded(self, counter: IntakeClient) -> None:
+        record = await self._create_dead_letter(counter)
         assert (await self._discard(counter, record)).status_code == 200
         assert (await self._discard(counter, record)).status_code == 404
 
-    async def test_what_names_no_record_is_refused(self, counter: Counter) -> None:
-        for wrong in ("nothing", encode_cursor("cluster", "topic", 2**40, 0)):
-            refused = await counter.get(f"/records/parked/{wrong}", Role.OPERATOR)
+    async def test_invalid_dead_letter_id_is_refused(self, counter: IntakeClient) -> None:
+        for invalid_id in ("nothing", encode_cursor("cluster", "topic", 2**40, 0)):
+            refused = await counter.get(f"/records/parked/{invalid_id}", Role.OPERATOR)
             assert (refused.status_code, refused.json()["code"]) == (400, "bad-cursor")
 
-    async def _parked(self, counter: Counter) -> str:
-        async with counter.node.log.pool.acquire() as connection:
-            await park(connection, Seal(SECRET), [RefusedRecord(PLACE, RAW, "not JSON")])
-        return encode_cursor(*PLACE)
+    async def _create_dead_letter(self, counter: IntakeClient) -> str:
+        async with counter.node.store.pool.acquire() as connection:
+            await save_dead_letters(
+                connection, DeadLetterCipher(SECRET), [RejectedRecord(RECORD_POSITION, INVALID_RECORD, "not JSON")]
+            )
+        return encode_cursor(*RECORD_POSITION)
 
-    async def _discard(self, counter: Counter, record: str) -> Response:
-        headers = counter.bearer(Role.OPERATOR) | {"Idempotency-Key": "discard"}
+    async def _discard(self, counter: IntakeClient, record: str) -> Response:
+        headers = counter.auth_headers(Role.OPERATOR) | {"Idempotency-Key": "discard"}
         return await counter.client.delete(f"{PREFIX}/records/parked/{record}", headers=headers)
 
 
-class TestWhenAViewHoldsSomethingBack:
-    async def test_a_retry_builds_it_anew(self, counter: Counter) -> None:
-        application = await counter.registered()
-        await eventually(lambda: listed(counter))  # else the view itself would release what is put there below
-        [fact] = await counter.node.log.subjects([application])
-        async with counter.node.log.pool.acquire() as connection:
-            await hold(connection, "applications", [Hold(application, START, fact.id, error="KeyError")])
-        [held] = (await counter.get("/parked", Role.OPERATOR)).json()
-        assert (held["reader"], held["subject"], held["error"]) == ("applications", application, "KeyError")
-        assert (held["number"], held["title"]) == ("KRG/2019/000001", "The application was registered")
+class TestProjectionFailure:
+    async def test_retry_reprojects_the_failed_subject(self, counter: IntakeClient) -> None:
+        application = await counter.register_application()
+        await eventually(
+            lambda: register_has_items(counter)
+        )  # else the view itself would release what is put there below
+        [event] = await counter.node.store.read_subjects([application])
+        async with counter.node.store.pool.acquire() as connection:
+            await save_holds(
+                connection, "applications", [HoldRequest(application, START_POSITION, event.id, error="KeyError")]
+            )
+        [entry] = (await counter.get("/parked", Role.OPERATOR)).json()
+        assert (entry["reader"], entry["subject"], entry["error"]) == ("applications", application, "KeyError")
+        assert (entry["number"], entry["title"]) == ("KRG/2019/000001", "The application was registered")
         retried = await counter.post(f"/parked/applications/{application}/retry", role=Role.OPERATOR)
         assert retried.status_code == 200
         assert (await counter.get("/parked", Role.OPERATOR)).json() == []
 
-    async def test_what_is_not_held_cannot_be_retried(self, counter: Counter) -> None:
-        application = await counter.registered()
+    async def test_retrying_a_subject_that_did_not_fail_returns_404(self, counter: IntakeClient) -> None:
+        application = await counter.register_application()
         for path in (f"/parked/applications/{application}", "/parked/applications/nothing", "/parked/nobody/nothing"):
             assert (await counter.post(f"{path}/retry", role=Role.OPERATOR)).status_code == 404
 
 
-async def listed(counter: Counter) -> bool:
+async def register_has_items(counter: IntakeClient) -> bool:
     return bool((await counter.get("/applications")).json()["items"])
 
 
-class TestWhenAViewIsBuiltAnew:
-    async def test_its_rows_are_counted(self, counter: Counter) -> None:
-        await counter.registered()
+class TestRebuildingAReadModel:
+    async def test_rebuild_returns_the_number_of_rows(self, counter: IntakeClient) -> None:
+        await counter.register_application()
         rebuilt = await counter.post("/views/applications/rebuild", role=Role.OPERATOR)
         assert rebuilt.json() == {"view": "applications", "rows": 1}
 
-    async def test_one_that_there_is_none_of_is_told(self, counter: Counter) -> None:
+    async def test_rebuilding_an_unknown_read_model_returns_404(self, counter: IntakeClient) -> None:
         assert (await counter.post("/views/nothing/rebuild", role=Role.OPERATOR)).status_code == 404
 
 
-class TestWhoMayOperate:
-    async def test_a_clerk_may_not(self, counter: Counter) -> None:
+class TestOperatorRouteAccess:
+    async def test_clerk_cannot_use_operator_routes(self, counter: IntakeClient) -> None:
         assert (await counter.get("/parked")).status_code == 403
 
-    async def test_the_auditor_reads_and_changes_nothing(self, counter: Counter) -> None:
+    async def test_auditor_has_read_only_access_to_operator_routes(self, counter: IntakeClient) -> None:
         assert (await counter.get("/parked", Role.AUDITOR)).json() == []
         assert (await counter.post("/views/applications/rebuild", role=Role.AUDITOR)).status_code == 403
 
-    async def test_facts_are_shown_as_they_stand(self, counter: Counter) -> None:
-        application = await counter.registered()
-        [fact] = (await counter.get(f"/facts/{application}", Role.OPERATOR, language="ru")).json()
-        assert (fact["stream"], fact["version"], fact["origin"]) == (f"intake:{application}", 1, None)
-        assert (fact["title"], fact["readers"]) == (
+    async def test_events_are_shown_as_stored_with_personal_data_encrypted(self, counter: IntakeClient) -> None:
+        application = await counter.register_application()
+        [event] = (await counter.get(f"/facts/{application}", Role.OPERATOR, language="ru")).json()
+        assert (event["stream"], event["version"], event["origin"]) == (f"intake:{application}", 1, None)
+        assert (event["title"], event["readers"]) == (
             "Заявка зарегистрирована",
             ["expertise", "commission", "notification"],
         )
-        assert set(fact["data"]["applicant"]["name"]) == {"person", "sealed"}
+        assert set(event["data"]["applicant"]["name"]) == {"person", "sealed"}
 
 
-class TestFactsOfOneTrace:
-    async def test_are_found_by_what_a_log_line_or_a_problem_names(self, counter: Counter) -> None:
-        await counter.registered()
-        application = await counter.registered(applicant=applicant(number=OTHER_IIN))
-        [fact] = (await counter.get(f"/facts/{application}", Role.OPERATOR)).json()
-        traceparent, correlation = fact["meta"]["traceparent"], fact["meta"]["correlation"]
-        for named in (traceparent, traceparent.split("-")[1], correlation):
-            found = (await counter.get("/facts", Role.OPERATOR, of=named)).json()
-            assert application in {fact["subject"] for fact in found}, named
-            assert len({fact["subject"] for fact in found if fact["type"] == "ApplicationRegistered"}) == 1
+class TestEventsByTrace:
+    async def test_events_are_found_by_traceparent_trace_id_or_correlation_id(self, counter: IntakeClient) -> None:
+        await counter.register_application()
+        application = await counter.register_application(applicant=applicant_body(number=OTHER_IIN))
+        [event] = (await counter.get(f"/facts/{application}", Role.OPERATOR)).json()
+        traceparent, correlation = event["meta"]["traceparent"], event["meta"]["correlation"]
+        for trace_key in (traceparent, traceparent.split("-")[1], correlation):
+            events_found = (await counter.get("/facts", Role.OPERATOR, of=trace_key)).json()
+            assert application in {event["subject"] for event in events_found}, trace_key
+            assert len({event["subject"] for event in events_found if event["type"] == "ApplicationRegistered"}) == 1
 
-    async def test_are_asked_for_by_nothing_else(self, counter: Counter) -> None:
+    async def test_malformed_trace_id_is_refused(self, counter: IntakeClient) -> None:
         assert (await counter.get("/facts", Role.OPERATOR, of="traceparent")).status_code == 422

@@ -8,42 +8,44 @@ import pytest
 from openpyxl import Workbook, load_workbook
 from openpyxl.styles import Font
 
-from services.intake.people.check import check, people
+from services.intake.people.check import check_people_table, read_checked_people
 from services.intake.people.rows import Person
-from services.intake.people.template import template
-from shared.tables.columns import plain
-from shared.tables.people import the_table
+from services.intake.people.template import build_people_template
+from shared.tables.columns import normalize_heading
+from shared.tables.people import people_table
 from shared.texts.languages import LANGUAGES
-from tests.tables.files import Cells, book, text
+from tests.tables.files import RowCells, write_csv, write_xlsx
 
 TODAY = date(2016, 4, 11)
-SERIK, UMIT, ALIYA = "900101300017", "010203500008", "600101400000"
-"""Weights 1 to 11: 9+4+6+21+11 = 51 = 4·11 + 7; 2+8+18+35 = 63 = 5·11 + 8; 6+4+6+28 = 44 = 4·11."""
-ACCOUNT = "KZ86125KZT5004100100"
+# Weights 1 to 11: 9+4+6+21+11 = 51 = 4·11 + 7; 2+8+18+35 = 63 = 5·11 + 8; 6+4+6+28 = 44 = 4·11.
+SERIK_IIN = "900101300017"
+UMIT_IIN = "010203500008"
+ALIYA_IIN = "600101400000"
+EXAMPLE_IBAN = "KZ86125KZT5004100100"
 """The example in the registry of IBANs."""
 
 
-def row(**cells: object) -> dict[str, object]:
+def make_row(**cells: object) -> dict[str, object]:
     """A good row; `cells` change or add."""
-    return {"iin": SERIK, "name": "Оразұлы Серік", "address": "Созақ", "account": ACCOUNT} | cells
+    return {"iin": SERIK_IIN, "name": "Оразұлы Серік", "address": "Созақ", "account": EXAMPLE_IBAN} | cells
 
 
-class Listed:
+class CheckedFile:
     """What came of a file."""
 
     def __init__(self, file: Path) -> None:
-        self.kept = file.with_suffix(".kept")
-        self.checked = check(file, TODAY, self.kept)
+        self.output_path = file.with_suffix(".kept")
+        self.checked = check_people_table(file, TODAY, self.output_path)
 
     @property
-    def wrong(self) -> list[tuple[str | None, str]]:
+    def errors(self) -> list[tuple[str | None, str]]:
         """(cell, code) of each problem."""
         return [(problem.cell, problem.code) for problem in self.checked.problems]
 
     @property
     def people(self) -> list[Person]:
         assert self.checked.problems == ()
-        return list(people(self.kept))
+        return list(read_checked_people(self.output_path))
 
 
 @pytest.fixture
@@ -51,28 +53,28 @@ def file(tmp_path: Path) -> Path:
     return tmp_path / "list.csv"
 
 
-def listed(file: Path, *rows: Cells) -> list[Person]:
-    return Listed(text(file, rows)).people
+def parse_csv_rows(file: Path, *rows: RowCells) -> list[Person]:
+    return CheckedFile(write_csv(file, rows)).people
 
 
-def workbook(file: Path, **sheets: Sequence[Sequence[object]]) -> Path:
-    made = Workbook()
-    made.remove(made.worksheets[0])
+def write_workbook(file: Path, **sheets: Sequence[Sequence[object]]) -> Path:
+    xlsx = Workbook()
+    xlsx.remove(xlsx.worksheets[0])
     for name, lines in sheets.items():
-        sheet = made.create_sheet(name)
+        sheet = xlsx.create_sheet(name)
         for line in lines:
             sheet.append(line)
-    made.save(file.with_suffix(".xlsx"))
+    xlsx.save(file.with_suffix(".xlsx"))
     return file.with_suffix(".xlsx")
 
 
-class TestAPersonOfAList:
-    def test_has_number_name_address_and_account(self, file: Path) -> None:
-        [person] = listed(file, row())
-        assert person == Person(number=SERIK, name="Оразұлы Серік", address="Созақ", account=ACCOUNT)
+class TestParsingAPerson:
+    def test_row_is_parsed_into_iin_name_address_and_account(self, file: Path) -> None:
+        [person] = parse_csv_rows(file, make_row())
+        assert person == Person(number=SERIK_IIN, name="Оразұлы Серік", address="Созақ", account=EXAMPLE_IBAN)
 
-    def test_needs_number_and_name_alone(self, file: Path) -> None:
-        [person] = listed(file, {"iin": SERIK, "name": "Оразұлы Серік"})
+    def test_row_needs_only_iin_and_name(self, file: Path) -> None:
+        [person] = parse_csv_rows(file, {"iin": SERIK_IIN, "name": "Оразұлы Серік"})
         assert (person.address, person.account) == ("", "")
 
     @pytest.mark.parametrize(
@@ -92,77 +94,85 @@ class TestAPersonOfAList:
         ],
         ids=["kk", "ru", "en", "both", "forms"],
     )
-    def test_stands_below_headings_as_organisations_word_them(self, file: Path, headings: list[str]) -> None:
-        lines = [headings, ["1", SERIK, "Оразұлы Серік", "Созақ", ACCOUNT]]
-        [person] = Listed(workbook(file, List=lines)).people
+    def test_common_heading_variants_are_recognised(self, file: Path, headings: list[str]) -> None:
+        lines = [headings, ["1", SERIK_IIN, "Оразұлы Серік", "Созақ", EXAMPLE_IBAN]]
+        [person] = CheckedFile(write_workbook(file, List=lines)).people
         assert (person.number, person.name, person.address, person.account) == (
-            SERIK,
+            SERIK_IIN,
             "Оразұлы Серік",
             "Созақ",
-            ACCOUNT,
+            EXAMPLE_IBAN,
         )
 
     @pytest.mark.parametrize(
-        ("headings", "said", "name"),
+        ("headings", "values", "name"),
         [
             (("Тегі", "Аты", "Әкесінің аты"), ("Ахметов", "Серік", "Оразұлы"), "Ахметов Серік Оразұлы"),
             (("Фамилия", "Имя", "Отчество (при наличии)"), ("Ким", "Вера", "-"), "Ким Вера"),
             (("Surname", "Given name"), ("Kim", "Vera"), "Kim Vera"),
         ],
     )
-    def test_may_have_the_name_in_parts(
-        self, file: Path, headings: tuple[str, ...], said: tuple[str, ...], name: str
+    def test_name_may_be_split_over_several_columns(
+        self, file: Path, headings: tuple[str, ...], values: tuple[str, ...], name: str
     ) -> None:
-        [person] = listed(file, {"ИИН": SERIK, **dict(zip(headings, said, strict=True))})
+        [person] = parse_csv_rows(file, {"ИИН": SERIK_IIN, **dict(zip(headings, values, strict=True))})
         assert person.name == name
 
-    def test_may_stand_beside_what_else_organisations_keep(self, file: Path) -> None:
-        more = {"Дата рождения": "01.01.1990", "Телефон": "8 701", "Санаты": "ҰОС", "Сумма, тенге": "1", "Қолы": ""}
-        assert listed(file, row(**more)) == listed(file, row())
+    def test_known_extra_columns_are_ignored(self, file: Path) -> None:
+        extra_columns = {
+            "Дата рождения": "01.01.1990",
+            "Телефон": "8 701",
+            "Санаты": "ҰОС",
+            "Сумма, тенге": "1",
+            "Қолы": "",
+        }
+        assert parse_csv_rows(file, make_row(**extra_columns)) == parse_csv_rows(file, make_row())
 
-    def test_may_have_the_address_in_parts(self, file: Path) -> None:
-        [person] = listed(file, row(address="Абай к-сі, 5", **{"Елді мекен": "Таукент", "Ауылдық округ": "—"}))
+    def test_address_may_be_split_over_several_columns(self, file: Path) -> None:
+        [person] = parse_csv_rows(
+            file, make_row(address="Абай к-сі, 5", **{"Елді мекен": "Таукент", "Ауылдық округ": "—"})
+        )
         assert person.address == "Таукент, Абай к-сі, 5"
 
-    @pytest.mark.parametrize("written", ["10203500008", "010203 500008", "'010203500008", "\u202d010203500008\u202c"])
-    def test_has_the_number_that_was_meant(self, file: Path, written: str) -> None:
-        assert listed(file, row(iin=written))[0].number == UMIT
+    @pytest.mark.parametrize("cell_text", ["10203500008", "010203 500008", "'010203500008", "\u202d010203500008\u202c"])
+    def test_iin_is_normalised(self, file: Path, cell_text: str) -> None:
+        assert parse_csv_rows(file, make_row(iin=cell_text))[0].number == UMIT_IIN
 
-    def test_has_the_zeros_back_that_a_workbook_dropped(self, tmp_path: Path) -> None:
-        book(tmp_path / "list.xlsx", [row(iin=101500001)])
+    def test_leading_zeros_of_a_numeric_iin_cell_are_restored(self, tmp_path: Path) -> None:
+        write_xlsx(tmp_path / "list.xlsx", [make_row(iin=101500001)])
         # 4+6+35 = 45 = 4·11 + 1
-        assert Listed(tmp_path / "list.xlsx").people[0].number == "000101500001"
+        assert CheckedFile(tmp_path / "list.xlsx").people[0].number == "000101500001"
 
-    @pytest.mark.parametrize("written", ["kz86 125K ZT50 0410 0100", "КZ86125КZТ5004100100"])
-    def test_has_the_account_that_was_meant(self, file: Path, written: str) -> None:
+    @pytest.mark.parametrize("cell_text", ["kz86 125K ZT50 0410 0100", "КZ86125КZТ5004100100"])
+    def test_iban_is_normalised(self, file: Path, cell_text: str) -> None:
         """The second has Cyrillic letters that look the same."""
-        assert listed(file, row(account=written))[0].account == ACCOUNT
+        assert parse_csv_rows(file, make_row(account=cell_text))[0].account == EXAMPLE_IBAN
 
-    def test_has_each_letter_as_one_character(self, file: Path) -> None:
-        assert listed(file, row(name="Андреи\u0306"))[0].name == "Андрей"
+    def test_name_is_normalised_to_composed_characters(self, file: Path) -> None:
+        assert parse_csv_rows(file, make_row(name="Андреи\u0306"))[0].name == "Андрей"
 
 
-class TestARunningNumber:
-    def test_isnt_read_whatever_it_is(self, file: Path) -> None:
-        lines = [["№", "ИИН", "ФИО"], ["=ROW()-1", SERIK, "Серік"], ["2a", ALIYA, "Әлия"]]
-        assert len(Listed(workbook(file, List=lines)).people) == 2
+class TestRowNumberColumn:
+    def test_row_number_column_is_ignored(self, file: Path) -> None:
+        lines = [["№", "ИИН", "ФИО"], ["=ROW()-1", SERIK_IIN, "Серік"], ["2a", ALIYA_IIN, "Әлия"]]
+        assert len(CheckedFile(write_workbook(file, List=lines)).people) == 2
 
     @pytest.mark.parametrize("number", ["2", "2.", 2, "=A2+1"])
-    def test_without_a_person_is_an_empty_row(self, file: Path, number: object) -> None:
-        done = Listed(workbook(file, List=[["№", "ИИН", "ФИО"], [1, SERIK, "Серік"], [number]]))
-        assert (len(done.people), done.checked.rows) == (1, 1)
+    def test_row_with_only_a_row_number_is_skipped(self, file: Path, number: object) -> None:
+        result = CheckedFile(write_workbook(file, List=[["№", "ИИН", "ФИО"], [1, SERIK_IIN, "Серік"], [number]]))
+        assert (len(result.people), result.checked.rows) == (1, 1)
 
-    def test_may_stand_in_each_column_below_the_headings(self, file: Path) -> None:
-        lines = [["№", "ИИН", "ФИО"], [1, 2, 3], [1, SERIK, "Серік"]]
-        assert len(Listed(workbook(file, List=lines)).people) == 1
+    def test_row_that_numbers_the_columns_is_skipped(self, file: Path) -> None:
+        lines = [["№", "ИИН", "ФИО"], [1, 2, 3], [1, SERIK_IIN, "Серік"]]
+        assert len(CheckedFile(write_workbook(file, List=lines)).people) == 1
 
-    @pytest.mark.parametrize("signed", [["Директор ________ Ә. Ахметова"], [None, None, "Ә. Ахметова, 2016 ж."]])
-    def test_isnt_where_somebody_signs(self, file: Path, signed: list[str | None]) -> None:
-        lines = [["№", "ИИН", "ФИО"], [1, SERIK, "Серік"], [], signed]
-        assert Listed(workbook(file, List=lines)).wrong == [("B4", "no-iin-in-row")]
+    @pytest.mark.parametrize("signature_row", [["Директор ________ Ә. Ахметова"], [None, None, "Ә. Ахметова, 2016 ж."]])
+    def test_signature_line_is_reported_as_a_row_without_iin(self, file: Path, signature_row: list[str | None]) -> None:
+        lines = [["№", "ИИН", "ФИО"], [1, SERIK_IIN, "Серік"], [], signature_row]
+        assert CheckedFile(write_workbook(file, List=lines)).errors == [("B4", "no-iin-in-row")]
 
 
-class TestAListIsRefused:
+class TestInvalidPeopleTable:
     @pytest.mark.parametrize(
         ("column", "value", "code"),
         [
@@ -188,27 +198,27 @@ class TestAListIsRefused:
             ("account", "KZ87125KZT5004100100", "wrong-account"),
         ],
     )
-    def test_with_the_cell_that_is_wrong(self, file: Path, column: str, value: str, code: str) -> None:
-        bad = row(**{column: value})
-        place = "ABCD"[list(bad).index(column)]
-        done = Listed(text(file, [row(iin=ALIYA), bad]))
-        assert done.wrong == [(f"{place}3", code)]
-        assert not done.kept.exists()
+    def test_invalid_value_is_reported_with_its_cell(self, file: Path, column: str, value: str, code: str) -> None:
+        bad = make_row(**{column: value})
+        column_letter = "ABCD"[list(bad).index(column)]
+        result = CheckedFile(write_csv(file, [make_row(iin=ALIYA_IIN), bad]))
+        assert result.errors == [(f"{column_letter}3", code)]
+        assert not result.output_path.exists()
 
-    def test_with_rows_that_are_hidden_or_struck_through(self, tmp_path: Path) -> None:
-        made = book(tmp_path / "list.xlsx", [row(), row(iin=UMIT), row(iin=ALIYA)])
-        made.worksheets[0].row_dimensions[2].hidden = True
-        made.worksheets[0]["B4"].font = Font(strike=True)
-        made.save(tmp_path / "list.xlsx")
-        assert Listed(tmp_path / "list.xlsx").wrong == [("A2", "row-set-aside"), ("A4", "row-set-aside")]
+    def test_hidden_or_struck_through_rows_are_refused(self, tmp_path: Path) -> None:
+        xlsx = write_xlsx(tmp_path / "list.xlsx", [make_row(), make_row(iin=UMIT_IIN), make_row(iin=ALIYA_IIN)])
+        xlsx.worksheets[0].row_dimensions[2].hidden = True
+        xlsx.worksheets[0]["B4"].font = Font(strike=True)
+        xlsx.save(tmp_path / "list.xlsx")
+        assert CheckedFile(tmp_path / "list.xlsx").errors == [("A2", "row-set-aside"), ("A4", "row-set-aside")]
 
-    def test_where_somebody_is_to_be_paid_in_two_ways(self, file: Path) -> None:
-        assert Listed(text(file, [row(), row(account="")])).wrong == [("A3", "listed-twice")]
+    def test_same_iin_with_different_accounts_is_refused(self, file: Path) -> None:
+        assert CheckedFile(write_csv(file, [make_row(), make_row(account="")])).errors == [("A3", "listed-twice")]
 
-    def test_with_both_cells_of_a_number_that_has_two_names(self, file: Path) -> None:
-        lines, other = ([["ИИН", "ФИО"], [SERIK, name]] for name in ("Оразұлы Серік", "Оразұлы Берік"))
-        [problem] = Listed(workbook(file, Созақ=lines, Таукент=other)).checked.problems
-        assert problem.told("en") == {
+    def test_same_iin_with_two_names_is_reported_with_both_cells(self, file: Path) -> None:
+        lines, other = ([["ИИН", "ФИО"], [SERIK_IIN, name]] for name in ("Оразұлы Серік", "Оразұлы Берік"))
+        [problem] = CheckedFile(write_workbook(file, Созақ=lines, Таукент=other)).checked.problems
+        assert problem.localize("en") == {
             "sheet": "Таукент",
             "cell": "A2",
             "what": "This IIN is in the list already, with another name or account: Созақ!A2",
@@ -217,7 +227,7 @@ class TestAListIsRefused:
         }
 
     @pytest.mark.parametrize(
-        ("headings", "wrong"),
+        ("headings", "expected_errors"),
         [
             (["ИИН", "ФИО", "Примечание"], [("C1", "unknown-heading")]),
             (["ИИН", "ФИО", "ЖСН"], [("C1", "repeated-heading")]),
@@ -229,24 +239,24 @@ class TestAListIsRefused:
             (["ИИН", "ФИО"], [(None, "nobody-listed")]),
         ],
     )
-    def test_with_headings_that_arent_clear(
-        self, file: Path, headings: list[str], wrong: list[tuple[str | None, str]]
+    def test_invalid_headings_are_refused(
+        self, file: Path, headings: list[str], expected_errors: list[tuple[str | None, str]]
     ) -> None:
-        assert Listed(workbook(file, List=[headings])).wrong == wrong
+        assert CheckedFile(write_workbook(file, List=[headings])).errors == expected_errors
 
 
-class TestTheTemplate:
+class TestPeopleTemplate:
     @pytest.mark.parametrize("language", LANGUAGES)
-    def test_may_be_filled_in_with_its_help_beside(self, tmp_path: Path, language: str) -> None:
-        (tmp_path / "list.xlsx").write_bytes(template(language))
+    def test_filled_template_is_accepted_with_its_help_sheet(self, tmp_path: Path, language: str) -> None:
+        (tmp_path / "list.xlsx").write_bytes(build_people_template(language))
         filled = load_workbook(tmp_path / "list.xlsx")
-        filled.worksheets[0].append(list(row().values()))
+        filled.worksheets[0].append(list(make_row().values()))
         filled.save(tmp_path / "list.xlsx")
-        [person] = Listed(tmp_path / "list.xlsx").people
-        assert person.account == ACCOUNT
+        [person] = CheckedFile(tmp_path / "list.xlsx").people
+        assert person.account == EXAMPLE_IBAN
 
 
-def test_no_wording_stands_for_two_columns() -> None:
-    columns = the_table().columns
-    wordings = [{plain(w) for w in (c.code, *c.heading.by_language.values(), *c.also)} for c in columns]
+def test_no_heading_belongs_to_two_columns() -> None:
+    columns = people_table().columns
+    wordings = [{normalize_heading(w) for w in (c.code, *c.heading.by_language.values(), *c.also)} for c in columns]
     assert sum(map(len, wordings)) == len(set().union(*wordings))

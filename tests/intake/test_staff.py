@@ -6,63 +6,69 @@ from uuid import UUID, uuid4
 import pytest
 
 from services.intake.account import accounts
-from services.intake.staff.posts import posts
+from services.intake.staff.posts import list_required_posts
 from shared.identity.roles import Grant, Role
-from shared.procedure.editions import load_all
-from tests.intake.counter import BIN, IIN, OTHER_IIN, PREFIX, PROVIDER, Counter
+from shared.procedure.editions import load_all_editions
+from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PREFIX, PROVIDER, IntakeClient
 
-EXECUTOR, HEAD = (Grant(role=role, provider=PROVIDER) for role in (Role.EXECUTOR, Role.HEAD))
-OPERATOR = {"role": Role.OPERATOR, "provider": None}
+EXECUTOR_GRANT, HEAD_GRANT = (Grant(role=role, provider=PROVIDER) for role in (Role.EXECUTOR, Role.HEAD))
+AS_OPERATOR = {"role": Role.OPERATOR, "provider": None}
 PASSWORD = "қысқа емес құпиясөз"
 
 
-async def read(counter: Counter, path: str, by: Role = Role.OPERATOR, language: str = "en", **asked: str) -> Any:
-    headers = counter.bearer(by, None) | {"Accept-Language": language}
-    answer = await counter.client.get(PREFIX + path, headers=headers, params=asked)
-    assert answer.status_code == 200, answer.text
-    return answer.json()
+async def get_json(
+    counter: IntakeClient, path: str, by: Role = Role.OPERATOR, language: str = "en", **params: str
+) -> Any:
+    headers = counter.auth_headers(by, None) | {"Accept-Language": language}
+    response = await counter.client.get(PREFIX + path, headers=headers, params=params)
+    assert response.status_code == 200, response.text
+    return response.json()
 
 
-async def opened(counter: Counter, number: str, name: str, *grants: Grant) -> str:
-    told = {"number": number, "name": name, "grants": [grant.model_dump(mode="json") for grant in grants]}
-    done = (await counter.post("/accounts", told, **OPERATOR)).json()
-    await read(counter, "/accounts", after=done["after"])
-    return str(done["id"])
+async def open_account(counter: IntakeClient, number: str, name: str, *grants: Grant) -> str:
+    body = {"number": number, "name": name, "grants": [grant.model_dump(mode="json") for grant in grants]}
+    accepted = (await counter.post("/accounts", body, **AS_OPERATOR)).json()
+    await get_json(counter, "/accounts", after=accepted["after"])
+    return str(accepted["id"])
 
 
-async def commands(counter: Counter, about: str, **who: Any) -> dict[str, Any]:
-    return {command["name"]: command for command in await read(counter, f"{about}/commands", **who)}
+async def get_available_commands(counter: IntakeClient, resource_path: str, **options: Any) -> dict[str, Any]:
+    return {command["name"]: command for command in await get_json(counter, f"{resource_path}/commands", **options)}
 
 
 class TestPosts:
-    def test_are_the_roles_of_a_procedures_steps_where_each_is_held(self) -> None:
+    def test_posts_are_the_roles_of_a_procedures_steps_at_its_provider(self) -> None:
         """Karaganda's grant for an idea: who takes and checks it, the commission, and who signs the contract."""
-        found = posts([load_all()["karaganda-2019/new-business-ideas"].edition])
-        assert {post.provider for post in found} == {PROVIDER}
+        required_posts = list_required_posts([load_all_editions()["karaganda-2019/new-business-ideas"].edition])
+        assert {post.provider for post in required_posts} == {PROVIDER}
         roles = ["chancellery", "head", "executor", "secretary", "member", "chair", "financial-agency"]
-        assert [post.role for post in found] == roles
+        assert [post.role for post in required_posts] == roles
 
-    def test_have_a_chair_for_a_body_also_where_no_step_is_the_chairs(self) -> None:
-        assert Role.CHAIR in {post.role for post in posts([load_all()["sozak-2015/hardship"].edition])}
+    def test_posts_include_a_chair_even_if_no_step_belongs_to_the_chair(self) -> None:
+        assert Role.CHAIR in {
+            post.role for post in list_required_posts([load_all_editions()["sozak-2015/hardship"].edition])
+        }
 
-    def test_of_settlements_are_in_each_of_them(self) -> None:
-        found = posts([load_all()["sozak-2015/hardship"].edition])
-        assert Grant(role=Role.EXECUTOR, provider="site-commission/sozak") in found
-        assert len([post for post in found if (post.provider or "").startswith("site-commission/")]) == 12
+    def test_settlement_posts_exist_in_every_settlement(self) -> None:
+        required_posts = list_required_posts([load_all_editions()["sozak-2015/hardship"].edition])
+        assert Grant(role=Role.EXECUTOR, provider="site-commission/sozak") in required_posts
+        assert len([post for post in required_posts if (post.provider or "").startswith("site-commission/")]) == 12
 
-    async def test_say_which_of_them_nobody_holds(self, counter: Counter) -> None:
-        await opened(counter, IIN, "Ерлан Сағатов", EXECUTOR)
-        ours = {p["role"]: p for p in await read(counter, "/posts", language="ru") if p["provider"] == PROVIDER}
-        assert (ours["executor"]["people"], ours["head"]["people"]) == (1, 0)
-        assert "Караганд" in ours["head"]["place"]
+    async def test_posts_show_their_number_of_holders(self, counter: IntakeClient) -> None:
+        await open_account(counter, IIN, "Ерлан Сағатов", EXECUTOR_GRANT)
+        posts_by_role = {
+            p["role"]: p for p in await get_json(counter, "/posts", language="ru") if p["provider"] == PROVIDER
+        }
+        assert (posts_by_role["executor"]["people"], posts_by_role["head"]["people"]) == (1, 0)
+        assert "Караганд" in posts_by_role["head"]["place"]
 
 
 class TestOfficials:
-    async def test_stand_in_a_list_by_name_page_after_page(self, counter: Counter) -> None:
+    async def test_officials_are_listed_by_name_in_pages(self, counter: IntakeClient) -> None:
         for number, name in ((IIN, "Сағатов Ерлан"), (OTHER_IIN, "ахметов Тимур"), (BIN, "Омарова Гүлнар")):
-            await opened(counter, number, name, EXECUTOR)
-        first = await read(counter, "/accounts", limit="2")
-        rest = await read(counter, "/accounts", cursor=first["next"])
+            await open_account(counter, number, name, EXECUTOR_GRANT)
+        first = await get_json(counter, "/accounts", limit="2")
+        rest = await get_json(counter, "/accounts", cursor=first["next"])
         assert [o["name"] for o in first["items"] + rest["items"]] == [
             "ахметов Тимур",
             "Омарова Гүлнар",
@@ -70,100 +76,104 @@ class TestOfficials:
         ]
         assert rest["next"] is None
 
-    async def test_are_found_by_their_office(self, counter: Counter) -> None:
-        await opened(counter, IIN, "Сағатов Ерлан", EXECUTOR)
-        await opened(counter, OTHER_IIN, "Омарова Гүлнар", HEAD)
-        found = await read(counter, "/accounts", role="head", provider=PROVIDER)
-        assert [o["name"] for o in found["items"]] == ["Омарова Гүлнар"]
+    async def test_officials_can_be_filtered_by_role_and_provider(self, counter: IntakeClient) -> None:
+        await open_account(counter, IIN, "Сағатов Ерлан", EXECUTOR_GRANT)
+        await open_account(counter, OTHER_IIN, "Омарова Гүлнар", HEAD_GRANT)
+        page = await get_json(counter, "/accounts", role="head", provider=PROVIDER)
+        assert [o["name"] for o in page["items"]] == ["Омарова Гүлнар"]
 
-    @pytest.mark.parametrize("who", ["ҒАТ", " сағатов  ерлан ", "Ерлан Сагатов", IIN, f"{IIN[:6]} {IIN[6:]}"])
-    async def test_are_looked_up_by_a_part_of_the_name_or_the_whole_number(self, counter: Counter, who: str) -> None:
-        await opened(counter, IIN, "Сағатов Ерлан", EXECUTOR)
-        await opened(counter, OTHER_IIN, "Омарова Гүлнар", HEAD)
-        found = (await counter.post("/accounts/searches", {"who": who}, **OPERATOR)).json()
-        assert [o["name"] for o in found["items"]] == ["Сағатов Ерлан"]
+    @pytest.mark.parametrize("search_text", ["ҒАТ", " сағатов  ерлан ", "Ерлан Сагатов", IIN, f"{IIN[:6]} {IIN[6:]}"])
+    async def test_officials_are_found_by_part_of_the_name_or_by_iin(
+        self, counter: IntakeClient, search_text: str
+    ) -> None:
+        await open_account(counter, IIN, "Сағатов Ерлан", EXECUTOR_GRANT)
+        await open_account(counter, OTHER_IIN, "Омарова Гүлнар", HEAD_GRANT)
+        page = (await counter.post("/accounts/searches", {"who": search_text}, **AS_OPERATOR)).json()
+        assert [o["name"] for o in page["items"]] == ["Сағатов Ерлан"]
 
-    async def test_arent_looked_up_by_a_number_that_there_cant_be(self, counter: Counter) -> None:
-        refused = (await counter.post("/accounts/searches", {"who": "900101300018"}, **OPERATOR)).json()
+    async def test_search_by_an_invalid_iin_is_refused(self, counter: IntakeClient) -> None:
+        refused = (await counter.post("/accounts/searches", {"who": "900101300018"}, **AS_OPERATOR)).json()
         assert (refused["code"], refused["errors"][0]["pointer"]) == ("wrong-check-digit", "/who")
 
-    async def test_are_nobody_elses_to_list(self, counter: Counter) -> None:
+    async def test_head_cannot_list_officials(self, counter: IntakeClient) -> None:
         assert (await counter.get("/accounts", Role.HEAD)).status_code == 403
 
 
-class TestAnApplicant:
-    async def test_is_found_by_number_alone_and_that_is_noted(self, counter: Counter) -> None:
-        application = await counter.registered()
+class TestSearchingApplicants:
+    async def test_applicant_is_found_only_by_iin_and_the_access_is_logged(self, counter: IntakeClient) -> None:
+        application = await counter.register_application()
         by_name, by_number = [
-            (await counter.post("/accounts/searches", {"who": who}, Role.AUDITOR, provider=None)).json()["items"]
-            for who in ("Бейсенов", IIN)
+            (await counter.post("/accounts/searches", {"who": search_text}, Role.AUDITOR, provider=None)).json()[
+                "items"
+            ]
+            for search_text in ("Бейсенов", IIN)
         ]
-        assert (by_name, [found["name"] for found in by_number]) == ([], ["Асқар Бейсенов"])
-        shown = await read(counter, f"/accounts/{by_number[0]['account']}", by=Role.AUDITOR)
-        assert shown["applications"] == [{"id": application, "number": "KRG/2019/000001"}]
-        noted = await read(counter, "/openings", by=Role.AUDITOR)
-        assert {opening["subject"] for opening in noted["items"]} == {by_number[0]["account"]}
+        assert (by_name, [match["name"] for match in by_number]) == ([], ["Асқар Бейсенов"])
+        person = await get_json(counter, f"/accounts/{by_number[0]['account']}", by=Role.AUDITOR)
+        assert person["applications"] == [{"id": application, "number": "KRG/2019/000001"}]
+        access_log = await get_json(counter, "/openings", by=Role.AUDITOR)
+        assert {opening["subject"] for opening in access_log["items"]} == {by_number[0]["account"]}
 
 
-class TestWhatTheOperatorMayDo:
-    async def test_with_nobody_yet_is_to_add_somebody_with_roles_by_place(self, counter: Counter) -> None:
-        command = (await commands(counter, "/accounts", language="ru"))["open-account"]
+class TestOperatorAccountCommands:
+    async def test_open_account_form_lists_roles_grouped_by_provider(self, counter: IntakeClient) -> None:
+        command = (await get_available_commands(counter, "/accounts", language="ru"))["open-account"]
         chosen = command["form"]["properties"]["grants"]["items"]["oneOf"]
         executor = next(c for c in chosen if c["const"] == {"role": "executor", "provider": PROVIDER})
         assert (executor["title"], "Караганд" in executor["group"]) == ("ответственный исполнитель", True)
         assert {"const": {"role": "operator"}, "title": "оператор системы", "group": "Вся система"} in chosen
 
-    async def test_is_offered_to_nobody_else(self, counter: Counter) -> None:
-        assert await commands(counter, "/accounts", by=Role.AUDITOR) == {}
+    async def test_auditor_has_no_account_commands(self, counter: IntakeClient) -> None:
+        assert await get_available_commands(counter, "/accounts", by=Role.AUDITOR) == {}
 
-    async def test_with_an_official_begins_with_the_roles_held(self, counter: Counter) -> None:
-        account = await opened(counter, IIN, "Сағатов Ерлан", EXECUTOR)
-        offered = await commands(counter, f"/accounts/{account}")
+    async def test_roles_form_is_prefilled_with_the_officials_roles(self, counter: IntakeClient) -> None:
+        account = await open_account(counter, IIN, "Сағатов Ерлан", EXECUTOR_GRANT)
+        offered = await get_available_commands(counter, f"/accounts/{account}")
         assert set(offered) == {"give-password-code", "hold-roles", "name-reporter", "call-otherwise", "give-contact"}
         assert offered["hold-roles"]["form"]["properties"]["grants"]["default"] == [
             {"role": "executor", "provider": PROVIDER}
         ]
 
-    async def test_is_to_say_all_roles_at_once(self, counter: Counter) -> None:
-        account = await opened(counter, IIN, "Сағатов Ерлан", EXECUTOR)
-        path, wanted = f"/accounts/{account}/grants", [HEAD.model_dump(mode="json"), {"role": "auditor"}]
-        headers = counter.bearer(Role.OPERATOR, None) | {"Idempotency-Key": str(uuid4())}
-        answer = await counter.client.put(PREFIX + path, json={"grants": wanted}, headers=headers)
-        assert answer.status_code == 200, answer.text
-        held = (await read(counter, f"/accounts/{account}"))["offices"]
-        assert [(o["role"], o["provider"]) for o in held] == [("head", PROVIDER), ("auditor", None)]
+    async def test_operator_can_replace_all_roles_at_once(self, counter: IntakeClient) -> None:
+        account = await open_account(counter, IIN, "Сағатов Ерлан", EXECUTOR_GRANT)
+        path, new_grants = f"/accounts/{account}/grants", [HEAD_GRANT.model_dump(mode="json"), {"role": "auditor"}]
+        headers = counter.auth_headers(Role.OPERATOR, None) | {"Idempotency-Key": str(uuid4())}
+        response = await counter.client.put(PREFIX + path, json={"grants": new_grants}, headers=headers)
+        assert response.status_code == 200, response.text
+        current = (await get_json(counter, f"/accounts/{account}"))["offices"]
+        assert [(o["role"], o["provider"]) for o in current] == [("head", PROVIDER), ("auditor", None)]
 
-    async def test_isnt_to_make_anybody_an_applicant(self, counter: Counter) -> None:
-        account = await opened(counter, IIN, "Сағатов Ерлан", EXECUTOR)
-        headers = counter.bearer(Role.OPERATOR, None) | {"Idempotency-Key": str(uuid4())}
-        wanted = {"grants": [{"role": "representative"}, {"role": "auditor"}]}
-        await counter.client.put(f"{PREFIX}/accounts/{account}/grants", json=wanted, headers=headers)
-        held = (await accounts.by_id(await counter.node.work(), UUID(account))).grants
-        assert [grant.role for grant in held] == [Role.AUDITOR]
+    async def test_operator_cannot_grant_the_representative_role(self, counter: IntakeClient) -> None:
+        account = await open_account(counter, IIN, "Сағатов Ерлан", EXECUTOR_GRANT)
+        headers = counter.auth_headers(Role.OPERATOR, None) | {"Idempotency-Key": str(uuid4())}
+        new_grants = {"grants": [{"role": "representative"}, {"role": "auditor"}]}
+        await counter.client.put(f"{PREFIX}/accounts/{account}/grants", json=new_grants, headers=headers)
+        current = (await accounts.load_by_id(await counter.node.begin_work(), UUID(account))).grants
+        assert [grant.role for grant in current] == [Role.AUDITOR]
 
-    async def test_isnt_to_lock_oneself_out(self, counter: Counter) -> None:
-        account = UUID(await opened(counter, IIN, "Ахметов Тимур", Grant(role=Role.OPERATOR)))
-        headers = counter.bearer(Role.OPERATOR, None, account) | {"Idempotency-Key": str(uuid4())}
+    async def test_operator_cannot_revoke_their_own_operator_role(self, counter: IntakeClient) -> None:
+        account = UUID(await open_account(counter, IIN, "Ахметов Тимур", Grant(role=Role.OPERATOR)))
+        headers = counter.auth_headers(Role.OPERATOR, None, account) | {"Idempotency-Key": str(uuid4())}
         path = f"{PREFIX}/accounts/{account}/grants"
         refused = await counter.client.put(path, json={"grants": []}, headers=headers)
         assert (refused.status_code, refused.json()["code"]) == (409, "own-role")
 
-    async def test_is_to_give_a_code_with_which_a_password_is_chosen(self, counter: Counter) -> None:
-        account = await opened(counter, IIN, "Сағатов Ерлан", EXECUTOR)
-        assert (await read(counter, f"/accounts/{account}"))["has_password"] is False
-        code = (await counter.post(f"/accounts/{account}/codes", **OPERATOR)).json()["code"]
+    async def test_operator_can_issue_a_code_for_setting_a_password(self, counter: IntakeClient) -> None:
+        account = await open_account(counter, IIN, "Сағатов Ерлан", EXECUTOR_GRANT)
+        assert (await get_json(counter, f"/accounts/{account}"))["has_password"] is False
+        code = (await counter.post(f"/accounts/{account}/codes", **AS_OPERATOR)).json()["code"]
         chosen = {"number": IIN, "code": code, "password": PASSWORD}
         assert (await counter.post("/accounts/passwords", chosen)).status_code == 200
-        assert (await read(counter, f"/accounts/{account}"))["has_password"] is True
+        assert (await get_json(counter, f"/accounts/{account}"))["has_password"] is True
 
-    async def test_is_to_put_a_name_right(self, counter: Counter) -> None:
-        account = await opened(counter, IIN, "Сагатов Ерлан", EXECUTOR)
-        done = (await counter.post(f"/accounts/{account}/name", {"name": "Сағатов Ерлан"}, **OPERATOR)).json()
-        found = await read(counter, "/accounts", after=done["after"])
-        assert [o["name"] for o in found["items"]] == ["Сағатов Ерлан"]
+    async def test_operator_can_correct_an_officials_name(self, counter: IntakeClient) -> None:
+        account = await open_account(counter, IIN, "Сагатов Ерлан", EXECUTOR_GRANT)
+        accepted = (await counter.post(f"/accounts/{account}/name", {"name": "Сағатов Ерлан"}, **AS_OPERATOR)).json()
+        page = await get_json(counter, "/accounts", after=accepted["after"])
+        assert [o["name"] for o in page["items"]] == ["Сағатов Ерлан"]
 
-    async def test_isnt_to_name_a_reporter_of_an_organisation_that_there_cant_be(self, counter: Counter) -> None:
-        account = await opened(counter, IIN, "Сағатов Ерлан", EXECUTOR)
+    async def test_reporter_grant_with_an_invalid_bin_is_refused(self, counter: IntakeClient) -> None:
+        account = await open_account(counter, IIN, "Сағатов Ерлан", EXECUTOR_GRANT)
         grant = {"role": "reporter", "provider": "050140000012", "body": str(uuid4())}
-        refused = (await counter.post(f"/accounts/{account}/grants", grant, **OPERATOR)).json()
+        refused = (await counter.post(f"/accounts/{account}/grants", grant, **AS_OPERATOR)).json()
         assert (refused["code"], refused["errors"][0]["pointer"]) == ("wrong-check-digit", "/provider")

@@ -12,16 +12,16 @@ import pytest_asyncio
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
-from reglament.demo.stage import Stage
-from reglament.demo.worked_cases import load
-from reglament.http_server import answering, listening
+from reglament.demo.environment import DemoEnvironment
+from reglament.demo.worked_cases import load_worked_case
+from reglament.http_server import bind_socket, serve_app
 from reglament.storage.home import Home
-from shared.transport.cluster import Cluster
-from tests.journeys.links import Severable
-from tests.journeys.town import Town, instant
+from shared.transport.cluster import KafkaCluster
+from tests.journeys.installation import Installation, parse_karaganda_time
+from tests.journeys.links import PartitionableSystem
 
 PROCEDURE = "karaganda-2019/new-business-ideas"
-WITHIN_ONE_SERVICE = pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
+EMBEDDED_ONLY = pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
 """For what no fact has to travel for: there is nothing in it that Kafka could change."""
 
 
@@ -37,32 +37,34 @@ def bootstrap(mode: str, request: pytest.FixtureRequest) -> str | None:
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")
-async def town(mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Town]:
-    async with installed(mode, bootstrap, tmp_path_factory.mktemp("journeys")) as town:
-        yield town
+async def installation(
+    mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
+) -> AsyncIterator[Installation]:
+    async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("journeys")) as running:
+        yield running
 
 
 @asynccontextmanager
-async def installed(mode: str, bootstrap: str | None, folder: Path) -> AsyncIterator[Town]:
+async def run_installation(mode: str, bootstrap: str | None, folder: Path) -> AsyncIterator[Installation]:
     """A running system, and those who act for PROCEDURE in it. Its databases have fixed names, so it has a server of its
     own."""
     with EmbeddedPostgres(folder) as postgres:
         home = Home.open(postgres.home, demonstration=True)
-        cluster = Cluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
-        system = Severable(home, postgres, cluster)
+        cluster = KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
+        system = PartitionableSystem(home, postgres, cluster)
         try:
-            async with _served(await system.start()) as url, httpx.AsyncClient(base_url=url, timeout=60) as http:
-                published, _ = load(PROCEDURE, "granted")
-                stage = Stage(http, Client(http, home.operator_token()), published)
-                await stage.set(instant("2019-11-25 09:00"))
-                yield Town(mode, url, home, system, http, stage)
+            async with _serve_app(await system.start()) as url, httpx.AsyncClient(base_url=url, timeout=60) as http:
+                published, _ = load_worked_case(PROCEDURE, "granted")
+                stage = DemoEnvironment(http, Client(http, home.operator_token()), published)
+                await stage.prepare(parse_karaganda_time("2019-11-25 09:00"))
+                yield Installation(mode, url, home, system, http, stage)
         finally:
             await system.stop()
 
 
 @asynccontextmanager
-async def _served(app: object) -> AsyncIterator[str]:
+async def _serve_app(app: object) -> AsyncIterator[str]:
     """A real server on a free port, in this loop."""
-    with listening("127.0.0.1", 0) as listener:
-        async with answering(app, listener):
+    with bind_socket("127.0.0.1", 0) as listener:
+        async with serve_app(app, listener):
             yield f"http://127.0.0.1:{listener.getsockname()[1]}"

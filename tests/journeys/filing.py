@@ -9,17 +9,25 @@ from typing import Any
 from uuid import uuid4
 
 from reglament.client.client import Client
-from reglament.demo.stage import scan
+from reglament.demo.environment import make_scan_pdf
 from tests.journeys.conftest import PROCEDURE
-from tests.journeys.town import Json, Town, stated
+from tests.journeys.installation import Installation, Json, format_karaganda_time
 
-RECEIVED, REGISTERED, CHECKED = "2019-11-25 10:00", "2019-11-25 10:10", "2019-11-26 15:00"
-CONVENED, SITS, HELD, DECIDED = "2019-11-27 11:00", "2019-12-03 10:00", "2019-12-03 10:30", "2019-12-03 11:00"
-DRAWN, SIGNED, APPROVED, TOLD = "2019-12-05 10:00", "2019-12-05 14:30", "2019-12-06 10:00", "2019-12-06 16:00"
-PARTIES = {"provider": "head", "financial-agency": "agency"}
-PRESENT = ("chair", "member-1", "member-2")
+RECEIVED_AT = "2019-11-25 10:00"
+REGISTERED_AT = "2019-11-25 10:10"
+CHECKED_AT = "2019-11-26 15:00"
+CONVENED_AT = "2019-11-27 11:00"
+SITTING_STARTS_AT = "2019-12-03 10:00"
+HELD_AT = "2019-12-03 10:30"
+DECIDED_AT = "2019-12-03 11:00"
+DRAFTED_AT = "2019-12-05 10:00"
+SIGNED_AT = "2019-12-05 14:30"
+APPROVED_AT = "2019-12-06 10:00"
+NOTIFIED_AT = "2019-12-06 16:00"
+SIGNER_BY_PARTY = {"provider": "head", "financial-agency": "agency"}
+PRESENT_MEMBERS = ("chair", "member-1", "member-2")
 """Three of five: more than half."""
-SHEETS = (
+PAPER_DOCUMENTS = (
     {"code": "application-form", "sheets": 2},
     {"code": "identity", "sheets": 1},
     {"code": "business-plan", "sheets": 12},
@@ -27,11 +35,11 @@ SHEETS = (
 )
 
 
-def package(number: str, **other: Any) -> Json:
+def build_registration_request(number: str, **overrides: Any) -> Json:
     """What a clerk types in: an entrepreneur with this number and a complete package on paper."""
     return {
         "procedure": PROCEDURE,
-        "receipt": stated(RECEIVED),
+        "receipt": format_karaganda_time(RECEIVED_AT),
         "applicant": {
             "kind": "entrepreneur",
             "number": number,
@@ -42,83 +50,89 @@ def package(number: str, **other: Any) -> Json:
         },
         "project": {"title": "Наубайхана", "kind_of_activity": "Нан пісіру", "amount": "3000000.00"},
         "consent": True,
-        "documents": list(SHEETS),
-        **other,
+        "documents": list(PAPER_DOCUMENTS),
+        **overrides,
     }
 
 
 @dataclass
-class Filing:
+class ApplicationDriver:
     """One application; `account` is its applicant's."""
 
-    town: Town
+    installation: Installation
     number: str
     id: str = ""
     account: str = ""
-    sitting: "Sitting | None" = None
+    sitting: "SittingDriver | None" = None
 
     # -- intake
 
-    async def register(self, at: str = REGISTERED, **other: Any) -> "Filing":
-        await self.town.at(at)
-        self.id = (await self.town.do("clerk", f"{INTAKE}/applications", package(self.number, **other)))["id"]
-        self.account = str((await self.town.case("intake", self.id)).registered.applicant.account)
+    async def register(self, at: str = REGISTERED_AT, **overrides: Any) -> "ApplicationDriver":
+        await self.installation.set_clock(at)
+        self.id = (
+            await self.installation.send_ok(
+                "clerk", f"{INTAKE}/applications", build_registration_request(self.number, **overrides)
+            )
+        )["id"]
+        self.account = str((await self.installation.load_case("intake", self.id)).registered.applicant.account)
         return self
 
-    async def shown(self) -> Json:
+    async def get_details(self) -> Json:
         """As intake shows it to an official."""
-        found: Json = await self.town.get("executor", self.path)
-        return found
+        details: Json = await self.installation.get("executor", self.path)
+        return details
 
-    async def admit(self, at: str = CHECKED) -> "Filing":
-        await self.town.at(at)
-        await self.town.do("executor", f"{self.path}/admission", {})
+    async def admit(self, at: str = CHECKED_AT) -> "ApplicationDriver":
+        await self.installation.set_clock(at)
+        await self.installation.send_ok("executor", f"{self.path}/admission", {})
         return self
 
-    async def refuse(self, at: str = CHECKED) -> Json:
-        await self.town.at(at)
+    async def refuse(self, at: str = CHECKED_AT) -> Json:
+        await self.installation.set_clock(at)
         refusal = {"ground": "incomplete-package", "reasons": "Топтамада бизнес-жоспардың сметасы жоқ."}
-        return await self.town.do("executor", f"{self.path}/refusal", refusal)
+        return await self.installation.send_ok("executor", f"{self.path}/refusal", refusal)
 
     async def withdraw(self) -> Json:
-        return await self.town.do(self.applicant, f"{self.path}/withdrawal", {})
+        return await self.installation.send_ok(self.applicant, f"{self.path}/withdrawal", {})
 
     # -- notification
 
-    async def tell(self, at: str = TOLD) -> "Filing":
-        await self.town.at(at)
-        await self.town.do("clerk", self.notices, {"channel": "paper"})
+    async def notify_applicant(self, at: str = NOTIFIED_AT) -> "ApplicationDriver":
+        await self.installation.set_clock(at)
+        await self.installation.send_ok("clerk", self.notices_path, {"channel": "paper"})
         return self
 
     # -- contract
 
-    async def contract(self) -> Json:
-        found: Json = await self.town.get("head", self.contract_path)
-        return found
+    async def get_contract(self) -> Json:
+        details: Json = await self.installation.get("head", self.contract_path)
+        return details
 
-    async def sign(self, party: str) -> Json:
-        given = {"party": party, "digest": (await self.contract())["digest"]}
-        return await self.town.do(PARTIES.get(party) or self.applicant, f"{self.contract_path}/signatures", given)
+    async def sign_contract(self, party: str) -> Json:
+        request = {"party": party, "digest": (await self.get_contract())["digest"]}
+        return await self.installation.send_ok(
+            SIGNER_BY_PARTY.get(party) or self.applicant, f"{self.contract_path}/signatures", request
+        )
 
     # -- reading
 
     @property
     def applicant(self) -> Client:
-        return self.town.applicant(self.account)
+        return self.installation.make_applicant_client(self.account)
 
-    async def state(self, after: str = "") -> Json:
+    async def get_cabinet_state(self, after: str = "") -> Json:
         """The applicant's cabinet, once every service knows the same."""
-        await self.town.settled(self.id)
-        known = {"after": after} if after else {}
-        found: Json = await self.town.get(self.applicant, f"{CABINET}/applications/{self.id}", **known)
-        return found
+        await self.installation.wait_until_consistent(self.id)
+        params = {"after": after} if after else {}
+        details: Json = await self.installation.get(self.applicant, f"{CABINET}/applications/{self.id}", **params)
+        return details
 
-    async def open(self) -> list[str]:
-        return [step["step"] for step in (await self.state())["open"]]
+    async def get_open_steps(self) -> list[str]:
+        return [step["step"] for step in (await self.get_cabinet_state())["open"]]
 
-    async def standing(self, event: str) -> list[str]:
+    async def get_event_standings(self, event: str) -> list[str]:
         """What facts of this event are worth now, in the order of legal time."""
-        return [e["standing"] for e in (await self.state())["timeline"] if e["event"] == event]
+        return [e["standing"] for e in (await self.get_cabinet_state())["timeline"] if e["event"] == event]
 
     # -- addresses
 
@@ -127,7 +141,7 @@ class Filing:
         return f"{INTAKE}/applications/{self.id}"
 
     @property
-    def notices(self) -> str:
+    def notices_path(self) -> str:
         return f"{NOTIFICATION}/applications/{self.id}/notices"
 
     @property
@@ -135,181 +149,203 @@ class Filing:
         return f"{COMMISSION}/contracts/{self.id}"
 
     @property
-    def item(self) -> str:
+    def item_path(self) -> str:
         assert self.sitting
         return f"{self.sitting.path}/items/{self.id}"
 
 
 @dataclass
-class Sitting:
+class SittingDriver:
     """A sitting over some applications; `by` keeps it (its body's secretary)."""
 
-    town: Town
+    installation: Installation
     id: str
-    over: list[Filing]
-    present: tuple[str, ...] = PRESENT
+    applications: list[ApplicationDriver]
+    present: tuple[str, ...] = PRESENT_MEMBERS
     digest: str = ""
 
-    async def call_roll(self, present: Iterable[str] = PRESENT, at: str = HELD) -> "Sitting":
-        await self.town.at(at)
+    async def call_roll(self, present: Iterable[str] = PRESENT_MEMBERS, at: str = HELD_AT) -> "SittingDriver":
+        await self.installation.set_clock(at)
         self.present = tuple(present)
-        there = {"present": [self.town.account(m) for m in self.present]}
-        await self.town.do("secretary", f"{self.path}/roll-call", there)
+        request = {"present": [self.installation.get_account_id(m) for m in self.present]}
+        await self.installation.send_ok("secretary", f"{self.path}/roll-call", request)
         return self
 
-    async def discuss(self, filing: Filing | None = None) -> "Sitting":
-        for each in [filing] if filing else self.over:
-            await self.town.do("secretary", f"{each.item}/note", {"note": "Жоба таныстырылды."})
+    async def discuss(self, filing: ApplicationDriver | None = None) -> "SittingDriver":
+        for each in [filing] if filing else self.applications:
+            await self.installation.send_ok("secretary", f"{each.item_path}/note", {"note": "Жоба таныстырылды."})
         return self
 
-    async def vote(self, votes: Mapping[str, str], filing: Filing | None = None) -> "Sitting":
-        for each in [filing] if filing else self.over:
+    async def vote(self, votes: Mapping[str, str], filing: ApplicationDriver | None = None) -> "SittingDriver":
+        for each in [filing] if filing else self.applications:
             for member, choice in votes.items():
-                await self.town.do(member, f"{each.item}/votes", {"choice": choice})
+                await self.installation.send_ok(member, f"{each.item_path}/votes", {"choice": choice})
         return self
 
-    async def decide(self, filing: Filing | None = None, at: str | None = None, silent: Iterable[str] = ()) -> None:
+    async def decide(
+        self, filing: ApplicationDriver | None = None, at: str | None = None, silent: Iterable[str] = ()
+    ) -> None:
         """Close the vote on one item."""
         if at:
-            await self.town.at(at)
-        named = [self.town.account(m) for m in silent]
-        given = {"reasons": "Шарттарға сәйкестігі талқыланды.", "silent": named}
-        await self.town.do("secretary", f"{(filing or self.over[0]).item}/decision", given)
+            await self.installation.set_clock(at)
+        silent_accounts = [self.installation.get_account_id(m) for m in silent]
+        request = {"reasons": "Шарттарға сәйкестігі талқыланды.", "silent": silent_accounts}
+        await self.installation.send_ok("secretary", f"{(filing or self.applications[0]).item_path}/decision", request)
 
-    async def count(self) -> Json:
+    async def get_vote_count(self) -> Json:
         """How the vote on the first item was counted."""
-        found: Json = (await self.shown())["items"][0]["count"]
-        return found
+        details: Json = (await self.get_details())["items"][0]["count"]
+        return details
 
-    async def draw(self, at: str = DRAWN) -> Json:
+    async def draft_protocol(self, at: str = DRAFTED_AT) -> Json:
         """Of the members who weren't there the secretary records at once why they don't sign."""
-        await self.town.at(at)
-        await self.town.do("secretary", f"{self.path}/protocol", {})
-        there = {self.town.account(m) for m in self.present}
-        for absent in {s["member"] for s in (await self.protocol())["signers"]} - there:
-            said = {"member": absent, "reason": "Отырысқа қатысқан жоқ."}
-            await self.town.do("secretary", f"{self.path}/protocol/refusals", said)
-        protocol = await self.protocol()
+        await self.installation.set_clock(at)
+        await self.installation.send_ok("secretary", f"{self.path}/protocol", {})
+        present_accounts = {self.installation.get_account_id(m) for m in self.present}
+        for absent in {s["member"] for s in (await self.get_protocol())["signers"]} - present_accounts:
+            request = {"member": absent, "reason": "Отырысқа қатысқан жоқ."}
+            await self.installation.send_ok("secretary", f"{self.path}/protocol/refusals", request)
+        protocol = await self.get_protocol()
         self.digest = protocol["digest"]
         return protocol
 
     async def sign(self, *members: str, **more: Any) -> None:
-        given = {"digest": self.digest, **more}
+        request = {"digest": self.digest, **more}
         for member in members:
-            await self.town.do(member, f"{self.path}/protocol/signatures", given)
+            await self.installation.send_ok(member, f"{self.path}/protocol/signatures", request)
 
-    async def approve(self, at: str | None = APPROVED, by: str = "chair") -> None:
+    async def approve(self, at: str | None = APPROVED_AT, by: str = "chair") -> None:
         if at:
-            await self.town.at(at)
-        given = {"digest": self.digest}
-        await self.town.do(by, f"{self.path}/protocol/approval", given)
+            await self.installation.set_clock(at)
+        request = {"digest": self.digest}
+        await self.installation.send_ok(by, f"{self.path}/protocol/approval", request)
 
-    async def shown(self) -> Json:
-        found: Json = await self.town.get("secretary", self.path)
-        return found
+    async def get_details(self) -> Json:
+        details: Json = await self.installation.get("secretary", self.path)
+        return details
 
-    async def protocol(self) -> Json:
-        found: Json = await self.town.get("secretary", f"{self.path}/protocol")
-        return found
+    async def get_protocol(self) -> Json:
+        details: Json = await self.installation.get("secretary", f"{self.path}/protocol")
+        return details
 
     @property
     def path(self) -> str:
         return f"{COMMISSION}/sittings/{self.id}"
 
 
-INTAKE, COMMISSION = "/api/intake/v1", "/api/commission/v1"
-NOTIFICATION, CABINET = "/api/notification/v1", "/api/cabinet/v1"
+INTAKE = "/api/intake/v1"
+COMMISSION = "/api/commission/v1"
+NOTIFICATION = "/api/notification/v1"
+CABINET = "/api/cabinet/v1"
 
 
 # -- how far a case has come
 
 
-async def registered(town: Town, **other: Any) -> Filing:
-    return await Filing(town, town.newcomer()).register(**other)
+async def create_registered_application(installation: Installation, **overrides: Any) -> ApplicationDriver:
+    return await ApplicationDriver(installation, installation.new_iin()).register(**overrides)
 
 
-async def admitted(town: Town) -> Filing:
-    return await (await registered(town)).admit()
+async def create_admitted_application(installation: Installation) -> ApplicationDriver:
+    return await (await create_registered_application(installation)).admit()
 
 
-async def convene(town: Town, *filings: Filing, at: str = CONVENED, starts: str = SITS, body: str = "") -> Sitting:
-    await town.at(at)
-    agenda = {"body": body or town.stage.body, "starts_at": stated(starts), "place": "3-кабинет"}
-    done = await town.do("executor", f"{COMMISSION}/sittings", {**agenda, "agenda": [f.id for f in filings]})
-    sitting = Sitting(town, done["id"], list(filings))
+async def convene_sitting(
+    installation: Installation,
+    *filings: ApplicationDriver,
+    at: str = CONVENED_AT,
+    starts: str = SITTING_STARTS_AT,
+    body: str = "",
+) -> SittingDriver:
+    await installation.set_clock(at)
+    agenda = {"body": body or installation.stage.body, "starts_at": format_karaganda_time(starts), "place": "3-кабинет"}
+    done = await installation.send_ok(
+        "executor", f"{COMMISSION}/sittings", {**agenda, "agenda": [f.id for f in filings]}
+    )
+    sitting = SittingDriver(installation, done["id"], list(filings))
     for filing in filings:
         filing.sitting = sitting
     return sitting
 
 
-async def convened(town: Town, count: int = 1, body: str = "") -> Sitting:
-    return await convene(town, *[await admitted(town) for _ in range(count)], body=body)
+async def create_convened_sitting(installation: Installation, count: int = 1, body: str = "") -> SittingDriver:
+    return await convene_sitting(
+        installation, *[await create_admitted_application(installation) for _ in range(count)], body=body
+    )
 
 
-async def discussed(town: Town, present: Iterable[str] = PRESENT, body: str = "") -> Sitting:
-    sitting = await (await convened(town, body=body)).call_roll(present)
+async def create_discussed_sitting(
+    installation: Installation, present: Iterable[str] = PRESENT_MEMBERS, body: str = ""
+) -> SittingDriver:
+    sitting = await (await create_convened_sitting(installation, body=body)).call_roll(present)
     return await sitting.discuss()
 
 
-async def decided(town: Town, choice: str = "for") -> Sitting:
+async def create_decided_sitting(installation: Installation, choice: str = "for") -> SittingDriver:
     """The chair votes so, the others are silent."""
-    sitting = await discussed(town)
+    sitting = await create_discussed_sitting(installation)
     await sitting.vote({"chair": choice})
-    await sitting.decide(at=DECIDED, silent=PRESENT[1:])
+    await sitting.decide(at=DECIDED_AT, silent=PRESENT_MEMBERS[1:])
     return sitting
 
 
-async def drawn(town: Town, choice: str = "for") -> Sitting:
-    sitting = await decided(town, choice)
-    await sitting.draw()
-    await town.at(SIGNED)
+async def create_drafted_sitting(installation: Installation, choice: str = "for") -> SittingDriver:
+    sitting = await create_decided_sitting(installation, choice)
+    await sitting.draft_protocol()
+    await installation.set_clock(SIGNED_AT)
     return sitting
 
 
-async def approved(town: Town, choice: str = "for") -> Sitting:
+async def create_approved_sitting(installation: Installation, choice: str = "for") -> SittingDriver:
     """The chair presided, so the two members there sign and the chair approves."""
-    sitting = await drawn(town, choice)
+    sitting = await create_drafted_sitting(installation, choice)
     await sitting.sign("member-1", "member-2")
     await sitting.approve()
     return sitting
 
 
-async def granted(town: Town) -> Filing:
+async def take_granted_application(installation: Installation) -> ApplicationDriver:
     """Told of the grant: the contract is open. One of several that one sitting has granted, not yet taken by a test."""
-    if not town.granted:
-        town.granted += await _granted_together(town, 5)
-    await town.at("2019-12-09 10:00")
-    taken: Filing = town.granted.pop()
+    if not installation.granted_pool:
+        installation.granted_pool += await _grant_in_one_sitting(installation, 5)
+    await installation.set_clock("2019-12-09 10:00")
+    taken: ApplicationDriver = installation.granted_pool.pop()
     return taken
 
 
-async def _granted_together(town: Town, count: int) -> list[Filing]:
-    sitting = await (await convened(town, count)).call_roll()
+async def _grant_in_one_sitting(installation: Installation, count: int) -> list[ApplicationDriver]:
+    sitting = await (await create_convened_sitting(installation, count)).call_roll()
     await sitting.discuss()
     await sitting.vote({"chair": "for"})
-    for filing in sitting.over:
-        await sitting.decide(filing, silent=PRESENT[1:])
-    await sitting.draw()
+    for filing in sitting.applications:
+        await sitting.decide(filing, silent=PRESENT_MEMBERS[1:])
+    await sitting.draft_protocol()
     await sitting.sign("member-1", "member-2")
     await sitting.approve()
-    return [await filing.tell() for filing in sitting.over]
+    return [await filing.notify_applicant() for filing in sitting.applications]
 
 
-async def body_of_its_own(town: Town, members: Iterable[str], *, chair: str = "chair") -> str:
+async def form_separate_body(installation: Installation, members: Iterable[str], *, chair: str = "chair") -> str:
     """Another body of the same kind, for a test that changes its membership."""
-    kind = town.stage.published.edition.procedure.body.kind
-    body = (await town.do(town.operator, f"{COMMISSION}/bodies", {"kind": kind, "provider": town.stage.provider}))["id"]
+    kind = installation.stage.published.edition.procedure.body.kind
+    body = (
+        await installation.send_ok(
+            installation.operator, f"{COMMISSION}/bodies", {"kind": kind, "provider": installation.stage.provider}
+        )
+    )["id"]
     seats = {chair: "chair", "deputy": "deputy", "secretary": "secretary"}
     for handle in (*members, "secretary"):
-        await appoint(town, body, handle, seats.get(handle, "member"))
+        await appoint(installation, body, handle, seats.get(handle, "member"))
     return str(body)
 
 
-async def appoint(town: Town, body: str, handle: str, seat: str = "member", since: str = "2019-01-01") -> None:
-    given = {"account": town.account(handle), "seat": seat, "since": since, "name": handle}
-    await town.do(town.operator, f"{COMMISSION}/bodies/{body}/appointments", given)
+async def appoint(
+    installation: Installation, body: str, handle: str, seat: str = "member", since: str = "2019-01-01"
+) -> None:
+    request = {"account": installation.get_account_id(handle), "seat": seat, "since": since, "name": handle}
+    await installation.send_ok(installation.operator, f"{COMMISSION}/bodies/{body}/appointments", request)
 
 
-def pdf(name: str = "file") -> Json:
+def build_scan_upload(name: str = "file") -> Json:
     """A scan that nobody else has, as a part of a form."""
-    return {name: ("scan.pdf", scan(uuid4().hex), "application/pdf")}
+    return {name: ("scan.pdf", make_scan_pdf(uuid4().hex), "application/pdf")}

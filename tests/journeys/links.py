@@ -6,14 +6,14 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from functools import partial
 
-from reglament.embedded.system import Embedded
-from shared.kernel.tasks import ended
+from reglament.embedded.system import EmbeddedSystem
+from shared.kernel.runtime.cancellation import cancel_and_wait
 
-SENDING = ("copy:", "relay")
+SENDER_LOOP_PREFIXES = ("copy:", "relay")
 
 
 @dataclass
-class Links:
+class ServiceLinks:
     """Shut, nothing is sent from service to service; what was to be sent goes out when it is opened again."""
 
     _open: asyncio.Event = field(default_factory=asyncio.Event)
@@ -32,7 +32,7 @@ class Links:
             self._shut.clear()
             self._open.set()
 
-    async def carry(self, loop: Callable[[], Awaitable[None]]) -> None:
+    async def run_while_connected(self, loop: Callable[[], Awaitable[None]]) -> None:
         """Run the loop while the links are open."""
         while True:
             await self._open.wait()
@@ -42,17 +42,17 @@ class Links:
                 if sending.done():
                     await sending
             finally:
-                await ended(sending, shut)
+                await cancel_and_wait(sending, shut)
 
 
-class Severable(Embedded):
+class PartitionableSystem(EmbeddedSystem):
     """The installation with `links` around each loop that sends facts from one service to another."""
 
-    links: Links
+    links: ServiceLinks
 
-    async def _connect(self) -> None:
-        self.links = Links()
-        await super()._connect()
+    async def _connect_services(self) -> None:
+        self.links = ServiceLinks()
+        await super()._connect_services()
         for node in self.nodes.values():
-            for name in [n for n in node.loops if n.startswith(SENDING)]:
-                node.loops[name] = partial(self.links.carry, node.loops[name])
+            for name in [n for n in node.loops if n.startswith(SENDER_LOOP_PREFIXES)]:
+                node.loops[name] = partial(self.links.run_while_connected, node.loops[name])

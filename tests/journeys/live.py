@@ -9,14 +9,14 @@ from typing import Any
 
 from websockets.asyncio.client import ClientConnection, connect
 
-from tests.journeys.town import Town
-from tests.support.waiting import PATIENCE
+from tests.journeys.installation import Installation
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 Frame = dict[str, Any]
 
 
 @dataclass
-class Reader:
+class LiveCabinetClient:
     """What has come so far; `versions` in order of arrival."""
 
     socket: ClientConnection
@@ -30,28 +30,28 @@ class Reader:
     def cursor(self) -> str:
         return str(self.frames[-1]["cursor"])
 
-    async def next(self) -> Frame:
-        async with asyncio.timeout(PATIENCE):
+    async def receive_frame(self) -> Frame:
+        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             while "ping" in (frame := json.loads(await self.socket.recv())):
                 pass
         self.frames.append(frame)
         return dict(frame)
 
-    async def until(self, version: int) -> Frame:
+    async def wait_for_version(self, version: int) -> Frame:
         """The frame of this version or a newer one."""
         while not self.frames or self.frames[-1]["version"] < version:
-            await self.next()
+            await self.receive_frame()
         return self.frames[-1]
 
-    async def closed(self) -> tuple[int, str]:
+    async def wait_closed(self) -> tuple[int, str]:
         """Code and reason of the close."""
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             await self.socket.wait_closed()
         return self.socket.close_code or 0, self.socket.close_reason or ""
 
 
 @asynccontextmanager
-async def watching(town: Town, token: str, **hello: Any) -> AsyncIterator[Reader]:
-    async with connect(f"{town.url.replace('http', 'ws')}/api/cabinet/v1/live", compression=None) as socket:
+async def watch_cabinet(installation: Installation, token: str, **hello: Any) -> AsyncIterator[LiveCabinetClient]:
+    async with connect(f"{installation.url.replace('http', 'ws')}/api/cabinet/v1/live", compression=None) as socket:
         await socket.send(json.dumps({"token": token, **hello}))
-        yield Reader(socket)
+        yield LiveCabinetClient(socket)

@@ -12,95 +12,99 @@ from schemathesis.core.result import Ok
 
 from reglament.client.client import Client
 from shared.identity.roles import Grant, Role
-from tests.journeys.conftest import WITHIN_ONE_SERVICE
-from tests.journeys.filing import CABINET, COMMISSION, INTAKE, NOTIFICATION, body_of_its_own, convened
-from tests.journeys.town import Json, Town
+from tests.journeys.conftest import EMBEDDED_ONLY
+from tests.journeys.filing import CABINET, COMMISSION, INTAKE, NOTIFICATION, create_convened_sitting, form_separate_body
+from tests.journeys.installation import Installation, Json
 
-EXAMPLES = 1
+EXAMPLES_PER_ROUTE = 1
 """Of each route: so many that fit its description, and so many that don't; drawn from one seed."""
 
 
-@WITHIN_ONE_SERVICE
+@EMBEDDED_ONLY
 class TestEveryRoute:
     @pytest.mark.parametrize("prefix", [INTAKE, COMMISSION, NOTIFICATION, CABINET])
-    async def test_survives_bad_input(self, town: Town, prefix: str) -> None:
-        body = await body_of_its_own(town, ["chair", "member-1"])
-        sitting = await convened(town, body=body)
-        known = {"application": sitting.over[0].id, "sitting": sitting.id, "body": body}
-        described = (await town.http.get(f"{prefix}/openapi.json")).json()
+    async def test_no_route_returns_a_server_error_for_bad_input(self, installation: Installation, prefix: str) -> None:
+        body = await form_separate_body(installation, ["chair", "member-1"])
+        sitting = await create_convened_sitting(installation, body=body)
+        existing_ids = {"application": sitting.applications[0].id, "sitting": sitting.id, "body": body}
+        openapi = (await installation.http.get(f"{prefix}/openapi.json")).json()
         failed = [
             f"{case.method} {case.path} {answer.text}"
-            for case in _cases(described)
-            if (answer := await _send(town, case, known)).status_code >= 500
+            for case in _generate_requests(openapi)
+            if (answer := await _send(installation, case, existing_ids)).status_code >= 500
         ]
         assert failed == []
 
 
-def _cases(described: Json) -> Iterator[Any]:
-    for found in schemathesis.openapi.from_dict(described).get_all_operations():
-        assert isinstance(found, Ok)
+def _generate_requests(openapi: Json) -> Iterator[Any]:
+    for operation in schemathesis.openapi.from_dict(openapi).get_all_operations():
+        assert isinstance(operation, Ok)
         for mode in schemathesis.GenerationMode:
-            yield from _examples(found.ok().as_strategy(generation_mode=mode))
+            yield from _draw_examples(operation.ok().as_strategy(generation_mode=mode))
 
 
-def _examples(strategy: Any) -> list[Any]:
-    found: list[Any] = []
+def _draw_examples(strategy: Any) -> list[Any]:
+    examples: list[Any] = []
 
     @seed(2019)
     @settings(
-        max_examples=EXAMPLES,
+        max_examples=EXAMPLES_PER_ROUTE,
         database=None,
         phases=[Phase.generate],
         suppress_health_check=list(HealthCheck),
     )
     @given(strategy)
     def collect(case: Any) -> None:
-        found.append(case)
+        examples.append(case)
 
     try:
         collect()
     except Unsatisfiable:  # nothing can be wrong with a route that takes nothing
         return []
-    return found
+    return examples
 
 
-async def _send(town: Town, case: Any, known: dict[str, str]) -> Any:
+async def _send(installation: Installation, case: Any, existing_ids: dict[str, str]) -> Any:
     """By somebody who may do everything, about what there is, as far as the route names it."""
-    case.path_parameters = {**(case.path_parameters or {}), **_named(case, known)}
-    sent = case.as_transport_kwargs(base_url=town.url)
-    headers = {k: v for k, v in sent["headers"].items() if k.lower() in ("if-match", "content-type")}
-    if sent.get("files"):
+    case.path_parameters = {**(case.path_parameters or {}), **_select_path_params(case, existing_ids)}
+    request = case.as_transport_kwargs(base_url=installation.url)
+    headers = {k: v for k, v in request["headers"].items() if k.lower() in ("if-match", "content-type")}
+    if request.get("files"):
         headers.pop("Content-Type", None)
-    content = {"content": sent["data"]} if isinstance(sent.get("data"), bytes | str) else {"data": sent.get("data")}
-    return await town.http.request(
-        sent["method"],
-        sent["url"],
-        params=sent.get("params"),
+    content = (
+        {"content": request["data"]} if isinstance(request.get("data"), bytes | str) else {"data": request.get("data")}
+    )
+    return await installation.http.request(
+        request["method"],
+        request["url"],
+        params=request.get("params"),
         headers={
-            **_ascii(headers),
-            "Authorization": f"Bearer {_almighty(town).token}",
+            **_to_ascii_headers(headers),
+            "Authorization": f"Bearer {_client_with_all_roles(installation).token}",
             "Idempotency-Key": str(uuid4()),
         },
-        **({"json": sent["json"]} if "json" in sent else content),
-        files=_parts(sent.get("files")),
+        **({"json": request["json"]} if "json" in request else content),
+        files=_stringify_parts(request.get("files")),
     )
 
 
-def _parts(files: Any) -> Any:
+def _stringify_parts(files: Any) -> Any:
     """A form's parts, some of which are made as numbers, which none can be sent as."""
     return files and [
         (name, (file, part if isinstance(part, str | bytes) else str(part))) for name, (file, part) in files
     ]
 
 
-def _named(case: Any, known: dict[str, str]) -> dict[str, str]:
-    return {name: value for name, value in known.items() if f"{{{name}}}" in case.path}
+def _select_path_params(case: Any, existing_ids: dict[str, str]) -> dict[str, str]:
+    return {name: value for name, value in existing_ids.items() if f"{{{name}}}" in case.path}
 
 
-def _ascii(headers: dict[str, str]) -> dict[str, str]:
+def _to_ascii_headers(headers: dict[str, str]) -> dict[str, str]:
     return {name: value.encode("ascii", "replace").decode() for name, value in headers.items()}
 
 
-def _almighty(town: Town) -> Client:
-    provider = town.stage.provider
-    return town.holder(town.account("head"), *[Grant(role=role, provider=provider) for role in Role])
+def _client_with_all_roles(installation: Installation) -> Client:
+    provider = installation.stage.provider
+    return installation.make_client(
+        installation.get_account_id("head"), *[Grant(role=role, provider=provider) for role in Role]
+    )

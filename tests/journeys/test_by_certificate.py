@@ -15,34 +15,34 @@ from typer.testing import CliRunner
 from reglament.cli import app
 from reglament.client.papers import SERVICES
 from reglament.demo import signing
-from reglament.demo.authority import DemonstrationAuthority
-from reglament.demo.driver import Driver
-from reglament.demo.people import EXPERTS, PEOPLE
-from reglament.demo.worked_case import instant
-from reglament.demo.worked_cases import load
+from reglament.demo.certificate_authority import DemonstrationAuthority
+from reglament.demo.driver import CaseDriver
+from reglament.demo.people import DEMO_USERS, EXPERT_HANDLES
+from reglament.demo.worked_case import parse_local_time
+from reglament.demo.worked_cases import load_worked_case
 from reglament.embedded import running
+from shared.documents.embedded_signatures import verify_embedded_signatures
 from shared.eds.evidence import Evidence
-from shared.eds.notary import Notary
-from shared.papers.enclosed import enclosed_in
+from shared.eds.notary import SignatureVerifier
+from tests.documents.pdf_text import extract_pdf_text
 from tests.eds.keys import BIN
-from tests.journeys.conftest import PROCEDURE, installed
-from tests.journeys.test_worked_cases import FROM_HOME, plays
-from tests.journeys.town import Town
-from tests.papers.reading import words
+from tests.journeys.conftest import PROCEDURE, run_installation
+from tests.journeys.installation import Installation
+from tests.journeys.test_worked_cases import PORTAL_CASES, play_and_compare
 from tests.support.variations import variations
 
 pytestmark = pytest.mark.server
 
-GRANT = {"notice": 1, "contract": 3}
-SIGNED = {
+GRANT_SIGNATURE_COUNTS = {"notice": 1, "contract": 3}
+SIGNATURE_COUNTS = {
     "atyrau-2019/grants": {"contract": 1},
     "atyrau-2019/infrastructure": {"extract": 1},
     "karaganda-2019/infrastructure": {"extract": 1, "cover-letter": 1},
-    "karaganda-2019/innovation-projects": GRANT,
-    "karaganda-2019/new-business-ideas": GRANT,
+    "karaganda-2019/innovation-projects": GRANT_SIGNATURE_COUNTS,
+    "karaganda-2019/new-business-ideas": GRANT_SIGNATURE_COUNTS,
     "shymkent-2019/infrastructure": {"extract": 1},
-    "shymkent-2019/innovation-projects": GRANT,
-    "shymkent-2019/new-business-ideas": GRANT,
+    "shymkent-2019/innovation-projects": GRANT_SIGNATURE_COUNTS,
+    "shymkent-2019/new-business-ideas": GRANT_SIGNATURE_COUNTS,
 }
 """What comes back when it is granted, and with how many signatures."""
 FROM_HOME_SAMPLE = [
@@ -53,142 +53,164 @@ FROM_HOME_SAMPLE = [
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def town(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Town]:
-    def strict(clock: Any, secret: bytes) -> Notary:
-        return Notary(replace(DemonstrationAuthority(secret, clock).trust, signatures="eds"))
+async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Installation]:
+    def build_strict_notary(clock: Any, secret: bytes) -> SignatureVerifier:
+        return SignatureVerifier(replace(DemonstrationAuthority(secret, clock).trust, signatures="eds"))
 
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("reglament.embedded.system.notary_for", strict)
-        async with installed("embedded", None, tmp_path_factory.mktemp("certified")) as town:
-            yield town
+        patch.setattr("reglament.embedded.system.build_notary", build_strict_notary)
+        async with run_installation("embedded", None, tmp_path_factory.mktemp("certified")) as running:
+            yield running
 
 
-async def begun(town: Town, code: str, name: str) -> Driver:
-    published, worked = load(code, name)
-    stage = await town.stage_of(code, instant(worked.acts[0].at, published.edition.act.zone))
-    return Driver(stage, worked, by_certificate=True)
+async def prepare_worked_case(installation: Installation, code: str, name: str) -> CaseDriver:
+    published, worked = load_worked_case(code, name)
+    stage = await installation.get_stage(code, parse_local_time(worked.acts[0].at, published.edition.act.zone))
+    return CaseDriver(stage, worked, by_certificate=True)
 
 
-async def papers_of(case: Driver) -> dict[str, bytes]:
+async def download_signed_documents(case: CaseDriver) -> dict[str, bytes]:
     """Of each kind that people sign the last."""
-    found = {
+    by_kind = {
         paper["kind"]: (client, paper["href"])
-        for client in (await case.stage.as_("clerk"), await case.stage.as_("secretary"))
+        for client in (await case.stage.get_client("clerk"), await case.stage.get_client("secretary"))
         for service in SERVICES
         for paper in await client.get(f"/api/{service}/v1/applications/{case.application}/papers")
         if paper["kind"] not in ("receipt", "protocol-annex", "pay-list")
     }
-    return {kind: (await client.file(href))[1] for kind, (client, href) in found.items()}
+    return {kind: (await client.file(href))[1] for kind, (client, href) in by_kind.items()}
 
 
-def signatures_of(papers: dict[str, bytes]) -> dict[str, int]:
+def count_valid_signatures(papers: dict[str, bytes]) -> dict[str, int]:
     """How many hold, of these very pages."""
-    found = {kind: enclosed_in(paper) for kind, paper in papers.items()}
-    return {kind: len(one.signatures) for kind, one in found.items() if one.names_pages}
+    by_kind = {kind: verify_embedded_signatures(paper) for kind, paper in papers.items()}
+    return {kind: len(enclosed.signatures) for kind, enclosed in by_kind.items() if enclosed.covers_pages}
 
 
-@pytest.mark.parametrize(("code", "name"), variations(FROM_HOME, always=FROM_HOME_SAMPLE), ids=str)
-async def test_a_case_from_home_comes_out_as_worked_and_its_result_is_signed(town: Town, code: str, name: str) -> None:
-    case = await begun(town, code, name)
-    await plays(case.stage.published, case.worked, case)
-    papers = await papers_of(case)
-    assert [kind for kind, paper in papers.items() if "без ЭЦП" in words(paper)] == []
+@pytest.mark.parametrize(("code", "name"), variations(PORTAL_CASES, always=FROM_HOME_SAMPLE), ids=str)
+async def test_portal_case_matches_its_worked_example_and_its_result_is_signed(
+    installation: Installation, code: str, name: str
+) -> None:
+    case = await prepare_worked_case(installation, code, name)
+    await play_and_compare(case.stage.published, case.worked, case)
+    papers = await download_signed_documents(case)
+    assert [kind for kind, paper in papers.items() if "без ЭЦП" in extract_pdf_text(paper)] == []
     papers.pop("protocol", None)
-    assert signatures_of(papers) == {"application": 1, **({"refusal": 1} if "refused" in name else SIGNED[code])}
+    assert count_valid_signatures(papers) == {
+        "application": 1,
+        **({"refusal": 1} if "refused" in name else SIGNATURE_COUNTS[code]),
+    }
     if any(act.do == "examine" for act in case.worked.acts):
-        head = await case.stage.as_("institute-head")
+        head = await case.stage.get_client("institute-head")
         [filed] = (await head.get(f"/api/expertise/v1/expertises/{case.application}"))["conclusions"]
-        signed, _ = Evidence.model_validate(filed["eds"]).as_of_its_day(filed["text"])
-        assert signed.holder.iin == PEOPLE[EXPERTS[0]].number
+        signed, _ = Evidence.model_validate(filed["eds"]).verify_as_of_signing(filed["text"])
+        assert signed.holder.iin == DEMO_USERS[EXPERT_HANDLES[0]].number
 
 
 @pytest.mark.parametrize(
     ("code", "signed"),
     [("sozak-2015/hardship", ("report", "income", "decision", "notice")), ("sozak-2015/memorial-days", ("decision",))],
 )
-async def test_what_an_official_finds_or_decides_alone_is_signed(
-    town: Town, code: str, signed: tuple[str, ...]
+async def test_reports_and_decisions_of_single_officials_are_signed(
+    installation: Installation, code: str, signed: tuple[str, ...]
 ) -> None:
-    case = await begun(town, code, "granted")
+    case = await prepare_worked_case(installation, code, "granted")
     await case.play()
-    assert signatures_of(await papers_of(case)).items() >= dict.fromkeys(signed, 1).items()
+    assert count_valid_signatures(await download_signed_documents(case)).items() >= dict.fromkeys(signed, 1).items()
 
 
-async def test_the_case_that_a_new_demonstration_shows_is_signed_by_certificates(town: Town) -> None:
+async def test_first_demo_case_signs_with_certificates(installation: Installation) -> None:
     """Here nothing else is taken, so it would be interrupted."""
     terminal = StringIO()
-    await running._show_first(town.url, town.home, Console(file=terminal))
+    await running._show_first_case(installation.url, installation.home, Console(file=terminal))
     assert "interrupted" not in terminal.getvalue()
 
 
-async def test_counter_and_portal_give_the_same_facts_cabinet_and_papers(town: Town) -> None:
+async def test_counter_and_portal_give_the_same_events_cabinet_and_documents(installation: Installation) -> None:
     """But for the application, which is a paper of ours only where it was filled in here."""
-    _, worked = load(PROCEDURE, "portal-refused")
+    _, worked = load_worked_case(PROCEDURE, "portal-refused")
     cases = [
-        Driver(town.stage, worked.model_copy(update={"channel": way}), by_certificate=True)
+        CaseDriver(installation.stage, worked.model_copy(update={"channel": way}), by_certificate=True)
         for way in ("paper", "portal")
     ]
-    told = []
+    results = []
     for case in cases:
         state = await case.play()
-        await town.settled(case.application)
-        known, papers = await town.case("intake", case.application), await papers_of(case)
-        steps = sorted(
-            (f.body.name(), f.step.step, f.step.outcome, f"{f.at:%F %R}") for f in known.facts.values() if f.step
+        await installation.wait_until_consistent(case.application)
+        loaded_case, papers = (
+            await installation.load_case("intake", case.application),
+            await download_signed_documents(case),
         )
-        filed = known.registered.project, [document.code for document in known.registered.documents]
-        shown = state["status"]["code"], [(one["code"], one["due_at"][:16]) for one in state["actions"]]
-        refusal = re.sub(r"[0-9A-Za-f/-]{12,}", "", words(papers["refusal"]))  # without numbers, codes, digests
-        told.append((steps, filed, shown, papers.keys() - {"application"}, refusal))
-    assert told[0] == told[1]
+        steps = sorted(
+            (f.body.name(), f.step.step, f.step.outcome, f"{f.at:%F %R}") for f in loaded_case.events.values() if f.step
+        )
+        filed = loaded_case.registered.project, [document.code for document in loaded_case.registered.documents]
+        cabinet_summary = (
+            state["status"]["code"],
+            [(action["code"], action["due_at"][:16]) for action in state["actions"]],
+        )
+        refusal = re.sub(
+            r"[0-9A-Za-f/-]{12,}", "", extract_pdf_text(papers["refusal"])
+        )  # without numbers, codes, digests
+        results.append((steps, filed, cabinet_summary, papers.keys() - {"application"}, refusal))
+    assert results[0] == results[1]
 
 
-async def test_each_signs_with_the_own_key_what_they_send_and_the_papers_show_it(
-    town: Town, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+async def test_signers_must_use_their_own_key_and_documents_show_signatures(
+    installation: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    case = await begun(town, PROCEDURE, "granted")
+    case = await prepare_worked_case(installation, PROCEDURE, "granted")
     (tmp_path / "r.yaml").write_text(f"providers: {{{case.stage.provider}: {{provider: {{bin: '{BIN}'}}}}}}")
     monkeypatch.setenv("REGLAMENT_REQUISITES", str(tmp_path / "r.yaml"))
     for act in case.worked.acts:
-        await town.at(act.at)
+        await installation.set_clock(act.at)
         if act.do == "sign-protocol":
-            await _the_deputy_dissents(town, case)
+            await _sign_protocol_with_dissent(installation, case)
             continue
         if act.party == "provider":
-            await _the_head_takes_a_private_key(town, case)
-        await case.act(act)
-    papers = await papers_of(case)
-    assert signatures_of(papers) == {"protocol": len(case.present), "notice": 1, "contract": 2}
-    assert "ЭЦП; с особым мнением" in words(papers["protocol"])
-    assert "на бумаге; скан" in words(papers["contract"])
+            await _check_head_cannot_use_personal_key(installation, case)
+        await case.perform_action(act)
+    papers = await download_signed_documents(case)
+    assert count_valid_signatures(papers) == {"protocol": len(case.present), "notice": 1, "contract": 2}
+    assert "ЭЦП; с особым мнением" in extract_pdf_text(papers["protocol"])
+    assert "на бумаге; скан" in extract_pdf_text(papers["contract"])
     (tmp_path / "contract.pdf").write_bytes(papers["contract"])
     checked = CliRunner().invoke(app, ["paper", "check", str(tmp_path / "contract.pdf")])
     assert checked.exit_code == 0
-    assert not enclosed_in(papers["contract"].replace(b"%PDF-1.7", b"%PDF-1.6", 1)).names_pages
+    assert not verify_embedded_signatures(papers["contract"].replace(b"%PDF-1.7", b"%PDF-1.6", 1)).covers_pages
     assert (
-        f"✓ {PEOPLE['head'].name.upper()}, «Көрсетілім» ЖШС: signed by GOST, not revoked on 12.12.2019"
+        f"✓ {DEMO_USERS['head'].name.upper()}, «Көрсетілім» ЖШС: signed by GOST, not revoked on 12.12.2019"
         in checked.output
     )
 
 
-async def _the_deputy_dissents(town: Town, case: Driver) -> None:
-    at, deputy = f"/api/commission/v1/sittings/{case.sitting}/protocol", await case.stage.as_("deputy")
+async def _sign_protocol_with_dissent(installation: Installation, case: CaseDriver) -> None:
+    at, deputy = f"/api/commission/v1/sittings/{case.sitting}/protocol", await case.stage.get_client("deputy")
     protocol, path = await deputy.get(at), f"{at}/signatures"
-    said = {"digest": protocol["digest"]}
-    assert (await town.refused(deputy, path, said, code="signature-needed", status=409))["text"] == protocol["text"]
-    anothers = await signing.signed(deputy, PEOPLE["chair"].number, path, said)
-    await town.refused(deputy, path, anothers, code="other-iin", status=422)
-    own = await signing.signed(deputy, PEOPLE["deputy"].number, path, {**said, "dissent": "Келіспеймін."})
-    await town.refused(deputy, path, {**own, "dissent": "Келісемін."}, code="signature-broken", status=422)
+    request = {"digest": protocol["digest"]}
+    assert (await installation.send_refused(deputy, path, request, code="signature-needed", status=409))[
+        "text"
+    ] == protocol["text"]
+    signed_by_chair = await signing.add_signature(deputy, DEMO_USERS["chair"].number, path, request)
+    await installation.send_refused(deputy, path, signed_by_chair, code="other-iin", status=422)
+    signed_by_deputy = await signing.add_signature(
+        deputy, DEMO_USERS["deputy"].number, path, {**request, "dissent": "Келіспеймін."}
+    )
+    await installation.send_refused(
+        deputy, path, {**signed_by_deputy, "dissent": "Келісемін."}, code="signature-broken", status=422
+    )
     for _ in range(2):
-        await town.do(deputy, path, own)
+        await installation.send_ok(deputy, path, signed_by_deputy)
     for member in {signer["member"] for signer in protocol["signers"]} - {case.stage.accounts["deputy"]}:
-        await case.answer(member, protocol["digest"])
+        await case.sign_or_record_absence(member, protocol["digest"])
 
 
-async def _the_head_takes_a_private_key(town: Town, case: Driver) -> None:
-    at, head = f"/api/commission/v1/contracts/{case.application}", await case.stage.as_("head")
+async def _check_head_cannot_use_personal_key(installation: Installation, case: CaseDriver) -> None:
+    at, head = f"/api/commission/v1/contracts/{case.application}", await case.stage.get_client("head")
     contract = await head.get(at)
-    signature = await signing.signature(town.http, contract["text"], iin=PEOPLE["head"].number)
-    said = {"party": "provider", "digest": contract["digest"], "signature": signature}
-    assert BIN in (await town.refused(head, f"{at}/signatures", said, code="other-bin", status=422))["detail"]
+    signature = await signing.request_signature(installation.http, contract["text"], iin=DEMO_USERS["head"].number)
+    request = {"party": "provider", "digest": contract["digest"], "signature": signature}
+    assert (
+        BIN
+        in (await installation.send_refused(head, f"{at}/signatures", request, code="other-bin", status=422))["detail"]
+    )

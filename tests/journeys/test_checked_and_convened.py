@@ -3,212 +3,244 @@
 from tests.journeys.filing import (
     COMMISSION,
     NOTIFICATION,
-    SITS,
-    admitted,
+    SITTING_STARTS_AT,
     appoint,
-    approved,
-    body_of_its_own,
-    convene,
-    convened,
-    registered,
+    convene_sitting,
+    create_admitted_application,
+    create_approved_sitting,
+    create_convened_sitting,
+    create_registered_application,
+    form_separate_body,
 )
-from tests.journeys.town import Town, stated
+from tests.journeys.installation import Installation, format_karaganda_time
 
 
-class TestWhenAnApplicationIsRegistered:
-    async def test_admitting_it_opens_the_agenda_and_the_notice_goes_out_by_itself(self, town: Town) -> None:
-        filing = await admitted(town)
-        state = await filing.state()
+class TestDocumentCheck:
+    async def test_admission_opens_the_agenda_step_and_sends_a_notice(self, installation: Installation) -> None:
+        filing = await create_admitted_application(installation)
+        state = await filing.get_cabinet_state()
         # one working day from the check, Tuesday 26: Wednesday 27
-        opened = [(o["step"], o["role"], o["due"], o["paragraph"]) for o in state["open"]]
-        assert opened == [("convene", "executor", "2019-11-27T18:30:00+06:00", "§5.3")]
-        told = next(e for e in state["timeline"] if e["event"] == "ApplicantNotified")
-        assert (told["role"], told["outcome"], told["paragraph"]) == ("system", "admitted", "§5.2")
+        open_steps = [(o["step"], o["role"], o["due"], o["paragraph"]) for o in state["open"]]
+        assert open_steps == [("convene", "executor", "2019-11-27T18:30:00+06:00", "§5.3")]
+        notice = next(e for e in state["timeline"] if e["event"] == "ApplicantNotified")
+        assert (notice["role"], notice["outcome"], notice["paragraph"]) == ("system", "admitted", "§5.2")
 
-    async def test_refusing_it_ends_the_case_with_ground_and_reasons(self, town: Town) -> None:
-        filing = await registered(town)
+    async def test_refusal_ends_the_case_with_ground_and_reasons(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
         await filing.refuse()
-        state = await filing.state()
+        state = await filing.get_cabinet_state()
         assert state["status"]["code"] == "refused"
         assert state["result"]["ground"] == "The package of documents is incomplete"
         assert state["result"]["reasons"] == "Топтамада бизнес-жоспардың сметасы жоқ."
-        await town.refused("executor", f"{filing.path}/admission", {}, code="case-ended", status=409)
+        await installation.send_refused("executor", f"{filing.path}/admission", {}, code="case-ended", status=409)
 
-    async def test_an_unknown_ground_is_refused(self, town: Town) -> None:
-        filing = await registered(town)
-        await town.at("2019-11-26 15:00")
+    async def test_an_unknown_ground_is_refused(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await installation.set_clock("2019-11-26 15:00")
         body = {"ground": "weather", "reasons": "Жаңбыр."}
-        await town.refused("executor", f"{filing.path}/refusal", body, code="unknown-ground", status=422)
+        await installation.send_refused("executor", f"{filing.path}/refusal", body, code="unknown-ground", status=422)
 
-    async def test_a_check_before_the_registration_is_refused_with_both_instants(self, town: Town) -> None:
-        filing = await registered(town)
-        body = {"at": stated("2019-11-25 10:05")}
-        problem = await town.refused("executor", f"{filing.path}/admission", body, code="before-its-ground", status=422)
+    async def test_check_dated_before_the_registration_is_refused(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        body = {"at": format_karaganda_time("2019-11-25 10:05")}
+        problem = await installation.send_refused(
+            "executor", f"{filing.path}/admission", body, code="before-its-ground", status=422
+        )
         assert problem["paragraph"] == "§5.2"
 
-    async def test_admitting_twice_is_refused(self, town: Town) -> None:
-        filing = await admitted(town)
-        await town.refused("executor", f"{filing.path}/admission", {}, code="already-done", status=409)
+    async def test_admitting_twice_is_refused(self, installation: Installation) -> None:
+        filing = await create_admitted_application(installation)
+        await installation.send_refused("executor", f"{filing.path}/admission", {}, code="already-done", status=409)
 
-    async def test_it_cant_be_put_on_an_agenda_before_the_check(self, town: Town) -> None:
-        filing = await registered(town)
-        agenda = {"body": town.stage.body, "starts_at": stated(SITS), "place": "3", "agenda": [filing.id]}
+    async def test_application_cannot_be_scheduled_before_the_check(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        agenda = {
+            "body": installation.stage.body,
+            "starts_at": format_karaganda_time(SITTING_STARTS_AT),
+            "place": "3",
+            "agenda": [filing.id],
+        }
         path = f"{COMMISSION}/sittings"
-        await filing.state()
-        problem = await town.refused("executor", path, agenda, code="step-not-open-yet", status=409)
+        await filing.get_cabinet_state()
+        problem = await installation.send_refused("executor", path, agenda, code="step-not-open-yet", status=409)
         assert "Checking the documents" in problem["detail"]
 
 
-class TestWhenSeveralApplicationsAreConvened:
-    async def test_one_sitting_takes_them_all(self, town: Town) -> None:
-        sitting = await convened(town, 3)
-        shown = await sitting.shown()
-        assert [i["application"] for i in shown["items"]] == [f.id for f in sitting.over]
-        assert shown["state"] == "scheduled"
-        for filing in sitting.over:
-            state = await filing.state()
+class TestConvening:
+    async def test_one_sitting_takes_several_applications(self, installation: Installation) -> None:
+        sitting = await create_convened_sitting(installation, 3)
+        details = await sitting.get_details()
+        assert [i["application"] for i in details["items"]] == [f.id for f in sitting.applications]
+        assert details["state"] == "scheduled"
+        for filing in sitting.applications:
+            state = await filing.get_cabinet_state()
             assert state["sitting"]["starts_at"] == "2019-12-03T10:00:00+06:00"
             assert [o["step"] for o in state["open"]] == ["sit"]
 
-    async def test_the_convocation_is_delivered_by_being_shown_and_read_by_being_opened(self, town: Town) -> None:
-        sitting = await convened(town)
-        member, other = town.account("member-1"), town.account("member-2")
-        assert (await sitting.shown())["delivered"] == []
-        listed = await town.get("member-1", f"{COMMISSION}/convocations")
+    async def test_convocation_is_delivered_when_listed_and_read_when_opened(self, installation: Installation) -> None:
+        sitting = await create_convened_sitting(installation)
+        member, other = installation.get_account_id("member-1"), installation.get_account_id("member-2")
+        assert (await sitting.get_details())["delivered"] == []
+        listed = await installation.get("member-1", f"{COMMISSION}/convocations")
         while sitting.id not in {c["sitting"] for c in listed["items"]}:  # the view is a moment behind
-            listed = await town.get("member-1", f"{COMMISSION}/convocations")
-        shown = await sitting.shown()
-        assert (shown["delivered"], shown["read"]) == ([member], [])
-        await town.get("member-1", f"{COMMISSION}/convocations/{sitting.id}")
-        shown = await sitting.shown()
-        assert (shown["delivered"], shown["read"]) == ([member], [member])
-        assert other not in shown["delivered"]  # and nobody waits for them
+            listed = await installation.get("member-1", f"{COMMISSION}/convocations")
+        details = await sitting.get_details()
+        assert (details["delivered"], details["read"]) == ([member], [])
+        await installation.get("member-1", f"{COMMISSION}/convocations/{sitting.id}")
+        details = await sitting.get_details()
+        assert (details["delivered"], details["read"]) == ([member], [member])
+        assert other not in details["delivered"]  # and nobody waits for them
         await sitting.call_roll()
 
-    async def test_each_member_is_told_and_reminded_the_day_before(self, town: Town) -> None:
-        sitting = await convened(town)
-        await town.settled(sitting.id)
+    async def test_member_is_invited_and_reminded_the_day_before(self, installation: Installation) -> None:
+        sitting = await create_convened_sitting(installation)
+        await installation.wait_until_consistent(sitting.id)
 
-        async def told() -> list[str]:
-            read = await town.get("member-1", f"{NOTIFICATION}/letters", limit=200)
+        async def get_letter_templates() -> list[str]:
+            read = await installation.get("member-1", f"{NOTIFICATION}/letters", limit=200)
             return [x["template"] for x in read["items"] if x["sitting"] == sitting.id]
 
-        await town.at("2019-12-02 09:59")
-        assert await told() == ["convocation"]
-        await town.at("2019-12-02 10:00")
-        assert await told() == ["convocation-reminder", "convocation"]
+        await installation.set_clock("2019-12-02 09:59")
+        assert await get_letter_templates() == ["convocation"]
+        await installation.set_clock("2019-12-02 10:00")
+        assert await get_letter_templates() == ["convocation-reminder", "convocation"]
 
-    async def test_in_the_past_it_is_refused(self, town: Town) -> None:
-        filing = await admitted(town)
-        agenda = {"body": town.stage.body, "starts_at": stated("2019-11-26 09:00"), "place": "3", "agenda": [filing.id]}
-        await town.refused("executor", f"{COMMISSION}/sittings", agenda, code="sitting-not-ahead", status=422)
+    async def test_sitting_in_the_past_is_refused(self, installation: Installation) -> None:
+        filing = await create_admitted_application(installation)
+        agenda = {
+            "body": installation.stage.body,
+            "starts_at": format_karaganda_time("2019-11-26 09:00"),
+            "place": "3",
+            "agenda": [filing.id],
+        }
+        await installation.send_refused(
+            "executor", f"{COMMISSION}/sittings", agenda, code="sitting-not-ahead", status=422
+        )
 
-    async def test_a_second_sitting_for_the_same_application_is_refused(self, town: Town) -> None:
-        filing = (await convened(town)).over[0]
-        agenda = {"body": town.stage.body, "starts_at": stated(SITS), "place": "3", "agenda": [filing.id]}
-        await town.refused("executor", f"{COMMISSION}/sittings", agenda, code="already-done", status=409)
+    async def test_a_second_sitting_for_the_same_application_is_refused(self, installation: Installation) -> None:
+        filing = (await create_convened_sitting(installation)).applications[0]
+        agenda = {
+            "body": installation.stage.body,
+            "starts_at": format_karaganda_time(SITTING_STARTS_AT),
+            "place": "3",
+            "agenda": [filing.id],
+        }
+        await installation.send_refused("executor", f"{COMMISSION}/sittings", agenda, code="already-done", status=409)
 
 
-class TestWhenASittingIsPostponed:
-    async def test_to_a_date_the_application_stays_on_it(self, town: Town) -> None:
-        sitting = await convened(town)
-        await town.at("2019-11-28 10:00")
-        given = {"starts_at": stated("2019-12-05 10:00"), "reason": "Зал бос емес."}
-        await town.do("executor", f"{sitting.path}/postponement", given)
-        state = await sitting.over[0].state()
+class TestPostponedSitting:
+    async def test_postponing_to_a_date_keeps_the_application_on_the_agenda(self, installation: Installation) -> None:
+        sitting = await create_convened_sitting(installation)
+        await installation.set_clock("2019-11-28 10:00")
+        request = {"starts_at": format_karaganda_time("2019-12-05 10:00"), "reason": "Зал бос емес."}
+        await installation.send_ok("executor", f"{sitting.path}/postponement", request)
+        state = await sitting.applications[0].get_cabinet_state()
         assert state["sitting"]["starts_at"] == "2019-12-05T10:00:00+06:00"
         assert [o["step"] for o in state["open"]] == ["sit"]
-        assert await sitting.over[0].standing("ApplicationScheduled") == ["fell", "stands"]
+        assert await sitting.applications[0].get_event_standings("ApplicationScheduled") == ["fell", "stands"]
 
-    async def test_without_a_date_the_agenda_opens_again(self, town: Town) -> None:
-        sitting = await convened(town)
-        await town.at("2019-11-28 10:00")
-        await town.do("executor", f"{sitting.path}/postponement", {"starts_at": None, "reason": "Зал бос емес."})
-        state = await sitting.over[0].state()
+    async def test_postponing_without_a_date_reopens_the_agenda_step(self, installation: Installation) -> None:
+        sitting = await create_convened_sitting(installation)
+        await installation.set_clock("2019-11-28 10:00")
+        await installation.send_ok(
+            "executor", f"{sitting.path}/postponement", {"starts_at": None, "reason": "Зал бос емес."}
+        )
+        state = await sitting.applications[0].get_cabinet_state()
         assert ([o["step"] for o in state["open"]], state["reopened"], state["sitting"]) == (
             ["convene"],
             ["convene"],
             None,
         )
-        again = await convene(town, *sitting.over, at="2019-11-28 11:00")
-        assert await again.over[0].open() == ["sit"]
-        roll = {"present": [town.account("chair")]}
-        await town.refused("secretary", f"{sitting.path}/roll-call", roll, code="sitting-over", status=409)
+        again = await convene_sitting(installation, *sitting.applications, at="2019-11-28 11:00")
+        assert await again.applications[0].get_open_steps() == ["sit"]
+        roll = {"present": [installation.get_account_id("chair")]}
+        await installation.send_refused("secretary", f"{sitting.path}/roll-call", roll, code="sitting-over", status=409)
 
 
-class TestWhenASittingIsCancelled:
-    async def test_every_application_in_it_reopens(self, town: Town) -> None:
-        sitting = await convened(town, 2)
-        await town.do("executor", f"{sitting.path}/cancellation", {"reason": "Қарантин."})
-        for filing in sitting.over:
-            state = await filing.state()
+class TestCancelledSitting:
+    async def test_cancelling_reopens_the_agenda_step_of_every_application(self, installation: Installation) -> None:
+        sitting = await create_convened_sitting(installation, 2)
+        await installation.send_ok("executor", f"{sitting.path}/cancellation", {"reason": "Қарантин."})
+        for filing in sitting.applications:
+            state = await filing.get_cabinet_state()
             assert [o["step"] for o in state["open"]] == ["convene"]
             assert "unscheduled-cancelled" in [m["template"] for m in state["messages"]]
             undone = [e["standing"] for e in state["timeline"] if e["event"] == "ApplicationUnscheduled"]
             assert undone == ["undid"]
-        assert (await sitting.shown())["state"] == "cancelled"
+        assert (await sitting.get_details())["state"] == "cancelled"
 
-    async def test_it_cant_be_once_it_has_begun(self, town: Town) -> None:
-        sitting = await (await convened(town)).call_roll()
+    async def test_begun_sitting_cannot_be_cancelled(self, installation: Installation) -> None:
+        sitting = await (await create_convened_sitting(installation)).call_roll()
         body = {"reason": "Қарантин."}
-        await town.refused("executor", f"{sitting.path}/cancellation", body, code="roll-call-held", status=409)
+        await installation.send_refused(
+            "executor", f"{sitting.path}/cancellation", body, code="roll-call-held", status=409
+        )
 
 
-class TestWhenAnItemLeavesTheAgenda:
-    async def test_taken_off_it_alone_reopens(self, town: Town) -> None:
-        sitting = await convened(town, 2)
-        off, stays = sitting.over
-        await town.do("executor", f"{off.item}/removal")
-        assert (await off.open(), await stays.open()) == (["convene"], ["sit"])
+class TestItemLeavesAgenda:
+    async def test_removing_an_item_reopens_only_that_application(self, installation: Installation) -> None:
+        sitting = await create_convened_sitting(installation, 2)
+        off, stays = sitting.applications
+        await installation.send_ok("executor", f"{off.item_path}/removal")
+        assert (await off.get_open_steps(), await stays.get_open_steps()) == (["convene"], ["sit"])
 
-    async def test_moved_to_another_sitting_what_rested_on_the_first_falls(self, town: Town) -> None:
-        first, second = await convened(town), await convened(town)
-        moved = first.over[0]
+    async def test_moving_an_item_voids_the_steps_of_the_first_sitting(self, installation: Installation) -> None:
+        first, second = await create_convened_sitting(installation), await create_convened_sitting(installation)
+        moved = first.applications[0]
         await first.call_roll()
         await first.discuss()
-        assert await moved.open() == ["decide"]
-        await town.do("executor", f"{moved.item}/transfer", {"sitting": second.id})
-        state = await moved.state()
+        assert await moved.get_open_steps() == ["decide"]
+        await installation.send_ok("executor", f"{moved.item_path}/transfer", {"sitting": second.id})
+        state = await moved.get_cabinet_state()
         assert ([o["step"] for o in state["open"]], state["reopened"]) == (["sit"], ["sit"])
         assert state["sitting"]["id"] == second.id
-        assert await moved.standing("SittingHeld") == ["fell"]
-        assert await moved.standing("ApplicationScheduled") == ["fell", "stands"]
+        assert await moved.get_event_standings("SittingHeld") == ["fell"]
+        assert await moved.get_event_standings("ApplicationScheduled") == ["fell", "stands"]
 
-    async def test_a_decided_item_doesnt_move(self, town: Town) -> None:
-        sitting, other = await approved(town), await convened(town)
+    async def test_a_decided_item_doesnt_move(self, installation: Installation) -> None:
+        sitting, other = await create_approved_sitting(installation), await create_convened_sitting(installation)
         body = {"sitting": other.id}
-        await town.refused("executor", f"{sitting.over[0].item}/transfer", body, code="item-decided", status=409)
+        await installation.send_refused(
+            "executor", f"{sitting.applications[0].item_path}/transfer", body, code="item-decided", status=409
+        )
 
 
-class TestWhenAMemberJoinsLater:
-    async def test_they_are_convened_at_once_and_nothing_reopens(self, town: Town) -> None:
-        body = await body_of_its_own(town, ["chair", "member-1"])
-        sitting = await convened(town, body=body)
-        before = (await sitting.over[0].state())["version"]
-        await appoint(town, body, "member-3", since="2019-11-28")
-        shown = await sitting.shown()
-        assert town.account("member-3") in shown["composition"]["members"]
-        assert (await town.get("member-3", f"{COMMISSION}/convocations/{sitting.id}"))["read"]
-        state = await sitting.over[0].state()
+class TestNewMember:
+    async def test_new_member_is_invited_at_once_and_no_step_reopens(self, installation: Installation) -> None:
+        body = await form_separate_body(installation, ["chair", "member-1"])
+        sitting = await create_convened_sitting(installation, body=body)
+        before = (await sitting.applications[0].get_cabinet_state())["version"]
+        await appoint(installation, body, "member-3", since="2019-11-28")
+        details = await sitting.get_details()
+        assert installation.get_account_id("member-3") in details["composition"]["members"]
+        assert (await installation.get("member-3", f"{COMMISSION}/convocations/{sitting.id}"))["read"]
+        state = await sitting.applications[0].get_cabinet_state()
         assert (state["version"], [o["step"] for o in state["open"]], state["reopened"]) == (before, ["sit"], [])
 
-    async def test_who_joins_after_its_day_isnt(self, town: Town) -> None:
-        body = await body_of_its_own(town, ["chair", "member-1"])
-        sitting = await convened(town, body=body)
-        await appoint(town, body, "member-3", since="2019-12-04")
-        assert town.account("member-3") not in (await sitting.shown())["composition"]["members"]
+    async def test_member_appointed_after_the_sittings_day_is_not_invited(self, installation: Installation) -> None:
+        body = await form_separate_body(installation, ["chair", "member-1"])
+        sitting = await create_convened_sitting(installation, body=body)
+        await appoint(installation, body, "member-3", since="2019-12-04")
+        assert installation.get_account_id("member-3") not in (await sitting.get_details())["composition"]["members"]
 
-    async def test_without_a_chair_nobody_is_convened(self, town: Town) -> None:
-        body = await body_of_its_own(town, ["member-1", "member-2"])
-        filing = await admitted(town)
-        agenda = {"body": body, "starts_at": stated(SITS), "place": "3", "agenda": [filing.id]}
-        await town.refused("executor", f"{COMMISSION}/sittings", agenda, code="body-without-chair", status=409)
+    async def test_body_without_a_chair_cannot_be_convened(self, installation: Installation) -> None:
+        body = await form_separate_body(installation, ["member-1", "member-2"])
+        filing = await create_admitted_application(installation)
+        agenda = {
+            "body": body,
+            "starts_at": format_karaganda_time(SITTING_STARTS_AT),
+            "place": "3",
+            "agenda": [filing.id],
+        }
+        await installation.send_refused(
+            "executor", f"{COMMISSION}/sittings", agenda, code="body-without-chair", status=409
+        )
 
 
 class TestTheQueues:
-    async def test_show_what_is_open_to_the_role_that_has_to_do_it(self, town: Town) -> None:
-        filing = await admitted(town)
-        await filing.state()
-        queue = await town.get("executor", f"{NOTIFICATION}/queues/executor", limit=200)
+    async def test_show_what_is_open_to_the_role_that_has_to_do_it(self, installation: Installation) -> None:
+        filing = await create_admitted_application(installation)
+        await filing.get_cabinet_state()
+        queue = await installation.get("executor", f"{NOTIFICATION}/queues/executor", limit=200)
         work = next(w for w in queue["items"] if w["application"] == filing.id)
         assert (work["step"], work["due"], work["overdue"]) == ("convene", "2019-11-27T18:30:00+06:00", False)

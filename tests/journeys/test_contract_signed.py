@@ -5,132 +5,150 @@ from typing import Any
 
 import pytest
 
-from tests.journeys.filing import PARTIES, Filing, granted, pdf
-from tests.journeys.town import Town, stated
+from tests.journeys.filing import SIGNER_BY_PARTY, ApplicationDriver, build_scan_upload, take_granted_application
+from tests.journeys.installation import Installation, format_karaganda_time
 
-ORDERS = list(permutations(["provider", "financial-agency", "applicant"]))
-ENDED = "2019-12-25 09:00"
+SIGNING_ORDERS = list(permutations(["provider", "financial-agency", "applicant"]))
+AFTER_SIGNING_DEADLINE = "2019-12-25 09:00"
 """The morning after the term's last day, Tuesday 24 December."""
 
 
-async def refused(town: Town, who: Any, filing: Filing, act: str, body: Any, code: str, status: int) -> dict[str, Any]:
-    return await town.refused(who, f"{filing.contract_path}/{act}", body, code=code, status=status)
+async def contract_command_refused(
+    installation: Installation, caller: Any, filing: ApplicationDriver, act: str, body: Any, code: str, status: int
+) -> dict[str, Any]:
+    return await installation.send_refused(caller, f"{filing.contract_path}/{act}", body, code=code, status=status)
 
 
-class TestWhenTheContractIsOpen:
-    @pytest.mark.parametrize("order", ORDERS[::2], ids="-".join)
-    async def test_it_is_in_force_with_the_third_signature_in_any_order(
-        self, town: Town, order: tuple[str, ...]
+class TestContractSigning:
+    @pytest.mark.parametrize("order", SIGNING_ORDERS[::2], ids="-".join)
+    async def test_contract_is_in_force_with_the_third_signature_in_any_order(
+        self, installation: Installation, order: tuple[str, ...]
     ) -> None:
-        filing = await granted(town)
+        filing = await take_granted_application(installation)
         for party in order[:2]:
-            await filing.sign(party)
-        assert (await filing.contract())["state"] == "open"
-        state = await filing.state()
+            await filing.sign_contract(party)
+        assert (await filing.get_contract())["state"] == "open"
+        state = await filing.get_cabinet_state()
         assert (state["status"]["code"], state["open"][0]["missing"]) == ("in-progress", [order[2]])
-        await filing.sign(order[2])
-        state = await filing.state()
+        await filing.sign_contract(order[2])
+        state = await filing.get_cabinet_state()
         assert (state["status"]["code"], state["result"]["event"]) == ("contract", "ContractSigned")
-        contract = await filing.contract()
+        contract = await filing.get_contract()
         assert (contract["state"], state["result"]["href"]) == ("in-force", filing.contract_path)
         assert (state["result"]["papers"], state["result"]["protocol"]) == (
             {"contract": None},
             contract["terms"]["protocol_number"],
         )
 
-    async def test_the_same_party_again_changes_nothing(self, town: Town) -> None:
-        filing = await granted(town)
-        await filing.sign("provider")
-        version = (await filing.contract())["version"]
-        await filing.sign("provider")
-        assert (await filing.contract())["version"] == version
+    async def test_same_party_signing_again_changes_nothing(self, installation: Installation) -> None:
+        filing = await take_granted_application(installation)
+        await filing.sign_contract("provider")
+        version = (await filing.get_contract())["version"]
+        await filing.sign_contract("provider")
+        assert (await filing.get_contract())["version"] == version
 
-    async def test_nobody_signs_for_another_party(self, town: Town) -> None:
-        filing = await granted(town)
-        digest = (await filing.contract())["digest"]
-        for party in PARTIES:
-            given = {"party": party, "digest": digest}
-            await refused(town, filing.applicant, filing, "signatures", given, "wrong-role", 403)
-        await refused(
-            town, "head", filing, "signatures", {"party": "financial-agency", "digest": digest}, "wrong-role", 403
+    async def test_nobody_signs_for_another_party(self, installation: Installation) -> None:
+        filing = await take_granted_application(installation)
+        digest = (await filing.get_contract())["digest"]
+        for party in SIGNER_BY_PARTY:
+            request = {"party": party, "digest": digest}
+            await contract_command_refused(
+                installation, filing.applicant, filing, "signatures", request, "wrong-role", 403
+            )
+        await contract_command_refused(
+            installation,
+            "head",
+            filing,
+            "signatures",
+            {"party": "financial-agency", "digest": digest},
+            "wrong-role",
+            403,
         )
-        somebody = town.applicant(town.account("clerk"))
-        given = {"party": "applicant", "digest": digest}
-        await refused(town, somebody, filing, "signatures", given, "signs-for-another", 403)
+        somebody = installation.make_applicant_client(installation.get_account_id("clerk"))
+        request = {"party": "applicant", "digest": digest}
+        await contract_command_refused(installation, somebody, filing, "signatures", request, "signs-for-another", 403)
 
-    async def test_another_text_is_refused(self, town: Town) -> None:
-        filing = await granted(town)
-        given = {"party": "provider", "digest": "0" * 64}
-        await refused(town, "head", filing, "signatures", given, "contract-text-changed", 409)
+    async def test_signature_of_another_contract_text_is_refused(self, installation: Installation) -> None:
+        filing = await take_granted_application(installation)
+        request = {"party": "provider", "digest": "0" * 64}
+        await contract_command_refused(
+            installation, "head", filing, "signatures", request, "contract-text-changed", 409
+        )
 
-    async def test_a_signature_on_paper_is_recorded_with_its_scan(self, town: Town) -> None:
-        filing = await granted(town)
-        scan = pdf("scan")
-        form = {"data": {"digest": (await filing.contract())["digest"]}, "files": scan}
+    async def test_a_signature_on_paper_is_recorded_with_its_scan(self, installation: Installation) -> None:
+        filing = await take_granted_application(installation)
+        scan = build_scan_upload("scan")
+        form = {"data": {"digest": (await filing.get_contract())["digest"]}, "files": scan}
         path = f"{filing.contract_path}/paper-signature"
-        await town.refused("executor", path, **form, code="wrong-role", status=403)
-        await town.do("clerk", path, **form)
-        signature = (await filing.contract())["signatures"][0]
-        assert (signature["party"], signature["by"]) == ("applicant", town.account("clerk"))
-        kept = await town.send(await town.stage.as_("head"), f"{filing.contract_path}/scan", method="GET")
-        assert kept.content == scan["scan"][1]
+        await installation.send_refused("executor", path, **form, code="wrong-role", status=403)
+        await installation.send_ok("clerk", path, **form)
+        signature = (await filing.get_contract())["signatures"][0]
+        assert (signature["party"], signature["by"]) == ("applicant", installation.get_account_id("clerk"))
+        download = await installation.send(
+            await installation.stage.get_client("head"), f"{filing.contract_path}/scan", method="GET"
+        )
+        assert download.content == scan["scan"][1]
 
-    async def test_it_may_state_when_it_was_signed(self, town: Town) -> None:
-        filing = await granted(town)
-        await town.at("2019-12-11 09:00")
-        given = {"party": "provider", "digest": (await filing.contract())["digest"]}
-        ahead = {**given, "at": stated("2019-12-11 10:00")}
-        await refused(town, "head", filing, "signatures", ahead, "in-the-future", 422)
-        await town.do("head", f"{filing.contract_path}/signatures", {**given, "at": stated("2019-12-10 12:00")})
-        state = await filing.state()
+    async def test_signature_may_state_an_earlier_signing_time(self, installation: Installation) -> None:
+        filing = await take_granted_application(installation)
+        await installation.set_clock("2019-12-11 09:00")
+        request = {"party": "provider", "digest": (await filing.get_contract())["digest"]}
+        ahead = {**request, "at": format_karaganda_time("2019-12-11 10:00")}
+        await contract_command_refused(installation, "head", filing, "signatures", ahead, "in-the-future", 422)
+        await installation.send_ok(
+            "head", f"{filing.contract_path}/signatures", {**request, "at": format_karaganda_time("2019-12-10 12:00")}
+        )
+        state = await filing.get_cabinet_state()
         signed = next(e for e in state["timeline"] if e["event"] == "ContractPartySigned")
         assert (signed["at"], signed["part"]) == ("2019-12-10T12:00:00+06:00", "provider")
 
 
-class TestWhenTheApplicantDeclines:
-    async def test_the_case_ends_and_nobody_signs_any_more(self, town: Town) -> None:
-        filing = await granted(town)
-        await filing.sign("provider")
-        await town.do(filing.applicant, f"{filing.contract_path}/decline", {"reason": "Басқа қаржы табылды."})
-        state = await filing.state()
+class TestContractDeclining:
+    async def test_declining_ends_the_case_and_prevents_signing(self, installation: Installation) -> None:
+        filing = await take_granted_application(installation)
+        await filing.sign_contract("provider")
+        await installation.send_ok(
+            filing.applicant, f"{filing.contract_path}/decline", {"reason": "Басқа қаржы табылды."}
+        )
+        state = await filing.get_cabinet_state()
         assert (state["status"]["code"], state["result"]["event"]) == ("declined", "ContractDeclined")
-        given = {"party": "financial-agency", "digest": (await filing.contract())["digest"]}
-        await refused(town, "agency", filing, "signatures", given, "contract-over", 409)
+        request = {"party": "financial-agency", "digest": (await filing.get_contract())["digest"]}
+        await contract_command_refused(installation, "agency", filing, "signatures", request, "contract-over", 409)
 
-    async def test_only_the_applicant_does(self, town: Town) -> None:
-        filing = await granted(town)
-        await refused(town, "head", filing, "decline", {}, "wrong-role", 403)
-        stranger = town.applicant(town.account("clerk"))
-        await refused(town, stranger, filing, "decline", {}, "signs-for-another", 403)
+    async def test_only_the_applicant_can_decline(self, installation: Installation) -> None:
+        filing = await take_granted_application(installation)
+        await contract_command_refused(installation, "head", filing, "decline", {}, "wrong-role", 403)
+        stranger = installation.make_applicant_client(installation.get_account_id("clerk"))
+        await contract_command_refused(installation, stranger, filing, "decline", {}, "signs-for-another", 403)
 
-    async def test_not_once_it_is_in_force(self, town: Town) -> None:
-        filing = await granted(town)
-        for party in ORDERS[0]:
-            await filing.sign(party)
-        await refused(town, filing.applicant, filing, "decline", {}, "contract-in-force", 409)
+    async def test_contract_in_force_cannot_be_declined(self, installation: Installation) -> None:
+        filing = await take_granted_application(installation)
+        for party in SIGNING_ORDERS[0]:
+            await filing.sign_contract(party)
+        await contract_command_refused(installation, filing.applicant, filing, "decline", {}, "contract-in-force", 409)
 
 
-class TestWhenTheTermHasEnded:
-    async def test_it_stays_open_and_overdue_until_the_head_closes_it_with_a_reason(self, town: Town) -> None:
-        filing = await granted(town)
+class TestOverdueContract:
+    async def test_overdue_contract_stays_open_until_the_head_closes_it(self, installation: Installation) -> None:
+        filing = await take_granted_application(installation)
         body = {"reason": "Мерзімі өтті."}
-        await refused(town, "head", filing, "closure", body, "term-not-over", 409)
-        await town.at(ENDED)
-        state = await filing.state()
+        await contract_command_refused(installation, "head", filing, "closure", body, "term-not-over", 409)
+        await installation.set_clock(AFTER_SIGNING_DEADLINE)
+        state = await filing.get_cabinet_state()
         assert [(o["step"], o["overdue"]) for o in state["open"]] == [("sign-contract", True)]
-        await refused(town, "agency", filing, "closure", body, "wrong-role", 403)
-        await refused(town, "head", filing, "closure", {}, "invalid-input", 422)
-        await town.do("head", f"{filing.contract_path}/closure", body)
-        state = await filing.state()
+        await contract_command_refused(installation, "agency", filing, "closure", body, "wrong-role", 403)
+        await contract_command_refused(installation, "head", filing, "closure", {}, "invalid-input", 422)
+        await installation.send_ok("head", f"{filing.contract_path}/closure", body)
+        state = await filing.get_cabinet_state()
         assert (state["status"]["code"], state["result"]["event"]) == ("closed", "CaseClosed")
         assert "Мерзімі өтті." in next(m["text"] for m in state["messages"] if m["template"] == "case-closed")
 
-    async def test_the_last_party_may_still_sign(self, town: Town) -> None:
-        filing = await granted(town)
-        for party in ORDERS[0][:2]:
-            await filing.sign(party)
-        await town.at(ENDED)
-        await filing.sign(ORDERS[0][2])
-        state = await filing.state()
+    async def test_last_party_can_still_sign_an_overdue_contract(self, installation: Installation) -> None:
+        filing = await take_granted_application(installation)
+        for party in SIGNING_ORDERS[0][:2]:
+            await filing.sign_contract(party)
+        await installation.set_clock(AFTER_SIGNING_DEADLINE)
+        await filing.sign_contract(SIGNING_ORDERS[0][2])
+        state = await filing.get_cabinet_state()
         assert state["status"]["code"] == "contract"
         assert [a["late"] for a in state["actions"] if a["code"] == "contract"] == [True]

@@ -5,295 +5,363 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from reglament.demo.people import EXPERTS
+from reglament.demo.people import EXPERT_HANDLES
 from shared.identity.roles import Grant, Role
-from tests.journeys.other_ways import CONTRACT_SIGNED, INNOVATION, Way, way
-from tests.journeys.town import OF_CASES, Json, Town
-from tests.support.waiting import PATIENCE
+from tests.journeys.installation import CASE_SERVICES, Installation, Json
+from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDURE, StepwiseDriver, prepare_case
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
-INTAKE, EXPERTISE, COMMISSION = "/api/intake/v1", "/api/expertise/v1", "/api/commission/v1"
-FOUND = {"recommended": True, "words": "Жоба жаңа."}
-CHANGED = {"recommended": False, "words": "Есептеулер қате."}
+INTAKE = "/api/intake/v1"
+EXPERTISE = "/api/expertise/v1"
+COMMISSION = "/api/commission/v1"
+POSITIVE_FINDINGS = {"recommended": True, "words": "Жоба жаңа."}
+NEGATIVE_FINDINGS = {"recommended": False, "words": "Есептеулер қате."}
 
 
-def path(case: Way, *more: str) -> str:
+def expertise_path(case: StepwiseDriver, *more: str) -> str:
     return "/".join([f"{EXPERTISE}/expertises/{case.application}", *more])
 
 
-def points(case: Way) -> Json:
-    said = case.stage.published.edition.procedure.expertise
-    return {"points": {c.code: c.most for c in (said.criteria if said else ())}}
+def build_max_points(case: StepwiseDriver) -> Json:
+    expertise = case.stage.published.edition.procedure.expertise
+    return {"points": {c.code: c.most for c in (expertise.criteria if expertise else ())}}
 
 
-async def sent(town: Town) -> Way:
+async def play_until_materials_sent(installation: Installation) -> StepwiseDriver:
     """The materials are with the institute."""
-    case = await way(town, INNOVATION, CONTRACT_SIGNED)
-    await case.until("send")
-    await town.settled(case.application)
+    case = await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)
+    await case.play_until("send")
+    await installation.wait_until_consistent(case.application)
     return case
 
 
-async def under_way(town: Town) -> Way:
+async def play_until_experts_assigned(installation: Installation) -> StepwiseDriver:
     """The experts are named, the first of them leads."""
-    case = await sent(town)
-    experts = [case.stage.accounts[e] for e in EXPERTS]
-    head = await case.stage.as_("institute-head")
-    await town.do(head, path(case, "experts"), {"experts": experts, "lead": experts[0]})
+    case = await play_until_materials_sent(installation)
+    experts = [case.stage.accounts[e] for e in EXPERT_HANDLES]
+    head = await case.stage.get_client("institute-head")
+    await installation.send_ok(head, expertise_path(case, "experts"), {"experts": experts, "lead": experts[0]})
     return case
 
 
-async def concluded(town: Town) -> Way:
-    case = await way(town, INNOVATION, CONTRACT_SIGNED)
-    await case.until("examine")
+async def play_until_concluded(installation: Installation) -> StepwiseDriver:
+    case = await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)
+    await case.play_until("examine")
     return case
 
 
-async def shown(case: Way) -> Json:
-    found: Json = await (await case.stage.as_("institute-head")).get(path(case))
-    return found
+async def get_expertise(case: StepwiseDriver) -> Json:
+    details: Json = await (await case.stage.get_client("institute-head")).get(expertise_path(case))
+    return details
 
 
-async def opine(town: Town, case: Way, expert: str, **other: object) -> None:
-    await town.do(await case.stage.as_(expert), path(case, "opinions"), {**FOUND, **points(case), **other})
+async def give_opinion(installation: Installation, case: StepwiseDriver, expert: str, **other: object) -> None:
+    await installation.send_ok(
+        await case.stage.get_client(expert),
+        expertise_path(case, "opinions"),
+        {**POSITIVE_FINDINGS, **build_max_points(case), **other},
+    )
 
 
-class TestAProcedureWithAnExpertise:
-    async def test_goes_from_the_counter_through_the_institute_to_the_signed_contract(self, town: Town) -> None:
-        state = await (await way(town, INNOVATION, CONTRACT_SIGNED)).play()
+class TestProcedureWithExamination:
+    async def test_case_goes_from_counter_through_institute_to_signed_contract(
+        self, installation: Installation
+    ) -> None:
+        state = await (await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)).play()
         assert (state["status"]["code"], state["result"]["event"]) == ("contract", "ContractSigned")
-        told = {a["code"]: a["due_at"][:10] for a in state["actions"]}
+        due_dates = {a["code"]: a["due_at"][:10] for a in state["actions"]}
         # 5 working days from the receipt, Monday 11 November: 12, 13, 14, 15, Monday 18
-        assert told["send"] == "2019-11-18"
+        assert due_dates["send"] == "2019-11-18"
         templates = [m["template"] for m in state["messages"]]
         assert {"materials-sent", "expertise-concluded"} <= set(templates)
 
-    async def test_says_who_has_the_case(self, town: Town) -> None:
-        case = await sent(town)
-        assert {(await town.case(s, case.application)).progress.custodian for s in OF_CASES} == {"expertise"}
+    async def test_all_services_agree_that_expertise_has_custody(self, installation: Installation) -> None:
+        case = await play_until_materials_sent(installation)
+        assert {(await installation.load_case(s, case.application)).progress.custodian for s in CASE_SERVICES} == {
+            "expertise"
+        }
 
 
-class TestWhenTheMaterialsAreSent:
-    async def test_an_expertise_of_these_very_documents_is_open(self, town: Town) -> None:
-        case = await sent(town)
-        registered = (await town.case("intake", case.application)).registered
-        assert (await shown(case))["materials"] == [d.digest for d in registered.documents if d.digest]
+class TestMaterialsSent:
+    async def test_examination_opens_with_the_registered_documents(self, installation: Installation) -> None:
+        case = await play_until_materials_sent(installation)
+        registered = (await installation.load_case("intake", case.application)).registered
+        assert (await get_expertise(case))["materials"] == [d.digest for d in registered.documents if d.digest]
 
-    async def test_it_stands_in_the_queue_of_the_institutes_head(self, town: Town) -> None:
-        case = await sent(town)
-        head = await case.stage.as_("institute-head")
+    async def test_examination_appears_in_the_institute_heads_queue(self, installation: Installation) -> None:
+        case = await play_until_materials_sent(installation)
+        head = await case.stage.get_client("institute-head")
         queue = await head.get("/api/notification/v1/queues/institute-head", limit=200)
         assert "examine" in [w["step"] for w in queue["items"] if w["application"] == case.application]
 
-    async def test_no_expert_reads_them_before_being_named(self, town: Town) -> None:
-        case = await sent(town)
-        expert = await case.stage.as_(EXPERTS[0])
-        answer = await town.send(expert, f"{INTAKE}/applications/{case.application}", method="GET")
+    async def test_expert_cannot_read_the_application_before_assignment(self, installation: Installation) -> None:
+        case = await play_until_materials_sent(installation)
+        expert = await case.stage.get_client(EXPERT_HANDLES[0])
+        answer = await installation.send(expert, f"{INTAKE}/applications/{case.application}", method="GET")
         assert answer.status_code == 404
 
-    async def test_the_institute_grants_a_withdrawal(self, town: Town) -> None:
-        case = await sent(town)
-        await town.do(await case.cabinet(), f"{INTAKE}/applications/{case.application}/withdrawal", {})
-        await town.settled(case.application)
-        state = await case.state("")
+    async def test_the_institute_grants_a_withdrawal(self, installation: Installation) -> None:
+        case = await play_until_materials_sent(installation)
+        await installation.send_ok(
+            await case.get_applicant_client(), f"{INTAKE}/applications/{case.application}/withdrawal", {}
+        )
+        await installation.wait_until_consistent(case.application)
+        state = await case.fetch_state("")
         assert state["status"]["code"] == "withdrawn"
-        by = (await town.case("notification", case.application)).progress.ended
+        by = (await installation.load_case("notification", case.application)).progress.ended
         assert by
-        assert by.by.source == "expertise"
+        assert by.ending_event.source == "expertise"
 
-    async def test_the_executor_has_nothing_to_decide_any_more(self, town: Town) -> None:
-        case = await sent(town)
-        given = {"ground": "incomplete-package", "reasons": "-"}
-        executor, at = await case.stage.as_("executor"), f"{INTAKE}/applications/{case.application}/refusal"
-        await town.refused(executor, at, given, code="already-done", status=409)
+    async def test_executor_cannot_refuse_after_the_materials_are_sent(self, installation: Installation) -> None:
+        case = await play_until_materials_sent(installation)
+        request = {"ground": "incomplete-package", "reasons": "-"}
+        executor, at = await case.stage.get_client("executor"), f"{INTAKE}/applications/{case.application}/refusal"
+        await installation.send_refused(executor, at, request, code="already-done", status=409)
 
-    async def test_an_official_of_another_provider_doesnt_learn_whether_it_is_there(self, town: Town) -> None:
-        case = await way(town, INNOVATION, CONTRACT_SIGNED)
-        await case.until("register")
-        stranger = town.holder(None, Grant(role=Role.EXECUTOR, provider="elsewhere"))
-        await town.refused(stranger, path(case), code="not-your-provider", status=403, method="GET")
+    async def test_other_providers_official_cannot_learn_if_an_examination_exists(
+        self, installation: Installation
+    ) -> None:
+        case = await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)
+        await case.play_until("register")
+        stranger = installation.make_client(None, Grant(role=Role.EXECUTOR, provider="elsewhere"))
+        await installation.send_refused(
+            stranger, expertise_path(case), code="not-your-provider", status=403, method="GET"
+        )
 
-    async def test_the_applicant_doesnt_examine_the_own_application(self, town: Town) -> None:
-        case = await sent(town)
-        own = str((await town.case("intake", case.application)).registered.applicant.account)
-        head = await case.stage.as_("institute-head")
-        given = {"experts": [own], "lead": own}
-        await town.refused(head, path(case, "experts"), given, code="party-to-the-case", status=422)
+    async def test_applicant_cannot_be_assigned_as_an_expert(self, installation: Installation) -> None:
+        case = await play_until_materials_sent(installation)
+        own = str((await installation.load_case("intake", case.application)).registered.applicant.account)
+        head = await case.stage.get_client("institute-head")
+        request = {"experts": [own], "lead": own}
+        await installation.send_refused(
+            head, expertise_path(case, "experts"), request, code="party-to-the-case", status=422
+        )
 
-    async def test_nor_does_who_votes_on_it_once_the_body_has_sat(self, town: Town) -> None:
-        earlier = await way(town, INNOVATION, CONTRACT_SIGNED)
-        await earlier.until("convene")
-        await town.settled(earlier.application)
-        await town.settled(earlier.sitting)
-        case = await sent(town)
+    async def test_member_of_the_deciding_body_cannot_be_assigned_as_an_expert(
+        self, installation: Installation
+    ) -> None:
+        earlier = await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)
+        await earlier.play_until("convene")
+        await installation.wait_until_consistent(earlier.application)
+        await installation.wait_until_consistent(earlier.sitting)
+        case = await play_until_materials_sent(installation)
         member = case.stage.accounts["member-1"]
-        head = await case.stage.as_("institute-head")
-        given = {"experts": [member, case.stage.accounts[EXPERTS[0]]], "lead": member}
-        problem = await town.refused(head, path(case, "experts"), given, code="decides-the-case", status=422)
+        head = await case.stage.get_client("institute-head")
+        request = {"experts": [member, case.stage.accounts[EXPERT_HANDLES[0]]], "lead": member}
+        problem = await installation.send_refused(
+            head, expertise_path(case, "experts"), request, code="decides-the-case", status=422
+        )
         assert "1" in problem["detail"]
 
 
-class TestWhenTheExpertsAreNamed:
-    async def test_they_read_the_documents_at_intake(self, town: Town) -> None:
-        case = await under_way(town)
-        await town.settled(case.application)
-        digest = (await shown(case))["materials"][0]
+class TestAssignedExperts:
+    async def test_assigned_expert_can_read_the_documents_in_intake(self, installation: Installation) -> None:
+        case = await play_until_experts_assigned(installation)
+        await installation.wait_until_consistent(case.application)
+        digest = (await get_expertise(case))["materials"][0]
         at = f"{INTAKE}/applications/{case.application}/documents/{digest}"
-        answer = await town.send(await case.stage.as_(EXPERTS[1]), at, method="GET")
+        answer = await installation.send(await case.stage.get_client(EXPERT_HANDLES[1]), at, method="GET")
         assert (answer.status_code, answer.content[:5]) == (200, b"%PDF-")
 
-    async def test_they_arent_named_again_but_replaced(self, town: Town) -> None:
-        case = await under_way(town)
-        only = case.stage.accounts[EXPERTS[1]]
-        head = await case.stage.as_("institute-head")
-        given = {"experts": [only], "lead": only}
-        await town.refused(head, path(case, "experts"), given, code="experts-named-already", status=409)
+    async def test_experts_cannot_be_assigned_a_second_time(self, installation: Installation) -> None:
+        case = await play_until_experts_assigned(installation)
+        only = case.stage.accounts[EXPERT_HANDLES[1]]
+        head = await case.stage.get_client("institute-head")
+        request = {"experts": [only], "lead": only}
+        await installation.send_refused(
+            head, expertise_path(case, "experts"), request, code="experts-named-already", status=409
+        )
 
-    async def test_nothing_is_filed_before_each_has_given_an_opinion(self, town: Town) -> None:
-        case = await under_way(town)
-        await opine(town, case, EXPERTS[0])
-        lead, given = await case.stage.as_(EXPERTS[0]), {**FOUND, **points(case)}
-        await town.refused(lead, path(case, "conclusion"), given, code="opinions-missing", status=409)
+    async def test_conclusion_waits_for_every_experts_opinion(self, installation: Installation) -> None:
+        case = await play_until_experts_assigned(installation)
+        await give_opinion(installation, case, EXPERT_HANDLES[0])
+        lead, request = await case.stage.get_client(EXPERT_HANDLES[0]), {**POSITIVE_FINDINGS, **build_max_points(case)}
+        await installation.send_refused(
+            lead, expertise_path(case, "conclusion"), request, code="opinions-missing", status=409
+        )
 
-    async def test_only_the_lead_files(self, town: Town) -> None:
-        case = await under_way(town)
-        for expert in EXPERTS:
-            await opine(town, case, expert)
-        other, given = await case.stage.as_(EXPERTS[1]), {**FOUND, **points(case)}
-        await town.refused(other, path(case, "conclusion"), given, code="not-its-lead", status=403)
+    async def test_only_the_lead_files_the_conclusion(self, installation: Installation) -> None:
+        case = await play_until_experts_assigned(installation)
+        for expert in EXPERT_HANDLES:
+            await give_opinion(installation, case, expert)
+        other, request = await case.stage.get_client(EXPERT_HANDLES[1]), {**POSITIVE_FINDINGS, **build_max_points(case)}
+        await installation.send_refused(
+            other, expertise_path(case, "conclusion"), request, code="not-its-lead", status=403
+        )
 
-    async def test_what_each_has_found_stays_between_them_and_the_lead_until_it_is_filed(self, town: Town) -> None:
-        case = await under_way(town)
-        for expert in EXPERTS:
-            await opine(town, case, expert)
+    async def test_opinions_are_visible_only_to_author_lead_and_head_before_filing(
+        self, installation: Installation
+    ) -> None:
+        case = await play_until_experts_assigned(installation)
+        for expert in EXPERT_HANDLES:
+            await give_opinion(installation, case, expert)
         seen = {}
-        for who in (*EXPERTS, "institute-head", "executor"):
-            found = await (await case.stage.as_(who)).get(path(case))
-            seen[who] = [o["expert"] for o in found["opinions"]]
-        lead, other = (case.stage.accounts[e] for e in EXPERTS)
-        assert seen == {EXPERTS[0]: [lead, other], EXPERTS[1]: [other], "institute-head": [lead, other], "executor": []}
+        for handle in (*EXPERT_HANDLES, "institute-head", "executor"):
+            details = await (await case.stage.get_client(handle)).get(expertise_path(case))
+            seen[handle] = [o["expert"] for o in details["opinions"]]
+        lead, other = (case.stage.accounts[e] for e in EXPERT_HANDLES)
+        assert seen == {
+            EXPERT_HANDLES[0]: [lead, other],
+            EXPERT_HANDLES[1]: [other],
+            "institute-head": [lead, other],
+            "executor": [],
+        }
 
-    async def test_a_conclusion_isnt_dated_before_the_opinions_that_it_rests_on(self, town: Town) -> None:
-        case = await under_way(town)
-        for expert in EXPERTS:
-            await opine(town, case, expert)
+    async def test_conclusion_cannot_be_dated_before_the_opinions(self, installation: Installation) -> None:
+        case = await play_until_experts_assigned(installation)
+        for expert in EXPERT_HANDLES:
+            await give_opinion(installation, case, expert)
         # the materials were sent on 13 November 2019, 11:00; the experts were named and heard after that
-        lead, given = await case.stage.as_(EXPERTS[0]), {**FOUND, **points(case), "at": "2019-11-13T11:00:00+06:00"}
-        await town.refused(lead, path(case, "conclusion"), given, code="before-its-ground", status=422)
+        lead, request = (
+            await case.stage.get_client(EXPERT_HANDLES[0]),
+            {**POSITIVE_FINDINGS, **build_max_points(case), "at": "2019-11-13T11:00:00+06:00"},
+        )
+        await installation.send_refused(
+            lead, expertise_path(case, "conclusion"), request, code="before-its-ground", status=422
+        )
 
-    async def test_points_beyond_the_scale_are_refused(self, town: Town) -> None:
-        case = await under_way(town)
-        expert, given = await case.stage.as_(EXPERTS[0]), {**FOUND, "points": {"unheard-of": 1}}
-        await town.refused(expert, path(case, "opinions"), given, code="points-not-in-scale", status=422)
+    async def test_points_beyond_the_scale_are_refused(self, installation: Installation) -> None:
+        case = await play_until_experts_assigned(installation)
+        expert, request = (
+            await case.stage.get_client(EXPERT_HANDLES[0]),
+            {**POSITIVE_FINDINGS, "points": {"unheard-of": 1}},
+        )
+        await installation.send_refused(
+            expert, expertise_path(case, "opinions"), request, code="points-not-in-scale", status=422
+        )
 
-    async def test_it_stands_in_the_list_of_each_and_of_nobody_else_there(self, town: Town) -> None:
-        case = await under_way(town)
-        await town.settled(case.application)
-        for who, state in (("institute-head", "under-way"), (EXPERTS[1], "under-way"), ("executor", "under-way")):
-            found = await (await case.stage.as_(who)).get(f"{EXPERTISE}/expertises", limit=200)
-            assert [line["state"] for line in found["items"] if line["id"] == case.application] == [state]
-        stranger = town.holder(None, Grant(role=Role.INSTITUTE_EXPERT, provider=case.stage.provider))
+    async def test_examination_is_listed_for_participants_but_not_other_experts(
+        self, installation: Installation
+    ) -> None:
+        case = await play_until_experts_assigned(installation)
+        await installation.wait_until_consistent(case.application)
+        for handle, state in (
+            ("institute-head", "under-way"),
+            (EXPERT_HANDLES[1], "under-way"),
+            ("executor", "under-way"),
+        ):
+            details = await (await case.stage.get_client(handle)).get(f"{EXPERTISE}/expertises", limit=200)
+            assert [line["state"] for line in details["items"] if line["id"] == case.application] == [state]
+        stranger = installation.make_client(None, Grant(role=Role.INSTITUTE_EXPERT, provider=case.stage.provider))
         assert (await stranger.get(f"{EXPERTISE}/expertises"))["items"] == []
-        await town.refused(stranger, path(case), code="not-its-expert", status=403, method="GET")
+        await installation.send_refused(stranger, expertise_path(case), code="not-its-expert", status=403, method="GET")
 
-    async def test_a_week_before_the_term_ends_each_is_reminded(self, town: Town) -> None:
-        case = await under_way(town)
-        due = datetime.fromisoformat((await shown(case))["due"])
+    async def test_expert_is_reminded_a_week_before_the_deadline(self, installation: Installation) -> None:
+        case = await play_until_experts_assigned(installation)
+        due = datetime.fromisoformat((await get_expertise(case))["due"])
         await case.stage.move_clock(due - timedelta(days=6))
-        expert, reminded = await case.stage.as_(EXPERTS[1]), False
-        async with asyncio.timeout(PATIENCE):
+        expert, reminded = await case.stage.get_client(EXPERT_HANDLES[1]), False
+        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             while not reminded:
                 queue = await expert.get("/api/notification/v1/queues/institute-expert", limit=200)
-                mine = [w for w in queue["items"] if w["application"] == case.application]
-                reminded = [w["reminded"] for w in mine] == [True]
+                tasks = [w for w in queue["items"] if w["application"] == case.application]
+                reminded = [w["reminded"] for w in tasks] == [True]
                 await asyncio.sleep(0.2)
 
 
-class TestWhenAnExpertIsInConflict:
-    async def conflict(self, town: Town) -> Way:
-        case = await under_way(town)
-        for expert in EXPERTS:
-            await opine(town, case, expert)
-        first = await case.stage.as_(EXPERTS[0])
-        await town.do(first, path(case, "conflicts"), {"reason": "Жоба иесімен туыс."})
+class TestConflictOfInterest:
+    async def play_until_conflict(self, installation: Installation) -> StepwiseDriver:
+        case = await play_until_experts_assigned(installation)
+        for expert in EXPERT_HANDLES:
+            await give_opinion(installation, case, expert)
+        first = await case.stage.get_client(EXPERT_HANDLES[0])
+        await installation.send_ok(first, expertise_path(case, "conflicts"), {"reason": "Жоба иесімен туыс."})
         return case
 
-    async def test_what_they_wrote_falls_and_nothing_is_filed(self, town: Town) -> None:
-        case = await self.conflict(town)
-        assert [o["expert"] for o in (await shown(case))["opinions"]] == [case.stage.accounts[EXPERTS[1]]]
-        lead, given = await case.stage.as_(EXPERTS[0]), {**FOUND, **points(case)}
-        await town.refused(lead, path(case, "conclusion"), given, code="conflicts-open", status=409)
+    async def test_conflict_drops_the_opinion_and_blocks_the_conclusion(self, installation: Installation) -> None:
+        case = await self.play_until_conflict(installation)
+        assert [o["expert"] for o in (await get_expertise(case))["opinions"]] == [
+            case.stage.accounts[EXPERT_HANDLES[1]]
+        ]
+        lead, request = await case.stage.get_client(EXPERT_HANDLES[0]), {**POSITIVE_FINDINGS, **build_max_points(case)}
+        await installation.send_refused(
+            lead, expertise_path(case, "conclusion"), request, code="conflicts-open", status=409
+        )
 
-    async def test_why_is_read_by_the_institutes_head_and_the_expert_alone(self, town: Town) -> None:
-        case = await self.conflict(town)
-        first = case.stage.accounts[EXPERTS[0]]
-        said = {}
-        for who in (*EXPERTS, "institute-head", "head"):
-            said[who] = (await (await case.stage.as_(who)).get(path(case)))["conflicts"][first]
+    async def test_conflict_reason_is_visible_only_to_institute_head_and_expert(
+        self, installation: Installation
+    ) -> None:
+        case = await self.play_until_conflict(installation)
+        first = case.stage.accounts[EXPERT_HANDLES[0]]
+        reason_by_reader = {}
+        for handle in (*EXPERT_HANDLES, "institute-head", "head"):
+            reason_by_reader[handle] = (await (await case.stage.get_client(handle)).get(expertise_path(case)))[
+                "conflicts"
+            ][first]
         reason = "Жоба иесімен туыс."
-        assert said == {EXPERTS[0]: reason, EXPERTS[1]: None, "institute-head": reason, "head": None}
+        assert reason_by_reader == {
+            EXPERT_HANDLES[0]: reason,
+            EXPERT_HANDLES[1]: None,
+            "institute-head": reason,
+            "head": None,
+        }
         head = case.stage.accounts["institute-head"]
-        pool = town.system.nodes["expertise"].log.pool
-        opened = await pool.fetch("select distinct account from openings where subject = $1", first)
-        assert [str(o["account"]) for o in opened] == [head]
+        pool = installation.system.nodes["expertise"].store.pool
+        log_entries = await pool.fetch("select distinct account from openings where subject = $1", first)
+        assert [str(o["account"]) for o in log_entries] == [head]
 
-    async def test_another_takes_their_place_and_leads(self, town: Town) -> None:
-        case = await self.conflict(town)
-        gone, new = case.stage.accounts[EXPERTS[0]], case.stage.accounts["clerk"]
-        head = await case.stage.as_("institute-head")
-        at = path(case, "experts", gone, "replacement")
-        await town.do(head, at, {"by": new, "reason": "Мүдделер қақтығысы."})
-        found = await shown(case)
-        assert (found["experts"][0], found["lead"]) == (new, new)
-        await town.settled(case.application)
-        answer = await town.send(
-            await case.stage.as_(EXPERTS[0]), f"{INTAKE}/applications/{case.application}", method="GET"
+    async def test_replacement_expert_takes_over_the_lead(self, installation: Installation) -> None:
+        case = await self.play_until_conflict(installation)
+        replaced, new = case.stage.accounts[EXPERT_HANDLES[0]], case.stage.accounts["clerk"]
+        head = await case.stage.get_client("institute-head")
+        at = expertise_path(case, "experts", replaced, "replacement")
+        await installation.send_ok(head, at, {"by": new, "reason": "Мүдделер қақтығысы."})
+        details = await get_expertise(case)
+        assert (details["experts"][0], details["lead"]) == (new, new)
+        await installation.wait_until_consistent(case.application)
+        answer = await installation.send(
+            await case.stage.get_client(EXPERT_HANDLES[0]), f"{INTAKE}/applications/{case.application}", method="GET"
         )
         assert answer.status_code == 404
 
 
-class TestWhenTheConclusionIsFiled:
-    async def test_it_is_frozen(self, town: Town) -> None:
-        case = await concluded(town)
-        lead, given = await case.stage.as_(EXPERTS[0]), {**CHANGED, **points(case)}
-        await town.refused(lead, path(case, "conclusion"), given, code="conclusion-filed", status=409)
-        await town.refused(lead, path(case, "opinions"), given, code="conclusion-filed", status=409)
+class TestFiledConclusion:
+    async def test_filed_conclusion_and_opinions_cannot_be_changed(self, installation: Installation) -> None:
+        case = await play_until_concluded(installation)
+        lead, request = await case.stage.get_client(EXPERT_HANDLES[0]), {**NEGATIVE_FINDINGS, **build_max_points(case)}
+        await installation.send_refused(
+            lead, expertise_path(case, "conclusion"), request, code="conclusion-filed", status=409
+        )
+        await installation.send_refused(
+            lead, expertise_path(case, "opinions"), request, code="conclusion-filed", status=409
+        )
 
-    async def test_a_member_puts_the_sitting_into_the_own_calendar(self, town: Town) -> None:
-        case = await concluded(town)
-        await case.until("convene")
-        member = await case.stage.as_("member-1")
-        answer = await town.send(member, f"{COMMISSION}/sittings/{case.sitting}/calendar", method="GET")
+    async def test_member_can_download_the_sitting_as_a_calendar_file(self, installation: Installation) -> None:
+        case = await play_until_concluded(installation)
+        await case.play_until("convene")
+        member = await case.stage.get_client("member-1")
+        answer = await installation.send(member, f"{COMMISSION}/sittings/{case.sitting}/calendar", method="GET")
         assert answer.headers["content-type"].startswith("text/calendar")
         # 11 February 2020, 10:00 in Shymkent, six hours ahead
         assert "DTSTART:20200211T040000Z" in answer.text
 
-    async def test_it_is_said_byte_for_byte(self, town: Town) -> None:
-        case = await concluded(town)
-        [said] = (await shown(case))["conclusions"]
-        assert (said["number"], said["intact"], said["corrects"]) == (1, True, None)
+    async def test_filed_conclusion_text_matches_its_digest(self, installation: Installation) -> None:
+        case = await play_until_concluded(installation)
+        [conclusion] = (await get_expertise(case))["conclusions"]
+        assert (conclusion["number"], conclusion["intact"], conclusion["corrects"]) == (1, True, None)
 
-    async def test_it_opens_the_commissions_agenda(self, town: Town) -> None:
-        case = await concluded(town)
-        await town.settled(case.application)
-        assert [o["step"] for o in (await case.state(""))["open"]] == ["convene"]
+    async def test_conclusion_opens_the_commissions_agenda_step(self, installation: Installation) -> None:
+        case = await play_until_concluded(installation)
+        await installation.wait_until_consistent(case.application)
+        assert [o["step"] for o in (await case.fetch_state(""))["open"]] == ["convene"]
 
     @pytest.mark.parametrize("decided", [False, True])
-    async def test_a_correction_is_a_later_version_and_the_one_that_was_seen_stays_pinned(
-        self, town: Town, decided: bool
+    async def test_corrected_conclusion_is_a_new_version_and_the_seen_one_stays_pinned(
+        self, installation: Installation, decided: bool
     ) -> None:
-        case = await concluded(town)
-        await case.until("decide" if decided else "convene")
-        lead = await case.stage.as_(EXPERTS[0])
-        given = {**CHANGED, **points(case), "reason": "Есептеуде қате табылды."}
-        await town.do(lead, path(case, "conclusion", "corrections"), given)
-        await town.settled(case.application)
-        secretary = await case.stage.as_("secretary")
+        case = await play_until_concluded(installation)
+        await case.play_until("decide" if decided else "convene")
+        lead = await case.stage.get_client(EXPERT_HANDLES[0])
+        request = {**NEGATIVE_FINDINGS, **build_max_points(case), "reason": "Есептеуде қате табылды."}
+        await installation.send_ok(lead, expertise_path(case, "conclusion", "corrections"), request)
+        await installation.wait_until_consistent(case.application)
+        secretary = await case.stage.get_client("secretary")
         at = f"{COMMISSION}/sittings/{case.sitting}/items/{case.application}/conclusions"
         first, second = await secretary.get(at)
         assert (first["seen"], first["later"], second["seen"], second["later"]) == (True, False, False, True)
         assert (second["recommended"], second["reason"]) == (False, "Есептеуде қате табылды.")
-        facts = await town.case("notification", case.application)
-        done = facts.progress.completion("decide" if decided else "convene")
+        loaded_case = await installation.load_case("notification", case.application)
+        done = loaded_case.progress.get_completion("decide" if decided else "convene")
         assert done
-        assert done.facts[0].step
-        assert done.facts[0].step.pins == (first["digest"],)
+        assert done.events[0].step
+        assert done.events[0].step.pins == (first["digest"],)

@@ -2,25 +2,25 @@
 
 from pathlib import Path
 
-from tests.journeys.conftest import installed
-from tests.journeys.test_assisted import driver
+from tests.journeys.conftest import run_installation
+from tests.journeys.test_social_assistance import prepare_hardship_case
 
 
-async def test_a_case_under_way_counts_by_figures_entered_after_it_began(
+async def test_running_case_uses_figures_entered_after_it_began(
     mode: str, bootstrap: str | None, tmp_path: Path
 ) -> None:
     """60 % of 30 000 are 18 000; 60 MCI of 2 000 are 120 000. In a town of its own, since they hold for every case."""
-    async with installed(mode, bootstrap, tmp_path) as town:
-        case = await driver(town)
+    async with run_installation(mode, bootstrap, tmp_path) as installation:
+        case = await prepare_hardship_case(installation)
         first, *rest = case.worked.acts
-        state = await case.act(first)
+        state = await case.perform_action(first)
         for figure, tenge in (("mci", "2000"), ("minimum-south-kazakhstan", "30000")):
-            said = {"figure": figure, "tenge": tenge, "since": "2015-11-25", "source": "an invented law"}
-            await town.operator.command("/api/intake/v1/acts/sozak-2015/figures", said)
-        await town.settled("figures:sozak-2015")
+            request = {"figure": figure, "tenge": tenge, "since": "2015-11-25", "source": "an invented law"}
+            await installation.operator.command("/api/intake/v1/acts/sozak-2015/figures", request)
+        await installation.wait_until_consistent("figures:sozak-2015")
         for act in rest:
-            state = await case.act(act)
-        secretary = await case.stage.as_("secretary")
+            state = await case.perform_action(act)
+        secretary = await case.stage.get_client("secretary")
         sitting = await secretary.get(f"/api/commission/v1/sittings/{state['sitting']['id']}")
     assert sitting["items"][0]["proposed"].endswith("60 MCI")
     assert state["given"]["gives"]["sum"].startswith("120\N{NO-BREAK SPACE}000 tenge")

@@ -5,80 +5,80 @@ import asyncio
 import pytest
 
 from reglament.client.client import Answered
-from reglament.demo.people import PASSWORD
+from reglament.demo.people import DEMO_PASSWORD
 from shared.identity.roles import Grant, Role
 from tests.journeys.filing import (
     CABINET,
     INTAKE,
     NOTIFICATION,
-    Filing,
-    admitted,
-    granted,
-    package,
-    registered,
+    ApplicationDriver,
+    build_registration_request,
+    create_admitted_application,
+    create_registered_application,
+    take_granted_application,
 )
-from tests.journeys.live import watching
-from tests.journeys.town import Town, stated
+from tests.journeys.installation import Installation, format_karaganda_time
+from tests.journeys.live import watch_cabinet
 
 CLAIMS = f"{INTAKE}/accounts/claims"
 
 
-async def another(town: Town, filing: Filing) -> Filing:
+async def file_second_application(installation: Installation, filing: ApplicationDriver) -> ApplicationDriver:
     """The same applicant files once more, another package, two hours later."""
-    given = package(filing.number, receipt=stated("2019-11-25 12:00"))
-    given["documents"][2] = {"code": "business-plan", "sheets": 99}
-    await town.at("2019-11-25 12:10")
-    done = await town.do("clerk", f"{INTAKE}/applications", given)
-    return Filing(town, filing.number, done["id"], filing.account)
+    request = build_registration_request(filing.number, receipt=format_karaganda_time("2019-11-25 12:00"))
+    request["documents"][2] = {"code": "business-plan", "sheets": 99}
+    await installation.set_clock("2019-11-25 12:10")
+    done = await installation.send_ok("clerk", f"{INTAKE}/applications", request)
+    return ApplicationDriver(installation, filing.number, done["id"], filing.account)
 
 
-class TestWhenTheReceiptWasHandedOver:
-    async def test_its_code_opens_the_cabinet_once(self, town: Town) -> None:
-        filing = await registered(town)
-        receipt = await town.get("clerk", f"{filing.path}/receipt")
-        right = {"number": filing.number, "application": receipt["number"], "password": PASSWORD}
-        nobody = town.holder()
+class TestClaimingTheCabinet:
+    async def test_receipt_code_claims_the_cabinet_only_once(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        receipt = await installation.get("clerk", f"{filing.path}/receipt")
+        right = {"number": filing.number, "application": receipt["number"], "password": DEMO_PASSWORD}
+        anonymous = installation.make_client()
         wrong = {**right, "code": "0000-0000-000"}
-        await town.refused(nobody, CLAIMS, wrong, code="code-not-accepted", status=422)
-        await town.do(nobody, CLAIMS, {**right, "code": receipt["code"].lower()})
-        mine = await town.operator.log_in(filing.number, PASSWORD)
-        await town.settled(filing.id)
-        page = await mine.get(f"{CABINET}/applications")
+        await installation.send_refused(anonymous, CLAIMS, wrong, code="code-not-accepted", status=422)
+        await installation.send_ok(anonymous, CLAIMS, {**right, "code": receipt["code"].lower()})
+        applicant_client = await installation.operator.log_in(filing.number, DEMO_PASSWORD)
+        await installation.wait_until_consistent(filing.id)
+        page = await applicant_client.get(f"{CABINET}/applications")
         assert [i["id"] for i in page["items"]] == [filing.id]
         again = {**right, "code": receipt["code"]}
-        await town.refused(nobody, CLAIMS, again, code="already-claimed", status=409)
+        await installation.send_refused(anonymous, CLAIMS, again, code="already-claimed", status=409)
 
-    async def test_a_wrong_password_opens_nothing(self, town: Town) -> None:
+    async def test_login_with_a_wrong_password_fails(self, installation: Installation) -> None:
         with pytest.raises(Answered, match="401 login-failed"):
-            await town.operator.log_in(town.newcomer(), "not the password")
+            await installation.operator.log_in(installation.new_iin(), "not the password")
 
 
-class TestWhatTheCabinetShows:
-    async def test_the_list_is_newest_first_and_comes_in_pages(self, town: Town) -> None:
-        older = await registered(town)
-        newer = await another(town, older)
-        await older.state()
-        await newer.state()
-        first = await town.get(older.applicant, f"{CABINET}/applications", limit=1)
-        rest = await town.get(older.applicant, f"{CABINET}/applications", limit=1, cursor=first["next"])
+class TestCabinetContent:
+    async def test_the_list_is_newest_first_and_comes_in_pages(self, installation: Installation) -> None:
+        older = await create_registered_application(installation)
+        newer = await file_second_application(installation, older)
+        await older.get_cabinet_state()
+        await newer.get_cabinet_state()
+        first = await installation.get(older.applicant, f"{CABINET}/applications", limit=1)
+        rest = await installation.get(older.applicant, f"{CABINET}/applications", limit=1, cursor=first["next"])
         assert [i["id"] for i in first["items"] + rest["items"]] == [newer.id, older.id]
         assert rest["next"] is None
 
-    async def test_what_was_just_done_is_waited_for(self, town: Town) -> None:
-        filing = await registered(town)
+    async def test_read_with_an_after_token_includes_the_latest_command(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
         done = await filing.withdraw()
         path = f"{CABINET}/applications/{filing.id}"
-        shown = await town.get(filing.applicant, path, after=done["after"])
-        assert shown["status"]["code"] == "withdrawn"
+        details = await installation.get(filing.applicant, path, after=done["after"])
+        assert details["status"]["code"] == "withdrawn"
 
-    async def test_a_token_that_none_gave_is_refused(self, town: Town) -> None:
-        filing = await registered(town)
+    async def test_invalid_after_token_is_refused(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
         path = f"{CABINET}/applications/{filing.id}?after=soon"
-        await town.refused(filing.applicant, path, method="GET", code="bad-after", status=400)
+        await installation.send_refused(filing.applicant, path, method="GET", code="bad-after", status=400)
 
-    async def test_the_timeline_says_who_when_by_which_paragraph_and_why(self, town: Town) -> None:
-        filing = await admitted(town)
-        state = await filing.state()
+    async def test_timeline_shows_role_time_paragraph_and_deadline_reasons(self, installation: Installation) -> None:
+        filing = await create_admitted_application(installation)
+        state = await filing.get_cabinet_state()
         entries = [(e["event"], e["role"], e["paragraph"], e["at"][:16], e["late"]) for e in state["timeline"]]
         assert entries == [
             ("ApplicationRegistered", "chancellery", "§5.1", "2019-11-25T10:10", False),
@@ -89,127 +89,131 @@ class TestWhatTheCabinetShows:
         assert all(e["because"] for e in state["timeline"])
         assert [m["template"] for m in state["messages"]] == ["registered", "check-admitted"]
 
-    async def test_in_the_language_asked_for(self, town: Town) -> None:
-        filing = await admitted(town)
-        await filing.state()
-        told = {}
+    async def test_cabinet_uses_the_requested_language(self, installation: Installation) -> None:
+        filing = await create_admitted_application(installation)
+        await filing.get_cabinet_state()
+        titles = {}
         for language in ("kk", "ru", "en"):
             headers = {"Accept-Language": language}
             path = f"{CABINET}/applications/{filing.id}"
-            answer = await town.send(filing.applicant, path, method="GET", headers=headers)
+            answer = await installation.send(filing.applicant, path, method="GET", headers=headers)
             assert answer.headers["content-language"] == language
-            told[language] = answer.json()["open"][0]["title"]
-        assert told == {
+            titles[language] = answer.json()["open"][0]["title"]
+        assert titles == {
             "kk": "Күн тәртібі және мүшелерді хабардар ету",
             "ru": "Повестка дня и извещение членов",
             "en": "Agenda and notice to the members",
         }
 
-    async def test_nobody_elses_application_is_found(self, town: Town) -> None:
-        filing = await registered(town)
-        await filing.state()
+    async def test_another_persons_application_is_not_found(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await filing.get_cabinet_state()
         path = f"{CABINET}/applications/{filing.id}"
-        other = town.applicant((await registered(town)).account)
-        await town.refused(other, path, method="GET", code="not-found", status=404)
+        other = installation.make_applicant_client((await create_registered_application(installation)).account)
+        await installation.send_refused(other, path, method="GET", code="not-found", status=404)
 
-    async def test_officials_of_another_provider_dont_see_it(self, town: Town) -> None:
-        filing = await registered(town)
-        await filing.state()
-        elsewhere = town.holder(None, Grant(role=Role.EXECUTOR, provider="shymkent"))
+    async def test_officials_of_another_provider_cannot_see_the_application(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await filing.get_cabinet_state()
+        elsewhere = installation.make_client(None, Grant(role=Role.EXECUTOR, provider="shymkent"))
         for path in (f"{NOTIFICATION}/applications/{filing.id}", filing.path):
-            await town.refused(elsewhere, path, method="GET", code="not-your-provider", status=403)
-        page = await town.get(elsewhere, f"{INTAKE}/applications")
+            await installation.send_refused(elsewhere, path, method="GET", code="not-your-provider", status=403)
+        page = await installation.get(elsewhere, f"{INTAKE}/applications")
         assert page["items"] == []
 
-    async def test_an_officials_look_is_recorded_for_the_auditor(self, town: Town) -> None:
-        filing = await registered(town)
-        await filing.shown()
-        auditor = town.holder(None, Grant(role=Role.AUDITOR))
-        opened: list[dict[str, str]] = []
+    async def test_officials_read_is_recorded_in_the_access_log(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await filing.get_details()
+        auditor = installation.make_client(None, Grant(role=Role.AUDITOR))
+        log_entries: list[dict[str, str]] = []
         cursor = None
         while True:
-            page = await town.get(auditor, f"{INTAKE}/openings", **({"cursor": cursor} if cursor else {}), limit=200)
-            opened += page["items"]
+            page = await installation.get(
+                auditor, f"{INTAKE}/openings", **({"cursor": cursor} if cursor else {}), limit=200
+            )
+            log_entries += page["items"]
             if not (cursor := page["next"]):
                 break
-        mine = [(o["account"], o["route"]) for o in opened if o["subject"] == filing.id]
-        assert mine == [(town.account("executor"), f"{INTAKE}/applications/{{application}}")]
+        entries = [(o["account"], o["route"]) for o in log_entries if o["subject"] == filing.id]
+        assert entries == [(installation.get_account_id("executor"), f"{INTAKE}/applications/{{application}}")]
 
 
-class TestTheLiveCabinet:
-    async def test_each_frame_is_a_newer_state_whole(self, town: Town) -> None:
-        filing = await registered(town)
-        await filing.state()
-        async with watching(town, filing.applicant.token, language="ru") as reader:
-            first = await reader.next()
+class TestLiveCabinet:
+    async def test_each_frame_holds_a_complete_newer_state(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await filing.get_cabinet_state()
+        async with watch_cabinet(installation, filing.applicant.token, language="ru") as reader:
+            first = await reader.receive_frame()
             assert (first["application"], first["state"]["status"]["title"]) == (filing.id, "На рассмотрении")
             await filing.refuse()
-            last = await reader.until((await filing.state())["version"])
+            last = await reader.wait_for_version((await filing.get_cabinet_state())["version"])
         assert last["state"]["status"]["code"] == "refused"
         assert reader.versions == sorted(set(reader.versions))
 
-    async def test_it_goes_on_from_its_cursor_also_after_a_rebuild(self, town: Town) -> None:
-        filing = await registered(town)
-        quiet = await another(town, filing)
-        await filing.state()
-        await quiet.state()
+    async def test_socket_resumes_from_its_cursor_even_after_a_rebuild(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        quiet = await file_second_application(installation, filing)
+        await filing.get_cabinet_state()
+        await quiet.get_cabinet_state()
         token = filing.applicant.token
-        async with watching(town, token) as reader:
-            assert {(await reader.next())["application"] for _ in range(2)} == {filing.id, quiet.id}
+        async with watch_cabinet(installation, token) as reader:
+            assert {(await reader.receive_frame())["application"] for _ in range(2)} == {filing.id, quiet.id}
         seen = reader.frames[-1]["version"]
         await filing.withdraw()
-        await town.do(town.operator, f"{NOTIFICATION}/views/cabinet/rebuild")
-        newest = (await filing.state())["version"]
-        async with watching(town, token, cursor=reader.cursor) as resumed:
-            await resumed.until(newest)
+        await installation.send_ok(installation.operator, f"{NOTIFICATION}/views/cabinet/rebuild")
+        newest = (await filing.get_cabinet_state())["version"]
+        async with watch_cabinet(installation, token, cursor=reader.cursor) as resumed:
+            await resumed.wait_for_version(newest)
         assert {f["application"] for f in resumed.frames} == {filing.id}
         assert min(resumed.versions) > seen
 
-    async def test_it_follows_a_case_to_its_end_without_doubles(self, town: Town) -> None:
-        filing = await registered(town)
-        await filing.state()
-        async with watching(town, filing.applicant.token, application=filing.id) as reader:
-            await reader.next()
+    async def test_socket_follows_a_case_to_its_end_without_duplicates(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await filing.get_cabinet_state()
+        async with watch_cabinet(installation, filing.applicant.token, application=filing.id) as reader:
+            await reader.receive_frame()
             await filing.withdraw()
-            await reader.until((await filing.state())["version"])
+            await reader.wait_for_version((await filing.get_cabinet_state())["version"])
         assert reader.frames[-1]["state"]["result"]["outcome"] == "withdrawn"
         assert len(reader.versions) == len(set(reader.versions))
 
-    async def test_it_closes_when_the_token_expires(self, town: Town) -> None:
-        filing = await registered(town)
-        await filing.state()
-        async with watching(town, town.applicant(filing.account, lasts=2).token) as reader:
-            await reader.next()
-            assert await reader.closed() == (4401, "token-expired")
+    async def test_socket_closes_when_the_token_expires(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await filing.get_cabinet_state()
+        async with watch_cabinet(
+            installation, installation.make_applicant_client(filing.account, lifetime_seconds=2).token
+        ) as reader:
+            await reader.receive_frame()
+            assert await reader.wait_closed() == (4401, "token-expired")
 
-    async def test_without_a_good_first_message_it_closes(self, town: Town) -> None:
-        filing = await registered(town)
-        await filing.state()
-        async with watching(town, "no token") as reader:
-            assert (await reader.closed())[0] == 4401
-        async with watching(town, filing.applicant.token, wish="more") as reader:
-            assert (await reader.closed())[0] == 4400
-        stranger = (await registered(town)).applicant
-        async with watching(town, stranger.token, application=filing.id) as reader:
-            assert (await reader.closed())[0] in (4403, 4404)
+    async def test_socket_closes_after_an_invalid_first_message(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await filing.get_cabinet_state()
+        async with watch_cabinet(installation, "no token") as reader:
+            assert (await reader.wait_closed())[0] == 4401
+        async with watch_cabinet(installation, filing.applicant.token, wish="more") as reader:
+            assert (await reader.wait_closed())[0] == 4400
+        stranger = (await create_registered_application(installation)).applicant
+        async with watch_cabinet(installation, stranger.token, application=filing.id) as reader:
+            assert (await reader.wait_closed())[0] in (4403, 4404)
 
-    async def test_an_official_watches_an_application_of_the_provider(self, town: Town) -> None:
-        filing = await registered(town)
-        await filing.state()
-        head = await town.stage.as_("head")
-        async with watching(town, head.token, application=filing.id) as reader:
-            assert (await reader.next())["application"] == filing.id
+    async def test_an_official_watches_an_application_of_the_provider(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await filing.get_cabinet_state()
+        head = await installation.stage.get_client("head")
+        async with watch_cabinet(installation, head.token, application=filing.id) as reader:
+            assert (await reader.receive_frame())["application"] == filing.id
 
-    async def test_twenty_readers_see_the_same_end(self, town: Town) -> None:
-        filing = await granted(town)
-        await filing.sign("provider")
-        await filing.sign("financial-agency")
-        version = (await filing.state())["version"]
+    async def test_twenty_readers_see_the_same_end(self, installation: Installation) -> None:
+        filing = await take_granted_application(installation)
+        await filing.sign_contract("provider")
+        await filing.sign_contract("financial-agency")
+        version = (await filing.get_cabinet_state())["version"]
 
-        async def read() -> str:
-            async with watching(town, filing.applicant.token) as reader:
-                return str((await reader.until(version + 1))["state"]["result"]["outcome"])
+        async def watch_until_end() -> str:
+            async with watch_cabinet(installation, filing.applicant.token) as reader:
+                return str((await reader.wait_for_version(version + 1))["state"]["result"]["outcome"])
 
-        reading = [asyncio.create_task(read()) for _ in range(20)]
-        await filing.sign("applicant")
+        reading = [asyncio.create_task(watch_until_end()) for _ in range(20)]
+        await filing.sign_contract("applicant")
         assert set(await asyncio.gather(*reading)) == {"contract"}

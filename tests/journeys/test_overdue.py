@@ -5,67 +5,69 @@ from typing import Any
 
 import pytest
 
-from tests.journeys.filing import NOTIFICATION, Filing, registered
-from tests.journeys.town import Town, stated
-from tests.support.waiting import PATIENCE
+from tests.journeys.filing import NOTIFICATION, ApplicationDriver, create_registered_application
+from tests.journeys.installation import Installation, format_karaganda_time
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.both_modes
 
-OVERDUE = "2019-11-28 09:00"
+AFTER_CHECK_DEADLINE = "2019-11-28 09:00"
 """The check of Monday 25 November is due on Wednesday 27, 18:30."""
 
 
-async def escalated(filing: Filing, events: int = 1) -> dict[str, Any]:
+async def wait_for_escalations(filing: ApplicationDriver, events: int = 1) -> dict[str, Any]:
     """The state once the sweep has looked and there are so many events of escalation."""
-    async with asyncio.timeout(PATIENCE):
-        while len((state := await filing.state())["escalations"]) < events:
+    async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
+        while len((state := await filing.get_cabinet_state())["escalations"]) < events:
             await asyncio.sleep(0.05)
     return state
 
 
-class TestWhenTheCheckIsOverdue:
-    async def test_the_head_is_told_once(self, town: Town) -> None:
-        filing = await registered(town)
-        await town.at("2019-11-27 18:34")  # within the grace of five minutes
+class TestOverdueCheck:
+    async def test_overdue_check_is_escalated_once(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await installation.set_clock("2019-11-27 18:34")  # within the grace of five minutes
         await asyncio.sleep(1.2)
-        assert (await filing.state())["escalations"] == []
-        await town.at(OVERDUE)
-        state = await escalated(filing)
+        assert (await filing.get_cabinet_state())["escalations"] == []
+        await installation.set_clock(AFTER_CHECK_DEADLINE)
+        state = await wait_for_escalations(filing)
         await asyncio.sleep(1.2)  # another sweep
-        state = await filing.state()
+        state = await filing.get_cabinet_state()
         assert [(e["event"], e["step"], e["due"]) for e in state["escalations"]] == [
             ("ActionEscalated", "check", "2019-11-27T18:30:00+06:00")
         ]
         assert [(o["overdue"], o["escalated"]) for o in state["open"]] == [(True, True)]
 
-    async def test_it_comes_first_in_the_queue(self, town: Town) -> None:
-        filing = await registered(town)
-        await town.at(OVERDUE)
-        later = Filing(town, town.newcomer())
-        await later.register(at=OVERDUE, receipt=stated(OVERDUE))
-        await escalated(filing)
-        await later.state()
-        queue = await town.get("executor", f"{NOTIFICATION}/queues/executor", limit=200)
+    async def test_overdue_check_comes_first_in_the_queue(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await installation.set_clock(AFTER_CHECK_DEADLINE)
+        later = ApplicationDriver(installation, installation.new_iin())
+        await later.register(at=AFTER_CHECK_DEADLINE, receipt=format_karaganda_time(AFTER_CHECK_DEADLINE))
+        await wait_for_escalations(filing)
+        await later.get_cabinet_state()
+        queue = await installation.get("executor", f"{NOTIFICATION}/queues/executor", limit=200)
         checks = [(w["application"], w["overdue"]) for w in queue["items"] if w["step"] == "check"]
         assert checks.index((filing.id, True)) < checks.index((later.id, False))
         overdue = [w["overdue"] for w in queue["items"]]
         assert overdue == sorted(overdue, reverse=True)
 
-    async def test_done_late_it_stays_escalated(self, town: Town) -> None:
-        filing = await registered(town)
-        await town.at(OVERDUE)
-        await escalated(filing)
-        await filing.admit(at=OVERDUE)
-        state = await filing.state()
+    async def test_check_done_late_stays_escalated(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await installation.set_clock(AFTER_CHECK_DEADLINE)
+        await wait_for_escalations(filing)
+        await filing.admit(at=AFTER_CHECK_DEADLINE)
+        state = await filing.get_cabinet_state()
         assert [e["event"] for e in state["escalations"]] == ["ActionEscalated"]
         assert [a["late"] for a in state["actions"] if a["code"] == "check"] == [True]
 
-    async def test_a_timely_check_entered_late_withdraws_it(self, town: Town) -> None:
-        filing = await registered(town)
-        await town.at(OVERDUE)
-        await escalated(filing)
-        await town.do("executor", f"{filing.path}/admission", {"at": stated("2019-11-27 17:00")})
-        state = await escalated(filing, events=2)
+    async def test_timely_check_entered_late_withdraws_the_escalation(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await installation.set_clock(AFTER_CHECK_DEADLINE)
+        await wait_for_escalations(filing)
+        await installation.send_ok(
+            "executor", f"{filing.path}/admission", {"at": format_karaganda_time("2019-11-27 17:00")}
+        )
+        state = await wait_for_escalations(filing, events=2)
         assert [e["event"] for e in state["escalations"]] == ["ActionEscalated", "EscalationWithdrawn"]
         assert [e["late"] for e in state["timeline"] if e["event"] == "ApplicationAdmitted"] == [False]
         assert "escalation-withdrawn" in [m["template"] for m in state["messages"]]

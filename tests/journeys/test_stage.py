@@ -2,33 +2,35 @@
 
 from datetime import timedelta
 
-from reglament.demo.people import MEMBERS
-from reglament.demo.stage import Stage
-from shared.procedure.editions import load_all
-from tests.journeys.conftest import PROCEDURE, WITHIN_ONE_SERVICE
-from tests.journeys.town import Town, instant
+from reglament.demo.environment import DemoEnvironment
+from reglament.demo.people import MEMBER_HANDLES
+from shared.procedure.editions import load_all_editions
+from tests.journeys.conftest import EMBEDDED_ONLY, PROCEDURE
+from tests.journeys.installation import Installation, parse_karaganda_time
 
-EARLIER = instant("2018-11-01 09:00")
+EARLIER = parse_karaganda_time("2018-11-01 09:00")
 """Before anybody else's seat in this town begins."""
 
 
-@WITHIN_ONE_SERVICE
-class TestWhenSomebodyHasFormedAnotherBodyForTheProcedure:
-    async def test_the_demonstrations_people_sit_in_their_own(self, town: Town) -> None:
-        published = load_all()[PROCEDURE]
+@EMBEDDED_ONLY
+class TestDemoBodyAmongOthers:
+    async def test_demo_people_are_appointed_to_their_own_body(self, installation: Installation) -> None:
+        published = load_all_editions()[PROCEDURE]
         procedure = published.edition.procedure
-        formed = {"kind": procedure.body.kind, "provider": procedure.provider.code}
-        empty = await town.do(town.operator, "/api/commission/v1/bodies", formed)
+        request = {"kind": procedure.body.kind, "provider": procedure.provider.code}
+        empty = await installation.send_ok(installation.operator, "/api/commission/v1/bodies", request)
 
-        stage = await Stage(town.http, town.operator, published).set(EARLIER)
+        stage = await DemoEnvironment(installation.http, installation.operator, published).prepare(EARLIER)
 
-        body = await town.get(town.operator, f"/api/commission/v1/bodies/{stage.body}")
+        body = await installation.get(installation.operator, f"/api/commission/v1/bodies/{stage.body}")
         assert stage.body != empty["id"]
-        assert {held["account"] for held in body["seats"]} >= {stage.accounts[member] for member in MEMBERS}
-        assert {held["since"] for held in body["seats"]} == {(EARLIER - timedelta(days=365)).date().isoformat()}
+        assert {seat["account"] for seat in body["seats"]} >= {stage.accounts[member] for member in MEMBER_HANDLES}
+        assert {seat["since"] for seat in body["seats"]} == {(EARLIER - timedelta(days=365)).date().isoformat()}
 
-    async def test_they_find_it_again(self, town: Town) -> None:
-        published = load_all()[PROCEDURE]
-        first = await Stage(town.http, town.operator, published).set(EARLIER)
-        again = await Stage(town.http, town.operator, published).set(EARLIER + timedelta(days=10))
+    async def test_second_demo_setup_reuses_the_same_body(self, installation: Installation) -> None:
+        published = load_all_editions()[PROCEDURE]
+        first = await DemoEnvironment(installation.http, installation.operator, published).prepare(EARLIER)
+        again = await DemoEnvironment(installation.http, installation.operator, published).prepare(
+            EARLIER + timedelta(days=10)
+        )
         assert again.body == first.body

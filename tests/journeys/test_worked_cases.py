@@ -10,36 +10,36 @@ import pytest
 import pytest_asyncio
 
 from reglament.client.papers import SERVICES
-from reglament.demo.driver import Driver
+from reglament.demo.case_runner import build_case_report, compare_with_expected
+from reglament.demo.driver import CaseDriver
+from reglament.demo.environment import DemoEnvironment
 from reglament.demo.people import OFFICIALS
-from reglament.demo.played_case import differences, told
-from reglament.demo.stage import Stage
-from reglament.demo.worked_case import WorkedCase, instant
-from reglament.demo.worked_cases import cases_of, load, read
-from services.intake.lint.report import texts
-from shared.procedure.editions import Published, load_all, publish
-from tests.intake.archives import TOBYL, copied, packed
-from tests.journeys.conftest import installed
-from tests.journeys.offering import Watched
-from tests.journeys.town import Town
-from tests.papers.reading import words
+from reglament.demo.worked_case import WorkedCase, parse_local_time
+from reglament.demo.worked_cases import find_case_files, load_worked_case, read_worked_case
+from services.intake.lint.report import load_procedure_texts
+from shared.procedure.editions import PublishedEdition, load_all_editions, to_published_edition
+from tests.documents.pdf_text import extract_pdf_text
+from tests.intake.archives import TOBYL_ACT_DIR, copy_act, zip_act
+from tests.journeys.available_commands import CommandCheckingDriver
+from tests.journeys.conftest import run_installation
+from tests.journeys.installation import Installation
 from tests.support.variations import variations
 
 pytestmark = pytest.mark.own_installation
 
-EVERY = [(code, name) for code in sorted(load_all()) for name in sorted(cases_of(code))]
-FROM_HOME = [(code, name) for code, name in EVERY if name.startswith("portal-")]
+ALL_WORKED_CASES = [(code, name) for code in sorted(load_all_editions()) for name in sorted(find_case_files(code))]
+PORTAL_CASES = [(code, name) for code, name in ALL_WORKED_CASES if name.startswith("portal-")]
 """In one process test_by_certificate.py plays them."""
-ONE_OF_EACH = [(code, name) for code, name in EVERY if name in ("granted", "refused")]
-AT_THE_COUNTER = [case for case in EVERY if case not in FROM_HOME]
+BASIC_CASES = [(code, name) for code, name in ALL_WORKED_CASES if name in ("granted", "refused")]
+AT_THE_COUNTER = [case for case in ALL_WORKED_CASES if case not in PORTAL_CASES]
 EMBEDDED_SAMPLE = {
-    *((code, name) for code, name in EVERY if name == "granted"),
+    *((code, name) for code, name in ALL_WORKED_CASES if name == "granted"),
     *{name: (code, name) for code, name in AT_THE_COUNTER}.values(),
     ("karaganda-2019/new-business-ideas", "refused"),
 }
 """`make test` plays the granted case of every procedure, and each other kind of case in one procedure."""
-OVER_KAFKA = variations(
-    EVERY,
+KAFKA_CASES = variations(
+    ALL_WORKED_CASES,
     always=[
         ("karaganda-2019/infrastructure", "refused"),
         ("karaganda-2019/innovation-projects", "granted"),
@@ -56,55 +56,72 @@ PAPERS_SAMPLE = [
 """Together these cases produce every kind of document."""
 
 
-PEOPLE = ("applicant", *(person.handle for person in OFFICIALS))
+ALL_HANDLES = ("applicant", *(person.handle for person in OFFICIALS))
 
 
-WATCHED = [
-    (code, name) for code, name in ONE_OF_EACH if code in ("karaganda-2019/new-business-ideas", "atyrau-2019/grants")
+COMMAND_CHECKED_CASES = [
+    (code, name) for code, name in BASIC_CASES if code in ("karaganda-2019/new-business-ideas", "atyrau-2019/grants")
 ]
 
 
-def watched(case: tuple[str, str], town: Town, wrong: list[str], exhaustive: bool) -> Callable[..., Driver]:
+def choose_driver(
+    case: tuple[str, str], installation: Installation, problems: list[str], exhaustive: bool
+) -> Callable[..., CaseDriver]:
     """Whoever plays the case. In some, after each act, one person tries by turns what is offered; in all of them everybody
     does in `make test-all`."""
     if exhaustive:
-        return partial(Watched, town=town, people=repeat(PEOPLE), wrong=wrong)
+        return partial(CommandCheckingDriver, installation=installation, people=repeat(ALL_HANDLES), problems=problems)
     return (
-        partial(Watched, town=town, people=cycle((who,) for who in PEOPLE), wrong=wrong) if case in WATCHED else Driver
+        partial(
+            CommandCheckingDriver,
+            installation=installation,
+            people=cycle((handle,) for handle in ALL_HANDLES),
+            problems=problems,
+        )
+        if case in COMMAND_CHECKED_CASES
+        else CaseDriver
     )
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def town(mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Town]:
+async def installation(
+    mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
+) -> AsyncIterator[Installation]:
     """One in which nothing else has happened, as in the installation that a case is worked out for."""
-    async with installed(mode, bootstrap, tmp_path_factory.mktemp("cases")) as town:
-        yield town
+    async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("cases")) as running:
+        yield running
 
 
-async def comes_out_as_worked(town: Town, code: str, name: str, driven: Callable[..., Driver] = Driver) -> None:
-    published, worked = load(code, name)
+async def check_worked_case(
+    installation: Installation, code: str, name: str, driver_class: Callable[..., CaseDriver] = CaseDriver
+) -> None:
+    published, worked = load_worked_case(code, name)
     first = worked.acts[0]
-    stage = await town.stage_of(code, instant(first.receipt or first.at, published.edition.act.zone))
-    await plays(published, worked, driven(stage, worked))
+    stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
+    await play_and_compare(published, worked, driver_class(stage, worked))
 
 
-async def plays(published: Published, worked: WorkedCase, driver: Driver) -> None:
-    result = told(await driver.play(), published, seconds=0)
-    assert differences(result, published, worked) == []
+async def play_and_compare(published: PublishedEdition, worked: WorkedCase, driver: CaseDriver) -> None:
+    result = build_case_report(await driver.play(), published, seconds=0)
+    assert compare_with_expected(result, published, worked) == []
     assert result["cabinet"]["status"] == worked.expect.outcome
 
 
 @pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
 class TestEveryWorkedCase:
     @pytest.mark.parametrize(("code", "name"), variations(AT_THE_COUNTER, always=EMBEDDED_SAMPLE), ids=str)
-    async def test_comes_out_as_worked_by_hand(self, town: Town, code: str, name: str, exhaustive: bool) -> None:
+    async def test_case_matches_its_worked_example(
+        self, installation: Installation, code: str, name: str, exhaustive: bool
+    ) -> None:
         """On the way whatever is offered is taken, and what isn't offered is refused or changes nothing."""
-        wrong: list[str] = []
-        await comes_out_as_worked(town, code, name, watched((code, name), town, wrong, exhaustive))
-        assert wrong == []
+        problems: list[str] = []
+        await check_worked_case(
+            installation, code, name, choose_driver((code, name), installation, problems, exhaustive)
+        )
+        assert problems == []
 
 
-GIVEN = {
+RESULT_DOCUMENTS = {
     "atyrau-2019/grants": {"contract"},
     "atyrau-2019/infrastructure": {"extract"},
     "karaganda-2019/infrastructure": {"extract", "cover-letter"},
@@ -117,64 +134,68 @@ GIVEN = {
     "sozak-2015/memorial-days": {"decision"},
 }
 """The result on paper, as each text has it, and the notice where it asks for one."""
-FOUND = {"report": "report", "compute-income": "income"}
+REPORT_DOCUMENTS_BY_ACT = {"report": "report", "compute-income": "income"}
 
-TABLES = {"pay-list"}
+TABLE_DOCUMENTS = {"pay-list"}
 
 
 @pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
-@pytest.mark.parametrize(("code", "name"), variations(ONE_OF_EACH, always=PAPERS_SAMPLE), ids=str)
-async def test_every_paper_of_a_case_is_drawn_once_it_has_ended(town: Town, code: str, name: str) -> None:
-    published, worked = load(code, name)
+@pytest.mark.parametrize(("code", "name"), variations(BASIC_CASES, always=PAPERS_SAMPLE), ids=str)
+async def test_every_document_of_an_ended_case_can_be_rendered(
+    installation: Installation, code: str, name: str
+) -> None:
+    published, worked = load_worked_case(code, name)
     first = worked.acts[0]
-    stage = await town.stage_of(code, instant(first.receipt or first.at, published.edition.act.zone))
-    application = (await Driver(stage, worked).play())["id"]
-    found = dict[str, bytes]()
-    for who in ("clerk", "secretary"):
-        client = await stage.as_(who)
+    stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
+    application = (await CaseDriver(stage, worked).play())["id"]
+    documents = dict[str, bytes]()
+    for handle in ("clerk", "secretary"):
+        client = await stage.get_client(handle)
         for service in SERVICES:
             for paper in await client.get(f"/api/{service}/v1/applications/{application}/papers"):
-                found[paper["kind"]] = (await client.file(paper["href"]))[1]
-    tables = {kind: found.pop(kind) for kind in TABLES & found.keys()}
-    assert tables.keys() == (TABLES if (code, name) == ("sozak-2015/memorial-days", "granted") else set())
-    assert {words(paper)[:13] for paper in found.values()} == {"ҮЛГІ · ОБРАЗЕЦ"[:13]}
-    for paper in found.values():
-        [printed] = set(re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", words(paper)))
-        places = [f"/api/{service}/v1/papers/codes/{printed}/file" for service in SERVICES]
-        answers = [await town.http.get(place) for place in places]
+                documents[paper["kind"]] = (await client.file(paper["href"]))[1]
+    tables = {kind: documents.pop(kind) for kind in TABLE_DOCUMENTS & documents.keys()}
+    assert tables.keys() == (TABLE_DOCUMENTS if (code, name) == ("sozak-2015/memorial-days", "granted") else set())
+    assert {extract_pdf_text(paper)[:13] for paper in documents.values()} == {"ҮЛГІ · ОБРАЗЕЦ"[:13]}
+    for paper in documents.values():
+        [printed_code] = set(re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", extract_pdf_text(paper)))
+        urls = [f"/api/{service}/v1/papers/codes/{printed_code}/file" for service in SERVICES]
+        answers = [await installation.http.get(url) for url in urls]
         assert sorted(answer.status_code for answer in answers) == [200, 404, 404, 404]
-    sat = {"protocol", "protocol-annex"} if any(act.do == "sit" for act in worked.acts) else set()
-    looked_into = {FOUND[act.do] for act in worked.acts if act.do in FOUND}
-    assert found.keys() == {
+    sitting_documents = {"protocol", "protocol-annex"} if any(act.do == "sit" for act in worked.acts) else set()
+    report_documents = {REPORT_DOCUMENTS_BY_ACT[act.do] for act in worked.acts if act.do in REPORT_DOCUMENTS_BY_ACT}
+    assert documents.keys() == {
         "receipt",
-        *sat,
-        *looked_into,
-        *(GIVEN[code] if name == "granted" else {"refusal", "notice"}),
+        *sitting_documents,
+        *report_documents,
+        *(RESULT_DOCUMENTS[code] if name == "granted" else {"refusal", "notice"}),
     }
 
 
 @pytest.mark.parametrize("mode", ["kafka"], indirect=True, scope="session")
-class TestAWorkedCaseOverKafka:
-    @pytest.mark.parametrize(("code", "name"), OVER_KAFKA, ids=str)
-    async def test_comes_out_so_over_kafka_too(self, town: Town, code: str, name: str) -> None:
-        await comes_out_as_worked(town, code, name)
+class TestWorkedCaseOverKafka:
+    @pytest.mark.parametrize(("code", "name"), KAFKA_CASES, ids=str)
+    async def test_case_matches_its_worked_example_over_kafka(
+        self, installation: Installation, code: str, name: str
+    ) -> None:
+        await check_worked_case(installation, code, name)
 
 
-async def test_an_act_that_came_in_an_archive_needs_no_folder_in_any_service(town: Town, tmp_path: Path) -> None:
+async def test_act_uploaded_as_an_archive_needs_no_local_folder(installation: Installation, tmp_path: Path) -> None:
     """Its extract is drawn by its own template."""
-    folder = copied(tmp_path)
+    folder = copy_act(tmp_path)
     (folder / "papers").mkdir()
     (folder / "papers/extract.typ").write_text(
         '#import "house.typ": *\n#show: paper.with("Үзінді")\n= ТОБЫЛДЫҢ ӨЗ ҮЗІНДІСІ'
     )
-    file = {"file": ("tobyl.zip", packed(folder), "application/zip")}
-    await town.operator.command("/api/intake/v1/acts", files=file)
-    published = publish(texts(folder)[0].edition)
-    worked = read(TOBYL / "cases/startups/granted.yaml", published.edition.procedure)
-    stage = Stage(town.http, town.operator, published)
-    case = Driver(await stage.set(instant(worked.acts[0].receipt, published.edition.act.zone)), worked)
-    await plays(published, worked, case)
-    clerk = await stage.as_("clerk")
+    file = {"file": ("tobyl.zip", zip_act(folder), "application/zip")}
+    await installation.operator.command("/api/intake/v1/acts", files=file)
+    published = to_published_edition(load_procedure_texts(folder)[0].edition)
+    worked = read_worked_case(TOBYL_ACT_DIR / "cases/startups/granted.yaml", published.edition.procedure)
+    stage = DemoEnvironment(installation.http, installation.operator, published)
+    case = CaseDriver(await stage.prepare(parse_local_time(worked.acts[0].receipt, published.edition.act.zone)), worked)
+    await play_and_compare(published, worked, case)
+    clerk = await stage.get_client("clerk")
     papers = await clerk.get(f"/api/commission/v1/applications/{case.application}/papers")
     [extract] = [paper["href"] for paper in papers if paper["kind"] == "extract"]
-    assert "ТОБЫЛДЫҢ ӨЗ ҮЗІНДІСІ" in words((await clerk.file(extract))[1])
+    assert "ТОБЫЛДЫҢ ӨЗ ҮЗІНДІСІ" in extract_pdf_text((await clerk.file(extract))[1])

@@ -6,35 +6,35 @@ from uuid import uuid4
 import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from shared.kernel.log import Log
-from shared.transport.cluster import Cluster, create_topics
-from shared.transport.parked import Seal
-from tests.kafka.running import Link
-from tests.support.stores import fresh_log
+from shared.kernel.store.event_store import EventStore
+from shared.transport.cluster import KafkaCluster, create_topics
+from shared.transport.dead_letters import DeadLetterCipher
+from tests.kafka.running import KafkaLink
+from tests.support.stores import open_empty_store
 
 
 @pytest.fixture
-async def intake(postgres: EmbeddedPostgres) -> AsyncIterator[Log]:
-    log = await fresh_log(postgres, "intake")
-    yield log
-    await log.close()
+async def intake(postgres: EmbeddedPostgres) -> AsyncIterator[EventStore]:
+    store = await open_empty_store(postgres, "intake")
+    yield store
+    await store.close()
 
 
 @pytest.fixture
-async def commission(postgres: EmbeddedPostgres) -> AsyncIterator[Log]:
-    log = await fresh_log(postgres, "commission")
-    yield log
-    await log.close()
+async def commission(postgres: EmbeddedPostgres) -> AsyncIterator[EventStore]:
+    store = await open_empty_store(postgres, "commission")
+    yield store
+    await store.close()
 
 
 @pytest.fixture
-def seal() -> Seal:
-    return Seal(b"the installation's secret")
+def cipher() -> DeadLetterCipher:
+    return DeadLetterCipher(b"the installation's secret")
 
 
 @pytest.fixture
-async def link(kafka: str, seal: Seal) -> Link:
+async def link(kafka: str, cipher: DeadLetterCipher) -> KafkaLink:
     """Topics of this test's own, and what runs over them."""
-    cluster = Cluster(kafka, prefix=f"{uuid4().hex[:8]}.")
+    cluster = KafkaCluster(kafka, prefix=f"{uuid4().hex[:8]}.")
     await create_topics(cluster, partitions=3)
-    return Link(cluster, seal)
+    return KafkaLink(cluster, cipher)

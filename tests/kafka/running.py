@@ -8,34 +8,34 @@ from typing import Any
 
 from aiokafka import AIOKafkaProducer
 
-from shared.kernel.log import START, Log, NewRow, Row
-from shared.kernel.tasks import ended
-from shared.transport.cluster import Cluster
-from shared.transport.parked import Parked, Seal, parked
-from shared.transport.receiver import receive
-from shared.transport.relay import relay
-from shared.transport.wire import Record
-from tests.support.waiting import PATIENCE
+from shared.kernel.runtime.cancellation import cancel_and_wait
+from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore, NewEventRow
+from shared.transport.cluster import KafkaCluster
+from shared.transport.dead_letters import DeadLetter, DeadLetterCipher, list_dead_letters
+from shared.transport.receiver import run_receiver
+from shared.transport.relay import run_relay
+from shared.transport.wire import WireRecord
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
-SOME_READ = "origin is not null"
+COPIED_EVENTS_FILTER = "origin is not null"
 
 
 @dataclass(frozen=True)
-class Link:
+class KafkaLink:
     """Kafka with one test's topics."""
 
-    cluster: Cluster
-    seal: Seal
+    cluster: KafkaCluster
+    cipher: DeadLetterCipher
 
-    def relay(self, log: Log, patience: float = 20.0) -> Coroutine[Any, Any, None]:
-        return relay(log, self.cluster, patience=patience)
+    def relay(self, store: EventStore, ack_timeout_seconds: float = 20.0) -> Coroutine[Any, Any, None]:
+        return run_relay(store, self.cluster, ack_timeout_seconds=ack_timeout_seconds)
 
-    def receive(self, log: Log) -> Coroutine[Any, Any, None]:
-        return receive(log, self.cluster, self.seal)
+    def receive(self, store: EventStore) -> Coroutine[Any, Any, None]:
+        return run_receiver(store, self.cluster, self.cipher)
 
-    async def send(self, *records: Record, partition: int | None = None) -> None:
+    async def send(self, *records: WireRecord, partition: int | None = None) -> None:
         """Send records as they are, past any relay."""
-        async with AIOKafkaProducer(**self.cluster.options) as producer:
+        async with AIOKafkaProducer(**self.cluster.client_options) as producer:
             for topic, key, value, headers in records:
                 await producer.send_and_wait(
                     self.cluster.prefix + topic, value, key=key, headers=list(headers), partition=partition
@@ -43,44 +43,44 @@ class Link:
 
 
 @asynccontextmanager
-async def running(*loops: Coroutine[Any, Any, None]) -> AsyncIterator[None]:
+async def run_loops(*loops: Coroutine[Any, Any, None]) -> AsyncIterator[None]:
     """Run the loops; one that fails fails the test at once."""
     async with asyncio.TaskGroup() as group:
         tasks = [group.create_task(loop) for loop in loops]
         yield
-        outcomes = await ended(*tasks)
+        outcomes = await cancel_and_wait(*tasks)
     assert all(isinstance(outcome, asyncio.CancelledError) for outcome in outcomes), "a loop ended by itself"
 
 
-async def until(holds: Callable[[], Awaitable[bool]]) -> None:
-    async with asyncio.timeout(PATIENCE):
-        while not await holds():
+async def wait_until(condition: Callable[[], Awaitable[bool]]) -> None:
+    async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
+        while not await condition():
             await asyncio.sleep(0.02)
 
 
-async def copies(log: Log, count: int) -> list[Row]:
+async def wait_for_copies(store: EventStore, count: int) -> list[EventRow]:
     """Others' facts in this log, in its order, once there are so many."""
-    found: list[Row] = []
+    results: list[EventRow] = []
 
-    async def there() -> bool:
-        found[:] = await log.read(START, SOME_READ, 10_000)
-        return len(found) >= count
+    async def has_enough() -> bool:
+        results[:] = await store.read_after(START_POSITION, COPIED_EVENTS_FILTER, 10_000)
+        return len(results) >= count
 
-    await until(there)
-    return found
-
-
-async def parked_there(log: Log, count: int) -> list[Parked]:
-    found: list[Parked] = []
-
-    async def there() -> bool:
-        found[:] = await parked(log)
-        return len(found) >= count
-
-    await until(there)
-    return found
+    await wait_until(has_enough)
+    return results
 
 
-def plain(row: Row | NewRow) -> tuple[object, ...]:
+async def wait_for_dead_letters(store: EventStore, count: int) -> list[DeadLetter]:
+    results: list[DeadLetter] = []
+
+    async def has_enough() -> bool:
+        results[:] = await list_dead_letters(store)
+        return len(results) >= count
+
+    await wait_until(has_enough)
+    return results
+
+
+def get_comparable_fields(row: EventRow | NewEventRow) -> tuple[object, ...]:
     """What has to be the same wherever the fact lies."""
     return row.id, row.stream, row.version, row.subject, row.type, row.data, row.meta, row.at

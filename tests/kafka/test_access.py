@@ -28,33 +28,33 @@ from confluent_kafka.admin import (
     UserScramCredentialUpsertion,
 )
 
-from deploy.kafka.access import grant
-from deploy.kafka.addresses import free_ports
-from deploy.kafka.administering import administrator, done
-from deploy.kafka.cluster import Brokers, Ports
+from deploy.kafka.access import sync_users_and_acls
+from deploy.kafka.addresses import find_free_ports
+from deploy.kafka.admin_client import create_admin_client, wait_for_results
+from deploy.kafka.cluster import BrokerCluster, Ports
 from deploy.kafka.jars import KafkaUnavailable
-from deploy.kafka.needs import needs, reached
-from deploy.needs import ServersUnfit
+from deploy.kafka.requirements import check_connection, check_kafka_requirements
+from deploy.requirements import RequirementsNotMet
 from reglament.distributed.processes import topics
 from reglament.settings import Settings
 from shared.contracts.topics import SERVICES
-from shared.environment import Unset
-from shared.kernel.log import Log
-from shared.transport.cluster import Cluster, cluster_id, create_topics
-from shared.transport.parked import Seal, parked
-from tests.kafka.facts import write
-from tests.kafka.poison import good
-from tests.kafka.running import Link, copies, plain, running
-from tests.support.certificates import certified
+from shared.environment import ConfigurationError
+from shared.kernel.store.event_store import EventStore
+from shared.transport.cluster import KafkaCluster, cluster_id, create_topics
+from shared.transport.dead_letters import DeadLetterCipher, list_dead_letters
+from tests.kafka.poison import build_valid_record
+from tests.kafka.running import KafkaLink, get_comparable_fields, run_loops, wait_for_copies
+from tests.kafka.sample_events import append_sample_events
+from tests.support.certificates import create_self_signed_certificate
 
 AGENCIES = {"prosecutor": ("ContractSigned", "ApplicationAdmitted"), "taxes": ("ContractSigned",)}
 PASSWORDS = {user: f"{user}-password" for user in (*SERVICES, *AGENCIES)}
-EVERY_ACL = AclBindingFilter("ANY", None, "ANY", None, None, "ANY", "ANY")  # type: ignore[arg-type]
+ALL_ACLS_FILTER = AclBindingFilter("ANY", None, "ANY", None, None, "ANY", "ANY")  # type: ignore[arg-type]
 SCRAM = ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096)
-CASE = ("ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted")
+CASE_EVENTS = ("ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted")
 
 
-TLS = """
+TLS_PROPERTIES = """
 listeners=CLIENTS://127.0.0.1:{port},CONTROLLER://127.0.0.1:{cport},TLS://127.0.0.1:{tls}
 advertised.listeners=CLIENTS://127.0.0.1:{port},CONTROLLER://127.0.0.1:{cport},TLS://127.0.0.1:{tls}
 listener.security.protocol.map=CONTROLLER:SASL_PLAINTEXT,CLIENTS:SASL_PLAINTEXT,TLS:SASL_SSL
@@ -64,25 +64,25 @@ ssl.keystore.location={folder}/keystore.pem
 """
 
 
-class WithTls(Brokers):
+class TlsBroker(BrokerCluster):
     """One broker that also listens as a provider's does, at the port `tls`; `certificate`: by which it is known."""
 
     def __init__(self, folder: Path) -> None:
         super().__init__(folder / "brokers", 1, "admin-password")
-        self.folder, (self.tls,) = folder, free_ports(1)
-        self.certificate, _ = certified(folder)
+        self.folder, (self.tls,) = folder, find_free_ports(1)
+        self.certificate, _ = create_self_signed_certificate(folder)
         (folder / "keystore.pem").write_text((folder / "key.pem").read_text() + self.certificate.read_text())
 
     def _configure(self, ports: Ports) -> None:
         super()._configure(ports)
         ((port, cport),) = ports
         with (self.folder / "brokers" / "1" / "server.properties").open("a") as settings:
-            settings.write(TLS.format(port=port, cport=cport, tls=self.tls, folder=self.folder))
+            settings.write(TLS_PROPERTIES.format(port=port, cport=cport, tls=self.tls, folder=self.folder))
 
 
 @pytest.fixture(scope="module")
-def brokers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[WithTls]:
-    secured = WithTls(tmp_path_factory.mktemp("secured"))
+def brokers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[TlsBroker]:
+    secured = TlsBroker(tmp_path_factory.mktemp("secured"))
     try:
         secured.start()
     except KafkaUnavailable as reason:
@@ -92,21 +92,21 @@ def brokers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[WithTls]:
 
 
 @pytest.fixture
-async def admin(brokers: Brokers) -> Cluster:
+async def admin(brokers: BrokerCluster) -> KafkaCluster:
     """The installation's topics and grants are there."""
-    cluster = Cluster(brokers.bootstrap, "admin", "admin-password")
+    cluster = KafkaCluster(brokers.bootstrap, "admin", "admin-password")
     await create_topics(cluster)
-    await grant(cluster, PASSWORDS, AGENCIES)
+    await sync_users_and_acls(cluster, PASSWORDS, AGENCIES)
     return cluster
 
 
-def as_user(admin: Cluster, user: str) -> Cluster:
+def as_user(admin: KafkaCluster, user: str) -> KafkaCluster:
     return replace(admin, user=user, password=PASSWORDS[user])
 
 
-async def send(cluster: Cluster, topic: str, idempotent: bool = True) -> None:
-    record = good(subject=uuid4())
-    producer = AIOKafkaProducer(**cluster.options, enable_idempotence=idempotent)
+async def send(cluster: KafkaCluster, topic: str, idempotent: bool = True) -> None:
+    record = build_valid_record(subject=uuid4())
+    producer = AIOKafkaProducer(**cluster.client_options, enable_idempotence=idempotent)
     try:
         await producer.start()
         await producer.send_and_wait(topic, record.value, key=record.key, headers=list(record.headers))
@@ -115,8 +115,8 @@ async def send(cluster: Cluster, topic: str, idempotent: bool = True) -> None:
 
 
 @asynccontextmanager
-async def reader(cluster: Cluster, topic: str, group: str | None) -> AsyncIterator[AIOKafkaConsumer]:
-    consumer = AIOKafkaConsumer(topic, **cluster.options, group_id=group, auto_offset_reset="earliest")
+async def open_consumer(cluster: KafkaCluster, topic: str, group: str | None) -> AsyncIterator[AIOKafkaConsumer]:
+    consumer = AIOKafkaConsumer(topic, **cluster.client_options, group_id=group, auto_offset_reset="earliest")
     try:
         await consumer.start()
         yield consumer
@@ -124,262 +124,300 @@ async def reader(cluster: Cluster, topic: str, group: str | None) -> AsyncIterat
         await consumer.stop()
 
 
-async def first(cluster: Cluster, topic: str, group: str | None = None) -> Any:
-    async with reader(cluster, topic, group) as consumer:
+async def read_first_record(cluster: KafkaCluster, topic: str, group: str | None = None) -> Any:
+    async with open_consumer(cluster, topic, group) as consumer:
         return await consumer.getone()
 
 
-class TestWhenTheClusterIsSecured:
-    async def test_both_services_work_over_it(self, admin: Cluster, intake: Log, commission: Log, seal: Seal) -> None:
-        ours, theirs = Link(as_user(admin, "intake"), seal), Link(as_user(admin, "commission"), seal)
-        about = uuid4()
-        async with running(
-            ours.relay(intake), ours.receive(intake), theirs.relay(commission), theirs.receive(commission)
+class TestSecuredCluster:
+    async def test_services_exchange_events_over_secured_kafka(
+        self, admin: KafkaCluster, intake: EventStore, commission: EventStore, cipher: DeadLetterCipher
+    ) -> None:
+        intake_link, commission_link = (
+            KafkaLink(as_user(admin, "intake"), cipher),
+            KafkaLink(as_user(admin, "commission"), cipher),
+        )
+        subject_id = uuid4()
+        async with run_loops(
+            intake_link.relay(intake),
+            intake_link.receive(intake),
+            commission_link.relay(commission),
+            commission_link.receive(commission),
         ):
-            rows = await write(intake, *CASE, subject=about)
-            there = await copies(commission, 3)
-            back = await write(commission, "ApplicationScheduled", subject=about)
-            here = await copies(intake, 1)
-        assert sorted(map(plain, there)) == sorted(map(plain, rows))
-        assert [plain(row) for row in here] == [plain(row) for row in back]
-        assert await parked(intake) == await parked(commission) == []
+            rows = await append_sample_events(intake, *CASE_EVENTS, subject=subject_id)
+            at_commission = await wait_for_copies(commission, 3)
+            back = await append_sample_events(commission, "ApplicationScheduled", subject=subject_id)
+            at_intake = await wait_for_copies(intake, 1)
+        assert sorted(map(get_comparable_fields, at_commission)) == sorted(map(get_comparable_fields, rows))
+        assert [get_comparable_fields(row) for row in at_intake] == [get_comparable_fields(row) for row in back]
+        assert await list_dead_letters(intake) == await list_dead_letters(commission) == []
 
-    async def test_nobody_gets_in_without_a_name(self, admin: Cluster) -> None:
+    async def test_anonymous_client_is_rejected(self, admin: KafkaCluster) -> None:
         with pytest.raises(KafkaConnectionError):
-            await send(Cluster(admin.bootstrap), "ApplicationAdmitted")
+            await send(KafkaCluster(admin.bootstrap), "ApplicationAdmitted")
 
     @pytest.mark.parametrize("user", ["intake", "admin", "nobody"])
-    async def test_nobody_gets_in_by_a_wrong_password(self, admin: Cluster, user: str) -> None:
+    async def test_wrong_password_is_rejected(self, admin: KafkaCluster, user: str) -> None:
         with pytest.raises((KafkaConnectionError, AuthenticationFailedError)):
             await send(replace(admin, user=user, password="guessed"), "ApplicationAdmitted")
 
 
-class TestAService:
-    async def test_writes_its_own_topics(self, admin: Cluster) -> None:
+class TestServiceAcls:
+    async def test_service_can_write_its_own_topics(self, admin: KafkaCluster) -> None:
         await send(as_user(admin, "intake"), "ApplicationAdmitted")
         await send(as_user(admin, "intake"), "watermark.intake")
 
     @pytest.mark.parametrize("topic", ["ContractSigned", "ApplicationWithdrawn.commission", "watermark.commission"])
-    async def test_is_refused_to_write_anothers(self, admin: Cluster, topic: str) -> None:
+    async def test_service_cannot_write_another_services_topics(self, admin: KafkaCluster, topic: str) -> None:
         with pytest.raises(TopicAuthorizationFailedError):
             await send(as_user(admin, "intake"), topic)
 
-    async def test_reads_what_it_subscribes_to(self, admin: Cluster) -> None:
+    async def test_service_can_read_its_subscribed_topics(self, admin: KafkaCluster) -> None:
         await send(as_user(admin, "commission"), "ContractSigned")
-        assert await first(as_user(admin, "intake"), "ContractSigned", "intake")
+        assert await read_first_record(as_user(admin, "intake"), "ContractSigned", "intake")
 
-    async def test_is_refused_to_read_another_topic(self, admin: Cluster) -> None:
+    async def test_service_cannot_read_unsubscribed_topic(self, admin: KafkaCluster) -> None:
         with pytest.raises(TopicAuthorizationFailedError):
-            await first(as_user(admin, "intake"), "ApplicationAdmitted", "intake")
+            await read_first_record(as_user(admin, "intake"), "ApplicationAdmitted", "intake")
 
-    async def test_is_refused_anothers_group(self, admin: Cluster) -> None:
+    async def test_service_cannot_use_another_services_group(self, admin: KafkaCluster) -> None:
         with pytest.raises(GroupAuthorizationFailedError):
-            await first(as_user(admin, "intake"), "ContractSigned", "commission")
+            await read_first_record(as_user(admin, "intake"), "ContractSigned", "commission")
 
-    async def test_makes_no_topics(self, admin: Cluster) -> None:
+    async def test_service_cannot_create_topics(self, admin: KafkaCluster) -> None:
         with pytest.raises(TopicAuthorizationFailedError):
             await create_topics(replace(as_user(admin, "intake"), prefix="more."))
 
 
-class TestAnAgency:
-    async def test_reads_what_it_was_granted_in_groups_of_its_own(self, admin: Cluster) -> None:
+class TestAgencyAcls:
+    async def test_agency_can_read_granted_topics_in_its_own_groups(self, admin: KafkaCluster) -> None:
         await send(as_user(admin, "commission"), "ContractSigned")
         for agency, group in (("prosecutor", "prosecutor.one"), ("prosecutor", "prosecutor.two"), ("taxes", "taxes.1")):
-            assert await first(as_user(admin, agency), "ContractSigned", group)
+            assert await read_first_record(as_user(admin, agency), "ContractSigned", group)
 
-    async def test_is_refused_another_topic(self, admin: Cluster) -> None:
+    async def test_agency_cannot_read_other_topics(self, admin: KafkaCluster) -> None:
         with pytest.raises(TopicAuthorizationFailedError):
-            await first(as_user(admin, "taxes"), "ApplicationAdmitted", "taxes.1")
+            await read_first_record(as_user(admin, "taxes"), "ApplicationAdmitted", "taxes.1")
 
     @pytest.mark.parametrize("group", ["commission", "prosecutor.one", "taxes"])
-    async def test_is_refused_groups_of_others(self, admin: Cluster, group: str) -> None:
+    async def test_agency_cannot_use_other_users_groups(self, admin: KafkaCluster, group: str) -> None:
         with pytest.raises(GroupAuthorizationFailedError):
-            await first(as_user(admin, "taxes"), "ContractSigned", group)
+            await read_first_record(as_user(admin, "taxes"), "ContractSigned", group)
 
-    async def test_is_refused_to_write(self, admin: Cluster) -> None:
+    async def test_agency_cannot_write(self, admin: KafkaCluster) -> None:
         with pytest.raises(TopicAuthorizationFailedError):
             await send(as_user(admin, "taxes"), "ContractSigned", idempotent=False)
 
 
-class TestWhenAccessIsGrantedAgain:
-    async def test_nothing_changes(self, admin: Cluster) -> None:
-        before = await _acls(admin)
-        await grant(admin, PASSWORDS, AGENCIES)
-        assert await _acls(admin) == before
+class TestSyncAclsAgain:
+    async def test_syncing_acls_again_changes_nothing(self, admin: KafkaCluster) -> None:
+        before = await _list_acls(admin)
+        await sync_users_and_acls(admin, PASSWORDS, AGENCIES)
+        assert await _list_acls(admin) == before
         await send(as_user(admin, "intake"), "ApplicationAdmitted")
 
-    async def test_what_is_no_longer_allowed_is_taken_away_at_once(self, admin: Cluster) -> None:
+    async def test_removed_permission_is_revoked_at_once(self, admin: KafkaCluster) -> None:
         await send(as_user(admin, "commission"), "ContractSigned")
-        async with reader(as_user(admin, "prosecutor"), "ContractSigned", "prosecutor.one") as consumer:
+        async with open_consumer(as_user(admin, "prosecutor"), "ContractSigned", "prosecutor.one") as consumer:
             assert await consumer.getone()
-            await grant(admin, PASSWORDS, {"prosecutor": ("ApplicationAdmitted",), "taxes": ("ContractSigned",)})
+            await sync_users_and_acls(
+                admin, PASSWORDS, {"prosecutor": ("ApplicationAdmitted",), "taxes": ("ContractSigned",)}
+            )
             with pytest.raises(TopicAuthorizationFailedError):
-                await _for_ever(consumer)
+                await _consume_forever(consumer)
 
-    async def test_an_agency_no_longer_named_is_no_user_any_more(self, admin: Cluster) -> None:
-        await grant(admin, PASSWORDS, {"prosecutor": AGENCIES["prosecutor"]})
+    async def test_removed_agency_loses_its_user(self, admin: KafkaCluster) -> None:
+        await sync_users_and_acls(admin, PASSWORDS, {"prosecutor": AGENCIES["prosecutor"]})
         with pytest.raises((KafkaConnectionError, AuthenticationFailedError)):
-            await first(as_user(admin, "taxes"), "ContractSigned", "taxes.1")
+            await read_first_record(as_user(admin, "taxes"), "ContractSigned", "taxes.1")
 
-    async def test_a_new_password_takes_the_olds_place(self, admin: Cluster) -> None:
-        await grant(admin, {**PASSWORDS, "taxes": "another"}, AGENCIES)
+    async def test_new_password_replaces_the_old_one(self, admin: KafkaCluster) -> None:
+        await sync_users_and_acls(admin, {**PASSWORDS, "taxes": "another"}, AGENCIES)
         with pytest.raises((KafkaConnectionError, AuthenticationFailedError)):
-            await first(as_user(admin, "taxes"), "ContractSigned", "taxes.1")
+            await read_first_record(as_user(admin, "taxes"), "ContractSigned", "taxes.1")
         await send(as_user(admin, "commission"), "ContractSigned")
-        assert await first(replace(admin, user="taxes", password="another"), "ContractSigned", "taxes.1")
+        assert await read_first_record(replace(admin, user="taxes", password="another"), "ContractSigned", "taxes.1")
 
-    async def test_an_installation_beside_it_keeps_its_own(self, admin: Cluster) -> None:
-        before = await _acls(admin)
-        beside = replace(admin, prefix="beside.")
-        await create_topics(beside)
-        await grant(beside, PASSWORDS, {})
-        there = await _acls(admin)
-        assert before < there
-        assert {name.startswith("beside.") for *_, name in there - before} == {True}
-        await grant(beside, PASSWORDS, {})
-        assert await _acls(admin) == there
+    async def test_installations_with_different_prefixes_keep_their_acls(self, admin: KafkaCluster) -> None:
+        before = await _list_acls(admin)
+        other_installation = replace(admin, prefix="beside.")
+        await create_topics(other_installation)
+        await sync_users_and_acls(other_installation, PASSWORDS, {})
+        after = await _list_acls(admin)
+        assert before < after
+        assert {name.startswith("beside.") for *_, name in after - before} == {True}
+        await sync_users_and_acls(other_installation, PASSWORDS, {})
+        assert await _list_acls(admin) == after
 
 
 @pytest.fixture
-async def others(admin: Cluster) -> AsyncIterator[Cluster]:
+async def foreign_user(admin: KafkaCluster) -> AsyncIterator[KafkaCluster]:
     """Somebody else's user. The administrator is no super user here: it has a grant of its own, and a password."""
     payroll = AclBinding("TOPIC", "salaries", "LITERAL", "User:payroll", "*", "ALL", "ALLOW")
     everything = AclBinding("TOPIC", "*", "LITERAL", "User:admin", "*", "ALL", "ALLOW")
     reads_ours = AclBinding("TOPIC", "ContractSigned", "LITERAL", "User:payroll", "*", "READ", "ALLOW")
-    client, made = administrator(admin), [payroll, everything, reads_ours]
+    client, acls = create_admin_client(admin), [payroll, everything, reads_ours]
     password = UserScramCredentialUpsertion("payroll", SCRAM, b"payroll-password")
-    done([*client.alter_user_scram_credentials([password]).values(), *client.create_acls(made).values()])
+    wait_for_results([*client.alter_user_scram_credentials([password]).values(), *client.create_acls(acls).values()])
     yield replace(admin, user="payroll", password="payroll-password")
-    done(client.delete_acls([AclBindingFilter("ANY", None, "ANY", "User:payroll", None, "ANY", "ANY")]).values())
-    done(client.delete_acls([AclBindingFilter("ANY", None, "ANY", "User:admin", None, "ANY", "ANY")]).values())
-    done(client.alter_user_scram_credentials([UserScramCredentialDeletion("payroll", SCRAM.mechanism)]).values())
+    wait_for_results(
+        client.delete_acls([AclBindingFilter("ANY", None, "ANY", "User:payroll", None, "ANY", "ANY")]).values()
+    )
+    wait_for_results(
+        client.delete_acls([AclBindingFilter("ANY", None, "ANY", "User:admin", None, "ANY", "ANY")]).values()
+    )
+    wait_for_results(
+        client.alter_user_scram_credentials([UserScramCredentialDeletion("payroll", SCRAM.mechanism)]).values()
+    )
 
 
-class TestWhenOthersUseTheSameKafka:
-    async def test_their_users_and_grants_stay_and_the_administrators_own(
-        self, admin: Cluster, others: Cluster
+class TestSharedKafka:
+    async def test_foreign_and_administrator_acls_are_preserved(
+        self, admin: KafkaCluster, foreign_user: KafkaCluster
     ) -> None:
-        before = await _acls(admin)
-        await grant(admin, PASSWORDS, {"taxes": AGENCIES["taxes"]})
-        assert {acl[0] for acl in before - await _acls(admin)} == {"User:prosecutor"}
-        for user in (others, admin):
+        before = await _list_acls(admin)
+        await sync_users_and_acls(admin, PASSWORDS, {"taxes": AGENCIES["taxes"]})
+        assert {acl[0] for acl in before - await _list_acls(admin)} == {"User:prosecutor"}
+        for user in (foreign_user, admin):
             assert await cluster_id(user)
 
-    async def test_a_user_of_theirs_isnt_taken_for_an_agency_of_the_same_name(
-        self, admin: Cluster, others: Cluster
+    async def test_foreign_user_is_not_taken_over_by_agency_of_same_name(
+        self, admin: KafkaCluster, foreign_user: KafkaCluster
     ) -> None:
-        with pytest.raises(Unset, match=r"^KAFKA_PREFIX: Kafka has a user payroll that isn't Reglament's"):
-            await grant(admin, {**PASSWORDS, "payroll": "ours"}, {"payroll": ("CaseClosed",)})
-        assert await cluster_id(others)
+        with pytest.raises(ConfigurationError, match=r"^KAFKA_PREFIX: Kafka has a user payroll that isn't Reglament's"):
+            await sync_users_and_acls(admin, {**PASSWORDS, "payroll": "ours"}, {"payroll": ("CaseClosed",)})
+        assert await cluster_id(foreign_user)
 
-    async def test_one_whose_password_is_known_is_an_agency_for_a_time_and_keeps_what_is_its_own(
-        self, admin: Cluster, others: Cluster
+    async def test_foreign_user_used_as_agency_keeps_its_own_acls(
+        self, admin: KafkaCluster, foreign_user: KafkaCluster
     ) -> None:
         for agencies in ({"payroll": ("CaseClosed",)}, {}):
-            await grant(admin, {**PASSWORDS, "payroll": "payroll-password"}, agencies)
-        assert {name for user, *_, name in await _acls(admin) if user == "User:payroll"} == {"salaries"}
-        assert await cluster_id(others)
+            await sync_users_and_acls(admin, {**PASSWORDS, "payroll": "payroll-password"}, agencies)
+        assert {name for user, *_, name in await _list_acls(admin) if user == "User:payroll"} == {"salaries"}
+        assert await cluster_id(foreign_user)
 
 
-def settings_of(admin: Cluster, folder: Path, **more: str) -> Settings:
+def build_settings(admin: KafkaCluster, folder: Path, **extra_variables: str) -> Settings:
     """An installation's whose administrator is this one; the secrets lie in the folder."""
     for user, password in {**PASSWORDS, "admin": admin.password or ""}.items():
         (folder / f"kafka-{user}").write_text(password)
-    given = {"SECRETS": str(folder), "KAFKA_BOOTSTRAP": admin.bootstrap, "KAFKA_ADMIN": admin.user or ""}
-    return Settings.of(given | more)
+    variables = {"SECRETS": str(folder), "KAFKA_BOOTSTRAP": admin.bootstrap, "KAFKA_ADMIN": admin.user or ""}
+    return Settings.from_environment(variables | extra_variables)
 
 
-async def unmet(settings: Settings) -> dict[str, str]:
-    services = {service: settings.cluster(service) for service in SERVICES}
-    return {need.name: need.says for need in await needs(settings.cluster("admin"), services) if not need.met}
+async def list_unmet_requirements(settings: Settings) -> dict[str, str]:
+    services = {service: settings.kafka_cluster(service) for service in SERVICES}
+    return {
+        requirement.name: requirement.says
+        for requirement in await check_kafka_requirements(settings.kafka_cluster("admin"), services)
+        if not requirement.met
+    }
 
 
-class TestAKafkaThatSpeaksTls:
-    async def test_is_prepared_and_carries_facts(
-        self, admin: Cluster, brokers: WithTls, intake: Log, commission: Log, seal: Seal, tmp_path: Path
+class TestKafkaOverTls:
+    async def test_topics_are_created_and_events_flow_over_tls(
+        self,
+        admin: KafkaCluster,
+        brokers: TlsBroker,
+        intake: EventStore,
+        commission: EventStore,
+        cipher: DeadLetterCipher,
+        tmp_path: Path,
     ) -> None:
-        there = {"KAFKA_BOOTSTRAP": f"127.0.0.1:{brokers.tls}", "KAFKA_CA": str(brokers.certificate)}
-        settings = settings_of(admin, tmp_path, **there)
+        tls_variables = {"KAFKA_BOOTSTRAP": f"127.0.0.1:{brokers.tls}", "KAFKA_CA": str(brokers.certificate)}
+        settings = build_settings(admin, tmp_path, **tls_variables)
         await topics(settings)
-        ours, theirs = (Link(settings.cluster(service), seal) for service in ("intake", "commission"))
-        async with running(ours.relay(intake), theirs.receive(commission)):
-            rows = await write(intake, *CASE)
-            known = {row.id for row in await copies(commission, 3)}
-        assert {row.id for row in rows} <= known
+        intake_link, commission_link = (
+            KafkaLink(settings.kafka_cluster(service), cipher) for service in ("intake", "commission")
+        )
+        async with run_loops(intake_link.relay(intake), commission_link.receive(commission)):
+            rows = await append_sample_events(intake, *CASE_EVENTS)
+            received_ids = {row.id for row in await wait_for_copies(commission, 3)}
+        assert {row.id for row in rows} <= received_ids
 
-    @pytest.mark.parametrize("more", [{}, {"KAFKA_TLS": "1"}])
-    async def test_is_refused_without_it_and_where_nobody_vouches_for_it(
-        self, admin: Cluster, brokers: WithTls, tmp_path: Path, more: dict[str, str]
+    @pytest.mark.parametrize("extra_variables", [{}, {"KAFKA_TLS": "1"}])
+    async def test_tls_broker_is_unreachable_without_tls_or_trusted_ca(
+        self, admin: KafkaCluster, brokers: TlsBroker, tmp_path: Path, extra_variables: dict[str, str]
     ) -> None:
         with pytest.raises(
-            ServersUnfit, match=r"nobody lets in admin at .* over SASL_\w+; see .*, KAFKA_TLS and KAFKA_CA$"
+            RequirementsNotMet, match=r"nobody lets in admin at .* over SASL_\w+; see .*, KAFKA_TLS and KAFKA_CA$"
         ):
-            await topics(settings_of(admin, tmp_path, KAFKA_BOOTSTRAP=f"127.0.0.1:{brokers.tls}", **more))
+            await topics(build_settings(admin, tmp_path, KAFKA_BOOTSTRAP=f"127.0.0.1:{brokers.tls}", **extra_variables))
 
 
-async def test_a_kafka_that_still_starts_is_waited_for() -> None:
-    (port,) = free_ports(1)
-    asked = asyncio.ensure_future(reached(Cluster(f"127.0.0.1:{port}", "admin", "a password"), patience=10))
+async def test_connection_check_waits_for_starting_kafka() -> None:
+    (port,) = find_free_ports(1)
+    connection_check = asyncio.ensure_future(
+        check_connection(KafkaCluster(f"127.0.0.1:{port}", "admin", "a password"), timeout_seconds=10)
+    )
     await asyncio.sleep(0.3)
-    assert not asked.done()
+    assert not connection_check.done()
     async with await asyncio.start_server(lambda _, writer: writer.close(), "127.0.0.1", port):
-        assert not (await asked).met  # it isn't Kafka
+        assert not (await connection_check).met  # it isn't Kafka
 
 
-class TestTopicsThatSomebodyMade:
+class TestMisconfiguredTopics:
     @pytest.fixture
-    async def spoilt(self, admin: Cluster) -> None:
-        await _set(admin, {"retention.ms": "604800000", "cleanup.policy": "compact", "max.message.bytes": "1000"})
+    async def misconfigured_topic(self, admin: KafkaCluster) -> None:
+        await _set_topic_config(
+            admin, {"retention.ms": "604800000", "cleanup.policy": "compact", "max.message.bytes": "1000"}
+        )
 
-    async def test_keep_everything_from_now_on(self, admin: Cluster, spoilt: None, tmp_path: Path) -> None:
-        settings = settings_of(admin, tmp_path)
-        assert (await unmet(settings))["retention of topics"] == (
+    async def test_wrong_retention_is_reported_and_repaired(
+        self, admin: KafkaCluster, misconfigured_topic: None, tmp_path: Path
+    ) -> None:
+        settings = build_settings(admin, tmp_path)
+        assert (await list_unmet_requirements(settings))["retention of topics"] == (
             "facts would be lost in CaseClosed; set cleanup.policy=delete, max.message.bytes=540672, retention.ms=-1,"
             " or grant the administrator AlterConfigs"
         )
         await topics(settings)
-        assert await unmet(settings) == {}
+        assert await list_unmet_requirements(settings) == {}
 
 
-class TestAnAdministratorWhoMayMakeNothing:
+class TestRestrictedAdministrator:
     """As a provider gives it: it sees all topics; they, users and grants are made elsewhere."""
 
     @pytest.fixture
-    async def guest(self, admin: Cluster, others: Cluster) -> Cluster:
-        client = administrator(admin)
-        done(
+    async def restricted_admin(self, admin: KafkaCluster, foreign_user: KafkaCluster) -> KafkaCluster:
+        client = create_admin_client(admin)
+        wait_for_results(
             client.create_acls([AclBinding("TOPIC", "*", "LITERAL", "User:payroll", "*", "DESCRIBE", "ALLOW")]).values()
         )
-        return others
+        return foreign_user
 
-    async def test_finds_what_was_made_for_it(self, guest: Cluster, tmp_path: Path) -> None:
-        await topics(settings_of(guest, tmp_path))
+    async def test_restricted_administrator_accepts_existing_setup(
+        self, restricted_admin: KafkaCluster, tmp_path: Path
+    ) -> None:
+        await topics(build_settings(restricted_admin, tmp_path))
 
-    async def test_names_what_is_missing(self, guest: Cluster, tmp_path: Path) -> None:
-        with pytest.raises(ServersUnfit) as lacking:
-            await topics(settings_of(guest, tmp_path, KAFKA_PREFIX="more."))
-        about_topics, about_rights = str(lacking.value).splitlines()
+    async def test_restricted_administrator_reports_what_is_missing(
+        self, restricted_admin: KafkaCluster, tmp_path: Path
+    ) -> None:
+        with pytest.raises(RequirementsNotMet) as raised:
+            await topics(build_settings(restricted_admin, tmp_path, KAFKA_PREFIX="more."))
+        about_topics, about_rights = str(raised.value).splitlines()
         assert about_topics.startswith(
             "Kafka, topics: payroll doesn't see more.EditionPublished, more.CalendarPublished,"
         )
         assert about_rights.startswith("Kafka, rights: more.intake isn't let in by the secret kafka-intake,")
 
 
-async def _set(admin: Cluster, settings: dict[str, str]) -> None:
+async def _set_topic_config(admin: KafkaCluster, settings: dict[str, str]) -> None:
     entries = [ConfigEntry(n, v, incremental_operation=AlterConfigOpType.SET) for n, v in settings.items()]
-    client = administrator(admin)
-    done(
+    client = create_admin_client(admin)
+    wait_for_results(
         client.incremental_alter_configs([ConfigResource("TOPIC", "CaseClosed", incremental_configs=entries)]).values()
     )
 
 
-async def _acls(admin: Cluster) -> set[tuple[str, ...]]:
+async def _list_acls(admin: KafkaCluster) -> set[tuple[str, ...]]:
     """Everything that is granted."""
-    client = administrator(admin)
-    found = await asyncio.wrap_future(client.describe_acls(EVERY_ACL))
-    return {(a.principal, str(a.operation), str(a.restype), a.name) for a in found}
+    client = create_admin_client(admin)
+    acls = await asyncio.wrap_future(client.describe_acls(ALL_ACLS_FILTER))
+    return {(a.principal, str(a.operation), str(a.restype), a.name) for a in acls}
 
 
-async def _for_ever(consumer: AIOKafkaConsumer) -> None:
+async def _consume_forever(consumer: AIOKafkaConsumer) -> None:
     while True:
         await consumer.getone()

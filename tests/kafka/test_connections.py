@@ -9,7 +9,7 @@ from aiokafka.errors import KafkaConnectionError
 from aiokafka.protocol.metadata import MetadataRequest
 
 
-async def sent_on_a_closed_connection(bootstrap: str) -> None:
+async def send_on_closed_connection(bootstrap: str) -> None:
     client = AIOKafkaClient(bootstrap_servers=bootstrap)
     await client.bootstrap()
     try:
@@ -23,7 +23,7 @@ async def sent_on_a_closed_connection(bootstrap: str) -> None:
         await client.close()
 
 
-class TestWhenUvloopHasClosedIt:
-    def test_aiokafka_is_told_what_it_expects(self, kafka: str) -> None:
+class TestConnectionClosedByUvloop:
+    def test_send_on_closed_connection_raises_kafka_connection_error(self, kafka: str) -> None:
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner, pytest.raises(KafkaConnectionError):
-            runner.run(sent_on_a_closed_connection(kafka))
+            runner.run(send_on_closed_connection(kafka))

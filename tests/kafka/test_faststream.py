@@ -10,45 +10,48 @@ from aiokafka import AIOKafkaConsumer, ConsumerRecord, TopicPartition
 from aiokafka.errors import CorruptRecordException
 
 from shared.contracts.watermark import watermark_topic
-from shared.kernel.log import Log
+from shared.kernel.store.event_store import EventStore
 from shared.telemetry.metrics import LOOP_FAILURES
-from shared.transport.places import Places
+from shared.transport.offsets import ConsumerOffsets
 from shared.transport.stored_offsets import OffsetSeeker
-from shared.transport.wire import sent
-from tests.kafka.facts import write
-from tests.kafka.poison import good
-from tests.kafka.running import Link, copies, running
-from tests.support.waiting import PATIENCE
+from shared.transport.wire import encode_event
+from tests.kafka.poison import build_valid_record
+from tests.kafka.running import KafkaLink, run_loops, wait_for_copies
+from tests.kafka.sample_events import append_sample_events
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 TOPIC = "ApplicationAdmitted"
 PARTITION = TopicPartition(TOPIC, 0)
 
 
-async def first_record(link: Link, topic: str) -> ConsumerRecord:
-    options = {**link.cluster.options, "auto_offset_reset": "earliest"}
-    async with AIOKafkaConsumer(link.cluster.prefix + topic, **options) as consumer, asyncio.timeout(PATIENCE):
+async def first_record(link: KafkaLink, topic: str) -> ConsumerRecord:
+    options = {**link.cluster.client_options, "auto_offset_reset": "earliest"}
+    async with (
+        AIOKafkaConsumer(link.cluster.prefix + topic, **options) as consumer,
+        asyncio.timeout(TEST_TIMEOUT_SECONDS),
+    ):
         return await consumer.getone()
 
 
 class TestPublishing:
-    async def test_an_event_has_exactly_its_own_key_body_and_headers(self, intake: Log, link: Link) -> None:
-        (row,) = await write(intake, TOPIC)
-        async with running(link.relay(intake)):
+    async def test_an_event_has_exactly_its_own_key_body_and_headers(self, intake: EventStore, link: KafkaLink) -> None:
+        (row,) = await append_sample_events(intake, TOPIC)
+        async with run_loops(link.relay(intake)):
             record = await first_record(link, TOPIC)
-        expected = sent("intake", row)
+        expected = encode_event("intake", row)
         assert (record.key, record.value) == (expected.key, expected.value)
         assert sorted(record.headers) == sorted(expected.headers)  # FastStream puts `content-type` first
 
-    async def test_a_watermark_has_its_key_and_no_headers(self, intake: Log, link: Link) -> None:
-        await write(intake, TOPIC)
-        async with running(link.relay(intake)):
+    async def test_a_watermark_has_its_key_and_no_headers(self, intake: EventStore, link: KafkaLink) -> None:
+        await append_sample_events(intake, TOPIC)
+        async with run_loops(link.relay(intake)):
             record = await first_record(link, watermark_topic("intake"))
         assert (record.key, record.headers) == (b"intake", ())
 
 
 class TestPolling:
     async def test_records_dropped_by_a_failed_poll_arrive_again(
-        self, commission: Log, link: Link, monkeypatch: pytest.MonkeyPatch
+        self, commission: EventStore, link: KafkaLink, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         getmany = AIOKafkaConsumer.getmany
         failures = LOOP_FAILURES.labels("commission", "receiver")
@@ -58,18 +61,18 @@ class TestPolling:
             monkeypatch.undo()
             raise CorruptRecordException
 
-        async with running(link.receive(commission)):
-            await link.send(good(subject=uuid4()), partition=0)
-            await copies(commission, 1)
+        async with run_loops(link.receive(commission)):
+            await link.send(build_valid_record(subject=uuid4()), partition=0)
+            await wait_for_copies(commission, 1)
             failures_before = failures._value.get()
             monkeypatch.setattr(AIOKafkaConsumer, "getmany", fail_once)
             for count in (2, 3):  # the poll that is already waiting takes the first record, and the next poll fails
-                await link.send(good(subject=uuid4()), partition=0)
-                await copies(commission, count)
+                await link.send(build_valid_record(subject=uuid4()), partition=0)
+                await wait_for_copies(commission, count)
         assert failures._value.get() > failures_before
 
     async def test_no_other_task_runs_between_the_poll_and_the_handler(
-        self, commission: Log, link: Link, monkeypatch: pytest.MonkeyPatch
+        self, commission: EventStore, link: KafkaLink, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         """OffsetSeeker relies on this: it would not notice a seek that happened in between."""
         getmany, check_batch = AIOKafkaConsumer.getmany, OffsetSeeker.check_batch
@@ -86,17 +89,17 @@ class TestPolling:
 
         monkeypatch.setattr(AIOKafkaConsumer, "getmany", recording_getmany)
         monkeypatch.setattr(OffsetSeeker, "check_batch", recording_check)
-        await link.send(good(subject=uuid4()))
-        async with running(link.receive(commission)):
-            await copies(commission, 1)
+        await link.send(build_valid_record(subject=uuid4()))
+        async with run_loops(link.receive(commission)):
+            await wait_for_copies(commission, 1)
         assert steps[:2] == ["handler", "other task"]
 
 
 class TestOffsetSeeker:
     @pytest.fixture
-    async def seeker(self, commission: Log) -> OffsetSeeker:
-        offsets = Places(commission, "cluster")
-        await offsets.begin({PARTITION: 7})
+    async def seeker(self, commission: EventStore) -> OffsetSeeker:
+        offsets = ConsumerOffsets(commission, "cluster")
+        await offsets.initialize({PARTITION: 7})
         return OffsetSeeker(offsets)
 
     @pytest.fixture

@@ -2,7 +2,7 @@
 
 import pytest
 
-from shared.transport.partitions import Partitioner
+from shared.transport.partitions import CachingPartitioner
 
 
 @pytest.mark.parametrize(
@@ -14,7 +14,7 @@ from shared.transport.partitions import Partitioner
         (b"a-little-bit-long-string", 2, 2),  # -985981536 -> 1161502112, digit sum 20
     ],
 )
-def test_it_is_the_hash_modulo_the_partitions(key: bytes, of_three: int, of_ten: int) -> None:
+def test_partition_is_murmur2_hash_modulo_partition_count(key: bytes, of_three: int, of_ten: int) -> None:
     for _ in range(2):
-        assert Partitioner()(key, [10, 11, 12], []) == 10 + of_three
-        assert Partitioner()(key, [*range(10)], []) == of_ten
+        assert CachingPartitioner()(key, [10, 11, 12], []) == 10 + of_three
+        assert CachingPartitioner()(key, [*range(10)], []) == of_ten

@@ -7,151 +7,174 @@ import pytest
 from cryptography.exceptions import InvalidTag
 
 from shared.contracts.topics import BY_NAME
-from shared.kernel.log import Batch, Log
+from shared.kernel.store.event_store import AppendBatch, EventStore
 from shared.refusal import NotFound
 from shared.transport.cluster import cluster_id
-from shared.transport.copying import copying
-from shared.transport.parked import Parked, Seal, discard, parked, retry, show
-from shared.transport.wire import Record, Unfit, sent
-from tests.kafka.facts import fact, write
-from tests.kafka.poison import KINDS, good, send_undecodable
-from tests.kafka.running import Link, copies, parked_there, plain, running
+from shared.transport.copying import copy_events_forever
+from shared.transport.dead_letters import (
+    DeadLetter,
+    DeadLetterCipher,
+    discard_dead_letter,
+    list_dead_letters,
+    load_dead_letter,
+    retry_dead_letter,
+)
+from shared.transport.wire import InvalidRecord, WireRecord, encode_event
+from tests.kafka.poison import POISON_KINDS, build_valid_record, send_undecodable
+from tests.kafka.running import KafkaLink, get_comparable_fields, run_loops, wait_for_copies, wait_for_dead_letters
+from tests.kafka.sample_events import append_sample_events, build_sample_event
 
 TOPIC = "ApplicationAdmitted"
 
 
-def reasons(found: list[Parked]) -> dict[int, str]:
-    return {p.place.offset: p.reason for p in found}
+def get_reasons_by_offset(dead_letter_list: list[DeadLetter]) -> dict[int, str]:
+    return {p.location.offset: p.reason for p in dead_letter_list}
 
 
-class TestWhenPoisonOfEachKindComesBetweenGoodRecords:
-    async def test_the_good_ones_pass_and_each_bad_one_says_why(self, commission: Log, link: Link) -> None:
-        records: list[Record] = []
-        for change, _ in KINDS.values():
-            records += [change(good()), good(subject=uuid4())]
+class TestPoisonRecords:
+    async def test_valid_records_pass_and_each_invalid_one_has_a_reason(
+        self, commission: EventStore, link: KafkaLink
+    ) -> None:
+        records: list[WireRecord] = []
+        for mutate, _ in POISON_KINDS.values():
+            records += [mutate(build_valid_record()), build_valid_record(subject=uuid4())]
         await link.send(*records, partition=0)
-        async with running(link.receive(commission)):
-            found = await parked_there(commission, len(KINDS))
-            came = await copies(commission, len(KINDS))
+        async with run_loops(link.receive(commission)):
+            dead_letter_list = await wait_for_dead_letters(commission, len(POISON_KINDS))
+            received_rows = await wait_for_copies(commission, len(POISON_KINDS))
         # Bad and good take turns on one partition, so the bad ones have the even offsets.
-        assert reasons(found) == {2 * n: reason for n, (_, reason) in enumerate(KINDS.values())}
-        assert {row.subject for row in came} == {(r.key or b"").decode() for r in records[1::2]}
+        assert get_reasons_by_offset(dead_letter_list) == {
+            2 * n: reason for n, (_, reason) in enumerate(POISON_KINDS.values())
+        }
+        assert {row.subject for row in received_rows} == {(r.key or b"").decode() for r in records[1::2]}
 
-    async def test_the_operator_sees_the_record_as_it_came(self, commission: Log, link: Link) -> None:
-        bad = KINDS["header not UTF-8"][0](good())
+    async def test_dead_letter_keeps_the_record_as_received(self, commission: EventStore, link: KafkaLink) -> None:
+        bad = POISON_KINDS["header not UTF-8"][0](build_valid_record())
         await link.send(bad, partition=2)
-        async with running(link.receive(commission)):
-            (found,) = await parked_there(commission, 1)
-        assert found.place == (await cluster_id(link.cluster), TOPIC, 2, 0)
-        assert await show(commission, found.place, link.seal) == bad
+        async with run_loops(link.receive(commission)):
+            (dead_letter,) = await wait_for_dead_letters(commission, 1)
+        assert dead_letter.location == (await cluster_id(link.cluster), TOPIC, 2, 0)
+        assert await load_dead_letter(commission, dead_letter.location, link.cipher) == bad
 
-    async def test_without_the_secret_nobody_reads_it(self, commission: Log, link: Link) -> None:
-        await link.send(KINDS["body not JSON"][0](good())._replace(value=b"Name: A. B."))
-        async with running(link.receive(commission)):
-            (found,) = await parked_there(commission, 1)
+    async def test_dead_letter_is_unreadable_without_the_secret(self, commission: EventStore, link: KafkaLink) -> None:
+        await link.send(POISON_KINDS["body not JSON"][0](build_valid_record())._replace(value=b"Name: A. B."))
+        async with run_loops(link.receive(commission)):
+            (dead_letter,) = await wait_for_dead_letters(commission, 1)
         assert b"Name" not in await commission.pool.fetchval("select raw from parked_records")
         with pytest.raises(InvalidTag):
-            await show(commission, found.place, Seal(b"another secret"))
+            await load_dead_letter(commission, dead_letter.location, DeadLetterCipher(b"another secret"))
 
 
-class TestWhenAHeadersNameIsNotUtf8:
-    async def test_its_place_is_parked_and_other_partitions_lose_nothing(self, commission: Log, link: Link) -> None:
+class TestUndecodableRecord:
+    async def test_undecodable_record_is_dead_lettered_and_no_other_is_lost(
+        self, commission: EventStore, link: KafkaLink
+    ) -> None:
         for partition in range(3):
-            await link.send(*[good(subject=uuid4()) for _ in range(5)], partition=partition)
+            await link.send(*[build_valid_record(subject=uuid4()) for _ in range(5)], partition=partition)
         await send_undecodable(link.cluster, TOPIC, partition=1)
-        await link.send(*[good(subject=uuid4()) for _ in range(5)], partition=1)
-        async with running(link.receive(commission)):
-            (found,) = await parked_there(commission, 1)
-            came = await copies(commission, 20)
-        assert found.place[1:] == (TOPIC, 1, 5)
-        assert len(came) == 20
-        assert found.kept is False
-        assert await show(commission, found.place, link.seal) is None
-        with pytest.raises(Unfit, match="its bytes couldn't be read"):
-            await retry(commission, found.place, link.seal)
+        await link.send(*[build_valid_record(subject=uuid4()) for _ in range(5)], partition=1)
+        async with run_loops(link.receive(commission)):
+            (dead_letter,) = await wait_for_dead_letters(commission, 1)
+            received_rows = await wait_for_copies(commission, 20)
+        assert dead_letter.location[1:] == (TOPIC, 1, 5)
+        assert len(received_rows) == 20
+        assert dead_letter.has_content is False
+        assert await load_dead_letter(commission, dead_letter.location, link.cipher) is None
+        with pytest.raises(InvalidRecord, match="its bytes couldn't be read"):
+            await retry_dead_letter(commission, dead_letter.location, link.cipher)
 
 
-class TestWhenAnotherFactHasThePlace:
-    async def test_the_second_is_parked_and_the_rest_of_its_batch_passes(self, commission: Log, link: Link) -> None:
-        first, forked = good(version=2), good(version=2)
-        await link.send(first, forked, good(version=3), partition=0)
-        async with running(link.receive(commission)):
-            (found,) = await parked_there(commission, 1)
-            came = await copies(commission, 2)
-        assert found.reason == f"another fact has its place or its id: intake:{UUID(int=7)}@2"
-        assert [row.version for row in came] == [2, 3]
-        assert str(came[0].id).encode() == dict(first.headers)["ce_id"]
+class TestConflictingEvent:
+    async def test_second_event_at_same_version_is_dead_lettered_alone(
+        self, commission: EventStore, link: KafkaLink
+    ) -> None:
+        first, forked = build_valid_record(version=2), build_valid_record(version=2)
+        await link.send(first, forked, build_valid_record(version=3), partition=0)
+        async with run_loops(link.receive(commission)):
+            (dead_letter,) = await wait_for_dead_letters(commission, 1)
+            received_rows = await wait_for_copies(commission, 2)
+        assert dead_letter.reason == f"another fact has its place or its id: intake:{UUID(int=7)}@2"
+        assert [row.version for row in received_rows] == [2, 3]
+        assert str(received_rows[0].id).encode() == dict(first.headers)["ce_id"]
 
-    async def test_a_second_fact_with_the_same_id_is_parked(self, commission: Log, link: Link) -> None:
-        first = good(version=1)
-        again = good(version=2)
-        again = again._replace(headers=first.headers[:2] + again.headers[2:])
-        await link.send(first, again, good(version=3), partition=0)
-        async with running(link.receive(commission)):
-            (found,) = await parked_there(commission, 1)
-            came = await copies(commission, 2)
-        assert found.reason == f"another fact has its place or its id: intake:{UUID(int=7)}@2"
-        assert [row.version for row in came] == [1, 3]
+    async def test_second_event_with_same_id_is_dead_lettered(self, commission: EventStore, link: KafkaLink) -> None:
+        first = build_valid_record(version=1)
+        same_id_record = build_valid_record(version=2)
+        same_id_record = same_id_record._replace(headers=first.headers[:2] + same_id_record.headers[2:])
+        await link.send(first, same_id_record, build_valid_record(version=3), partition=0)
+        async with run_loops(link.receive(commission)):
+            (dead_letter,) = await wait_for_dead_letters(commission, 1)
+            received_rows = await wait_for_copies(commission, 2)
+        assert dead_letter.reason == f"another fact has its place or its id: intake:{UUID(int=7)}@2"
+        assert [row.version for row in received_rows] == [1, 3]
 
-    async def test_copying_within_the_process_parks_it_too(self, intake: Log, commission: Log, seal: Seal) -> None:
-        about = uuid4()
-        (other,) = await write(intake, TOPIC, subject=about)
-        forked = fact("intake", TOPIC, about, 1)._replace(origin="intake")
-        await commission.append(Batch((forked,)))
-        async with running(copying(intake, commission, seal)):
-            (found,) = await parked_there(commission, 1)
-            rows = await write(intake, TOPIC)
-            came = await copies(commission, 2)
-        assert found.reason == f"another fact has its place or its id: intake:{about}@1"
-        assert await show(commission, found.place, seal) == sent("intake", other)
-        assert plain(came[1]) == plain(rows[0])
+    async def test_in_process_copy_dead_letters_conflicting_event(
+        self, intake: EventStore, commission: EventStore, cipher: DeadLetterCipher
+    ) -> None:
+        subject_id = uuid4()
+        (other,) = await append_sample_events(intake, TOPIC, subject=subject_id)
+        forked = build_sample_event("intake", TOPIC, subject_id, 1)._replace(origin="intake")
+        await commission.append(AppendBatch((forked,)))
+        async with run_loops(copy_events_forever(intake, commission, cipher)):
+            (dead_letter,) = await wait_for_dead_letters(commission, 1)
+            rows = await append_sample_events(intake, TOPIC)
+            received_rows = await wait_for_copies(commission, 2)
+        assert dead_letter.reason == f"another fact has its place or its id: intake:{subject_id}@1"
+        assert await load_dead_letter(commission, dead_letter.location, cipher) == encode_event("intake", other)
+        assert get_comparable_fields(received_rows[1]) == get_comparable_fields(rows[0])
 
 
-class TestWhenTheReasonIsMended:
-    async def test_a_fact_that_older_code_didnt_know_enters_by_a_retry(
-        self, commission: Log, link: Link, monkeypatch: pytest.MonkeyPatch
+class TestRetryDeadLetter:
+    async def test_event_unknown_to_older_code_is_stored_on_retry(
+        self, commission: EventStore, link: KafkaLink, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         with monkeypatch.context() as older:
             older.delitem(BY_NAME, TOPIC)
-            record = good()
+            record = build_valid_record()
             await link.send(record)
-            async with running(link.receive(commission)):
-                (found,) = await parked_there(commission, 1)
-        assert found.reason == "no fact has this topic"
-        await retry(commission, found.place, link.seal)
-        (row,) = await copies(commission, 1)
-        assert sent("intake", row) == record
-        assert await parked(commission) == []
+            async with run_loops(link.receive(commission)):
+                (dead_letter,) = await wait_for_dead_letters(commission, 1)
+        assert dead_letter.reason == "no fact has this topic"
+        await retry_dead_letter(commission, dead_letter.location, link.cipher)
+        (row,) = await wait_for_copies(commission, 1)
+        assert encode_event("intake", row) == record
+        assert await list_dead_letters(commission) == []
 
-    async def test_the_record_enters_the_log_by_a_retry(self, intake: Log, commission: Log, seal: Seal) -> None:
-        about = uuid4()
-        (other,) = await write(intake, TOPIC, subject=about)
-        await commission.append(Batch((fact("intake", TOPIC, about, 1)._replace(origin="intake"),)))
-        async with running(copying(intake, commission, seal)):
-            (found,) = await parked_there(commission, 1)
-        with pytest.raises(Unfit, match="another fact has its place or its id"):
-            await retry(commission, found.place, seal)
-        await _mend(commission)
-        await retry(commission, found.place, seal)
-        assert [plain(row) for row in await copies(commission, 1)] == [plain(other)]
-        assert await parked(commission) == []
+    async def test_conflicting_record_is_stored_on_retry_once_conflict_is_removed(
+        self, intake: EventStore, commission: EventStore, cipher: DeadLetterCipher
+    ) -> None:
+        subject_id = uuid4()
+        (other,) = await append_sample_events(intake, TOPIC, subject=subject_id)
+        await commission.append(
+            AppendBatch((build_sample_event("intake", TOPIC, subject_id, 1)._replace(origin="intake"),))
+        )
+        async with run_loops(copy_events_forever(intake, commission, cipher)):
+            (dead_letter,) = await wait_for_dead_letters(commission, 1)
+        with pytest.raises(InvalidRecord, match="another fact has its place or its id"):
+            await retry_dead_letter(commission, dead_letter.location, cipher)
+        await _delete_conflicting_event(commission)
+        await retry_dead_letter(commission, dead_letter.location, cipher)
+        assert [get_comparable_fields(row) for row in await wait_for_copies(commission, 1)] == [
+            get_comparable_fields(other)
+        ]
+        assert await list_dead_letters(commission) == []
 
-    async def test_what_is_discarded_is_gone(self, commission: Log, link: Link) -> None:
-        await link.send(KINDS["body empty"][0](good()))
-        async with running(link.receive(commission)):
-            (found,) = await parked_there(commission, 1)
-        await discard(commission, found.place)
-        assert await parked(commission) == []
+    async def test_discarded_dead_letter_is_gone(self, commission: EventStore, link: KafkaLink) -> None:
+        await link.send(POISON_KINDS["body empty"][0](build_valid_record()))
+        async with run_loops(link.receive(commission)):
+            (dead_letter,) = await wait_for_dead_letters(commission, 1)
+        await discard_dead_letter(commission, dead_letter.location)
+        assert await list_dead_letters(commission) == []
         with pytest.raises(NotFound):
-            await retry(commission, found.place, link.seal)
+            await retry_dead_letter(commission, dead_letter.location, link.cipher)
         with pytest.raises(NotFound):
-            await discard(commission, found.place)
+            await discard_dead_letter(commission, dead_letter.location)
 
 
-async def _mend(log: Log) -> None:
+async def _delete_conflicting_event(store: EventStore) -> None:
     """Take the wrong fact out, as only the database's owner can."""
-    name = await log.pool.fetchval("select current_user")
-    connection = await asyncpg.connect(log.dsn.replace(f"//{name}@", f"//{name}_owner@"))
+    name = await store.pool.fetchval("select current_user")
+    connection = await asyncpg.connect(store.dsn.replace(f"//{name}@", f"//{name}_owner@"))
     try:
         await connection.execute("delete from events")
     finally:

@@ -9,126 +9,133 @@ from aiokafka import ConsumerRecord, TopicPartition
 from aiokafka.errors import RequestTimedOutError
 
 from shared.contracts.watermark import Watermark
-from shared.kernel.log import Log
+from shared.kernel.store.event_store import EventStore
+from shared.transport.dead_letters import DeadLetterCipher
 from shared.transport.inbox import Inbox
-from shared.transport.parked import Seal
-from shared.transport.places import Places
-from shared.transport.watermark import note
+from shared.transport.offsets import ConsumerOffsets
+from shared.transport.watermark import save_watermarks
 from shared.transport.watermark_tracker import WatermarkTracker
-from tests.support.waiting import beside, eventually
+from tests.support.waiting import eventually, run_in_background
 
-TEN = datetime(2026, 3, 2, 10, tzinfo=UTC)
-ELEVEN = datetime(2026, 3, 2, 11, tzinfo=UTC)
-HERE, ELSEWHERE = TopicPartition("ApplicationAdmitted", 0), TopicPartition("ApplicationAdmitted", 1)
+TEN_OCLOCK = datetime(2026, 3, 2, 10, tzinfo=UTC)
+ELEVEN_OCLOCK = datetime(2026, 3, 2, 11, tzinfo=UTC)
+OWN_PARTITION = TopicPartition("ApplicationAdmitted", 0)
+OTHER_PARTITION = TopicPartition("ApplicationAdmitted", 1)
 
 
 @dataclass
-class Consumer:
+class FakeConsumer:
     """A member of the group; another member reads what is elsewhere. `asked`: what it was asked for, in order."""
 
     ends: dict[TopicPartition, int]
-    unknown: str = ""
-    silent: bool = False
-    asked: list[str] = field(default_factory=list)
+    unknown_topic: str = ""
+    times_out: bool = False
+    requests: list[str] = field(default_factory=list)
 
     def partitions_for_topic(self, topic: str) -> set[int] | None:
-        if topic == self.unknown:
-            self.asked.append("partitions")
+        if topic == self.unknown_topic:
+            self.requests.append("partitions")
             return None
         return {0, 1} if topic == "ApplicationAdmitted" else set()
 
     async def end_offsets(self, partitions: list[TopicPartition]) -> dict[TopicPartition, int]:
-        self.asked.append("ends")
-        if self.silent:
+        self.requests.append("ends")
+        if self.times_out:
             raise RequestTimedOutError
         return {p: self.ends[p] for p in partitions}
 
 
 @pytest.fixture
-def taken(commission: Log) -> WatermarkTracker:
-    return WatermarkTracker(Places(commission, "cluster"), "")
+def tracker(commission: EventStore) -> WatermarkTracker:
+    return WatermarkTracker(ConsumerOffsets(commission, "cluster"), "")
 
 
-async def take(log: Log, upto: dict[TopicPartition, int]) -> None:
+async def advance_offsets(store: EventStore, next_offsets: dict[TopicPartition, int]) -> None:
     """Some process of the service has taken so much of each."""
-    places = Places(log, "cluster")
-    await places.begin(dict.fromkeys(upto, 0))
-    await places.move(log.pool, upto)
+    offsets = ConsumerOffsets(store, "cluster")
+    await offsets.initialize(dict.fromkeys(next_offsets, 0))
+    await offsets.advance(store.pool, next_offsets)
 
 
-async def noted(log: Log) -> datetime | None:
-    at: datetime | None = await log.pool.fetchval("select at from watermarks where source = 'intake'")
+async def read_watermark(store: EventStore) -> datetime | None:
+    at: datetime | None = await store.pool.fetchval("select at from watermarks where source = 'intake'")
     return at
 
 
-async def becomes(log: Log, expected: datetime) -> None:
-    async def so() -> bool:
-        return await noted(log) == expected
+async def wait_for_watermark(store: EventStore, expected: datetime) -> None:
+    async def has_watermark() -> bool:
+        return await read_watermark(store) == expected
 
-    await eventually(so)
+    await eventually(has_watermark)
 
 
-async def heard(consumer: Consumer, *questions: str) -> None:
+async def wait_for_requests(consumer: FakeConsumer, *expected_requests: str) -> None:
     """Until it was asked so: what follows from the answers alone comes at once."""
 
-    async def so() -> bool:
-        return consumer.asked == list(questions)
+    async def has_requests() -> bool:
+        return consumer.requests == list(expected_requests)
 
-    await eventually(so)
+    await eventually(has_requests)
 
 
-class TestWhenFactsAreStillUnread:
-    @pytest.mark.parametrize("where", [HERE, ELSEWHERE])
-    async def test_it_holds_once_they_are_taken_by_whichever_process(
-        self, commission: Log, taken: WatermarkTracker, where: TopicPartition
+class TestWatermarkWithUnreadEvents:
+    @pytest.mark.parametrize("where", [OWN_PARTITION, OTHER_PARTITION])
+    async def test_watermark_is_saved_once_any_process_has_stored_earlier_events(
+        self, commission: EventStore, tracker: WatermarkTracker, where: TopicPartition
     ) -> None:
-        consumer = Consumer({HERE: 0, ELSEWHERE: 0, where: 5})
-        await take(commission, {where: 3})
-        async with beside(taken.run(consumer)):
-            taken.on_batch_stored({"intake": TEN})
-            await heard(consumer, "ends")
-            assert await noted(commission) is None
+        consumer = FakeConsumer({OWN_PARTITION: 0, OTHER_PARTITION: 0, where: 5})
+        await advance_offsets(commission, {where: 3})
+        async with run_in_background(tracker.run(consumer)):
+            tracker.on_batch_stored({"intake": TEN_OCLOCK})
+            await wait_for_requests(consumer, "ends")
+            assert await read_watermark(commission) is None
             consumer.ends[where] = 9  # sent meanwhile; what counts is what was there when it was told
-            await take(commission, {where: 5})
-            taken.on_batch_stored({})
-            await becomes(commission, TEN)
+            await advance_offsets(commission, {where: 5})
+            tracker.on_batch_stored({})
+            await wait_for_watermark(commission, TEN_OCLOCK)
 
 
-class TestWhenTheBrokersSayNothing:
-    async def test_of_a_topic_it_does_not_hold_until_they_do(self, commission: Log, taken: WatermarkTracker) -> None:
-        consumer = Consumer({HERE: 0, ELSEWHERE: 0}, unknown="MaterialsSent")
-        taken.on_batch_stored({"intake": TEN})
-        async with beside(taken.run(consumer)):
-            await heard(consumer, "partitions")
-            assert await noted(commission) is None
-            consumer.unknown = ""
-            taken.on_batch_stored({"intake": ELEVEN})
-            await becomes(commission, ELEVEN)
+class TestWatermarkWithUnresponsiveBrokers:
+    async def test_watermark_waits_for_missing_topic_metadata(
+        self, commission: EventStore, tracker: WatermarkTracker
+    ) -> None:
+        consumer = FakeConsumer({OWN_PARTITION: 0, OTHER_PARTITION: 0}, unknown_topic="MaterialsSent")
+        tracker.on_batch_stored({"intake": TEN_OCLOCK})
+        async with run_in_background(tracker.run(consumer)):
+            await wait_for_requests(consumer, "partitions")
+            assert await read_watermark(commission) is None
+            consumer.unknown_topic = ""
+            tracker.on_batch_stored({"intake": ELEVEN_OCLOCK})
+            await wait_for_watermark(commission, ELEVEN_OCLOCK)
 
-    async def test_at_all_the_next_watermark_is_asked_about(self, commission: Log, taken: WatermarkTracker) -> None:
-        consumer = Consumer({HERE: 0, ELSEWHERE: 0}, silent=True)
-        taken.on_batch_stored({"intake": TEN})
-        async with beside(taken.run(consumer)):
-            await heard(consumer, "ends")
-            consumer.silent = False
-            taken.on_batch_stored({"intake": ELEVEN})
-            await becomes(commission, ELEVEN)
-
-
-class TestWhenAllIsTaken:
-    async def test_it_never_goes_back(self, commission: Log) -> None:
-        await note(commission.pool, {"intake": ELEVEN})
-        await note(commission.pool, {"intake": TEN})
-        assert await noted(commission) == ELEVEN
+    async def test_next_watermark_is_checked_after_broker_timeout(
+        self, commission: EventStore, tracker: WatermarkTracker
+    ) -> None:
+        consumer = FakeConsumer({OWN_PARTITION: 0, OTHER_PARTITION: 0}, times_out=True)
+        tracker.on_batch_stored({"intake": TEN_OCLOCK})
+        async with run_in_background(tracker.run(consumer)):
+            await wait_for_requests(consumer, "ends")
+            consumer.times_out = False
+            tracker.on_batch_stored({"intake": ELEVEN_OCLOCK})
+            await wait_for_watermark(commission, ELEVEN_OCLOCK)
 
 
-class TestABatch:
-    async def test_tells_which_watermarks_it_held(self, commission: Log, seal: Seal) -> None:
-        inbox = Inbox(commission, seal, "cluster", "")
-        await inbox.take([told(TEN, 7), told(ELEVEN, 8)])
-        assert inbox.taken.received == {"intake": ELEVEN}
+class TestSaveWatermark:
+    async def test_watermark_never_moves_backwards(self, commission: EventStore) -> None:
+        await save_watermarks(commission.pool, {"intake": ELEVEN_OCLOCK})
+        await save_watermarks(commission.pool, {"intake": TEN_OCLOCK})
+        assert await read_watermark(commission) == ELEVEN_OCLOCK
 
 
-def told(until: datetime, offset: int) -> Any:
+class TestWatermarksInBatch:
+    async def test_inbox_passes_on_the_newest_watermark_of_a_batch(
+        self, commission: EventStore, cipher: DeadLetterCipher
+    ) -> None:
+        inbox = Inbox(commission, cipher, "cluster", "")
+        await inbox.store_records([build_watermark_record(TEN_OCLOCK, 7), build_watermark_record(ELEVEN_OCLOCK, 8)])
+        assert inbox.watermark_tracker.received == {"intake": ELEVEN_OCLOCK}
+
+
+def build_watermark_record(until: datetime, offset: int) -> Any:
     value = Watermark(until=until).model_dump_json().encode()
     return ConsumerRecord("watermark.intake", 0, offset, 0, 0, b"intake", value, None, 6, len(value), ())

@@ -11,24 +11,26 @@ from cloudevents.core.formats.json import JSONFormat
 from shared.contracts.personal import Personal
 from shared.contracts.schema import EXAMPLES
 from shared.contracts.topics import TOPICS, Topic
-from shared.kernel.log import NewRow
-from shared.kernel.sizes import LIMIT, check_size
+from shared.kernel.store.event_store import NewEventRow
+from shared.kernel.store.size_limit import MAX_EVENT_BYTES, check_event_size
 from shared.refusal import TooLarge
-from shared.transport.wire import Record, Unfit, received, sent
-from tests.kafka.facts import fact
-from tests.kafka.poison import HARMLESS, KINDS, SUBJECT, changed, good
+from shared.transport.wire import InvalidRecord, WireRecord, decode_record, encode_event
+from tests.kafka.poison import HARMLESS_MUTATIONS, POISON_KINDS, SUBJECT, build_valid_record, set_body_fields
+from tests.kafka.sample_events import build_sample_event
 
-TRACE = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"
+TRACEPARENT = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"
 
 
-def reader_of(topic: Topic) -> str:
+def get_receiving_service(topic: Topic) -> str:
     return "commission" if topic.owner == "intake" else "intake"
 
 
-class TestWhenAFactIsSent:
-    def test_its_record_is_the_golden_one(self) -> None:
-        row = fact("intake", "ApplicationAdmitted", SUBJECT, 3)._replace(meta=json.dumps({"traceparent": TRACE}))
-        record = sent("intake", row)
+class TestEncodeEvent:
+    def test_encoded_record_matches_the_golden_example(self) -> None:
+        row = build_sample_event("intake", "ApplicationAdmitted", SUBJECT, 3)._replace(
+            meta=json.dumps({"traceparent": TRACEPARENT})
+        )
+        record = encode_event("intake", row)
         assert record.topic == "ApplicationAdmitted"
         assert record.key == b"00000000-0000-0000-0000-000000000007"
         assert record.value == (EXAMPLES / "ApplicationAdmitted.v1.json").read_bytes()
@@ -42,18 +44,21 @@ class TestWhenAFactIsSent:
             "ce_reglamentorder": b"0000000003",
             "ce_time": b"2019-09-10T10:00:03.123457Z",
             "content-type": b"application/json",
-            "traceparent": TRACE.encode(),
+            "traceparent": TRACEPARENT.encode(),
             "reglament_meta": row.meta.encode(),
         }
 
-    def test_records_sorted_by_their_order_stand_as_their_facts_do(self) -> None:
-        records = [sent("intake", fact("intake", "ApplicationAdmitted", SUBJECT, version)) for version in (13, 2, 1)]
+    def test_order_header_sorts_records_by_version(self) -> None:
+        records = [
+            encode_event("intake", build_sample_event("intake", "ApplicationAdmitted", SUBJECT, version))
+            for version in (13, 2, 1)
+        ]
         in_order = sorted(records, key=lambda record: dict(record.headers)["ce_reglamentorder"] or b"")
         assert [dict(record.headers)["ce_sequence"] for record in in_order] == [b"1", b"2", b"13"]
 
-    def test_cloudevents_reads_the_same(self) -> None:
-        row = fact("intake", "ApplicationAdmitted", SUBJECT, 3)
-        record = sent("intake", row)
+    def test_cloudevents_sdk_reads_the_encoded_record(self) -> None:
+        row = build_sample_event("intake", "ApplicationAdmitted", SUBJECT, 3)
+        record = encode_event("intake", row)
         event = from_binary_event(
             KafkaMessage(headers={n: v or b"" for n, v in record.headers}, key=record.key, value=record.value or b""),
             JSONFormat(),
@@ -68,54 +73,60 @@ class TestWhenAFactIsSent:
         assert event.get_data() == json.loads(row.data)
 
     @pytest.mark.parametrize("topic", TOPICS, ids=lambda t: t.name)
-    def test_its_reader_gets_it_verbatim(self, topic: Topic) -> None:
-        row = fact(topic.owner, topic.fact.name(), SUBJECT, 1)
-        assert received(sent(topic.owner, row), reader_of(topic)) == row._replace(origin=topic.owner)
+    def test_every_event_type_survives_encode_and_decode(self, topic: Topic) -> None:
+        row = build_sample_event(topic.owner, topic.fact.name(), SUBJECT, 1)
+        assert decode_record(encode_event(topic.owner, row), get_receiving_service(topic)) == row._replace(
+            origin=topic.owner
+        )
 
 
-class TestWhenARecordIsPoison:
-    @pytest.mark.parametrize(("change", "reason"), KINDS.values(), ids=KINDS)
-    def test_the_reason_is_told(self, change: Callable[[Record], Record], reason: str) -> None:
-        with pytest.raises(Unfit) as refused:
-            received(change(good()), "commission")
+class TestInvalidRecord:
+    @pytest.mark.parametrize(("mutate", "reason"), POISON_KINDS.values(), ids=POISON_KINDS)
+    def test_invalid_record_is_rejected_with_its_reason(
+        self, mutate: Callable[[WireRecord], WireRecord], reason: str
+    ) -> None:
+        with pytest.raises(InvalidRecord) as refused:
+            decode_record(mutate(build_valid_record()), "commission")
         assert str(refused.value) == reason
 
-    def test_a_topic_that_no_fact_has_is_told(self) -> None:
-        with pytest.raises(Unfit, match="no fact has this topic"):
-            received(good()._replace(topic="ApplicationAdmired"), "commission")
+    def test_record_on_unknown_topic_is_rejected(self) -> None:
+        with pytest.raises(InvalidRecord, match="no fact has this topic"):
+            decode_record(build_valid_record()._replace(topic="ApplicationAdmired"), "commission")
 
-    def test_a_personal_field_that_isnt_sealed_is_refused(self) -> None:
-        spoken = changed(reasons={"person": str(SUBJECT), "text": "said in the clear"})(good("ApplicationRefused"))
-        with pytest.raises(Unfit, match=r"^the body isn't ApplicationRefused"):
-            received(spoken, "commission")
+    def test_unencrypted_personal_field_is_rejected(self) -> None:
+        unencrypted = set_body_fields(reasons={"person": str(SUBJECT), "text": "said in the clear"})(
+            build_valid_record("ApplicationRefused")
+        )
+        with pytest.raises(InvalidRecord, match=r"^the body isn't ApplicationRefused"):
+            decode_record(unencrypted, "commission")
 
     def test_a_personal_field_without_its_person_is_refused(self) -> None:
-        nobody = changed(reasons={"sealed": "c2VhbGVk"})(good("ApplicationRefused"))
-        with pytest.raises(Unfit, match=r"^the body isn't ApplicationRefused"):
-            received(nobody, "commission")
+        without_person = set_body_fields(reasons={"sealed": "c2VhbGVk"})(build_valid_record("ApplicationRefused"))
+        with pytest.raises(InvalidRecord, match=r"^the body isn't ApplicationRefused"):
+            decode_record(without_person, "commission")
 
 
-class TestWhenARecordIsOnlyUnusual:
-    @pytest.mark.parametrize("change", HARMLESS.values(), ids=HARMLESS)
-    def test_it_passes(self, change: Callable[[Record], Record]) -> None:
-        record = change(good())
-        row = received(record, "commission")
-        assert isinstance(row, NewRow)
+class TestUnusualRecord:
+    @pytest.mark.parametrize("mutate", HARMLESS_MUTATIONS.values(), ids=HARMLESS_MUTATIONS)
+    def test_unusual_but_valid_record_is_accepted(self, mutate: Callable[[WireRecord], WireRecord]) -> None:
+        record = mutate(build_valid_record())
+        row = decode_record(record, "commission")
+        assert isinstance(row, NewEventRow)
         assert row.data.encode() == record.value
         assert row.at == datetime(2019, 9, 10, 10, 0, 1, 123457, UTC)
 
 
-class TestWhenABodyIsAsLargeAsItMayBe:
-    def test_it_may_be_recorded(self) -> None:
-        check_size("x" * LIMIT)
+class TestEventSizeLimit:
+    def test_event_of_maximum_size_is_accepted(self) -> None:
+        check_event_size("x" * MAX_EVENT_BYTES)
 
-    def test_one_byte_more_is_refused(self) -> None:
+    def test_event_one_byte_over_the_limit_is_refused(self) -> None:
         # The last letter takes two bytes: 262,145 in all.
         with pytest.raises(TooLarge):
-            check_size("x" * (LIMIT - 1) + "ң")
+            check_event_size("x" * (MAX_EVENT_BYTES - 1) + "ң")
 
 
-def test_reading_needs_no_keys() -> None:
+def test_event_body_validates_without_encryption_keys() -> None:
     """The bodies are checked by their form alone: who lacks a person's key reads nothing but passes the fact on."""
     example = json.loads((EXAMPLES / "ApplicationRefused.v1.json").read_text())
     assert Personal.model_validate(example["reasons"]).text is None

@@ -25,23 +25,25 @@ from aiokafka.structs import BrokerMetadata
 from faststream.kafka import KafkaBroker
 
 from shared.transport.broker import create_broker
-from shared.transport.cluster import asking
+from shared.transport.cluster import open_admin_client
 from shared.transport.workarounds import producer_shutdown
 from shared.transport.workarounds.closed_connections import original_send
 from shared.transport.workarounds.consumer_health import close_connections, fetch_task_has_ended
 from shared.transport.workarounds.producer_shutdown import ensure_producer_shutdown
 from shared.transport.workarounds.undecodable_records import original_next
 from tests.kafka.poison import send_undecodable
-from tests.kafka.running import Link, until
-from tests.kafka.test_connections import sent_on_a_closed_connection
+from tests.kafka.running import KafkaLink, wait_until
+from tests.kafka.test_connections import send_on_closed_connection
 
 TOPIC = "ApplicationAdmitted"
 
 
 @pytest.fixture
-async def consumer(link: Link) -> AsyncIterator[AIOKafkaConsumer]:
+async def consumer(link: KafkaLink) -> AsyncIterator[AIOKafkaConsumer]:
     topic = link.cluster.prefix + TOPIC
-    consumer = AIOKafkaConsumer(topic, **link.cluster.options, auto_offset_reset="earliest", fetch_max_wait_ms=20)
+    consumer = AIOKafkaConsumer(
+        topic, **link.cluster.client_options, auto_offset_reset="earliest", fetch_max_wait_ms=20
+    )
     await consumer.start()
     yield consumer
     await consumer.stop()
@@ -66,13 +68,15 @@ class TestClosedConnections:
     def test_aiokafka_lets_uvloops_runtime_error_escape(self, kafka: str, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(AIOKafkaConnection, "send", original_send)
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner, pytest.raises(RuntimeError, match="closed"):
-            runner.run(sent_on_a_closed_connection(kafka))
+            runner.run(send_on_closed_connection(kafka))
 
 
 class TestClusterIdentity:
-    async def test_describe_cluster_downloads_every_topic(self, link: Link, monkeypatch: pytest.MonkeyPatch) -> None:
+    async def test_describe_cluster_downloads_every_topic(
+        self, link: KafkaLink, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
         responses: list[Any] = []
-        async with asking(link.cluster) as admin:
+        async with open_admin_client(link.cluster) as admin:
             send = admin._client.send
 
             async def recording_send(*args: Any, **options: Any) -> Any:
@@ -97,7 +101,7 @@ class TestConsumerHealth:
 
         with monkeypatch.context() as patch:
             patch.setattr(consumer._client, "send", AsyncMock(side_effect=RuntimeError))
-            await until(has_ended)
+            await wait_until(has_ended)
         assert await consumer.getmany(timeout_ms=100) == {}
         with pytest.raises(KafkaError):
             await consumer.stop()
@@ -126,14 +130,14 @@ class TestFetchSessions:
             return len(session_ids) >= 3
 
         monkeypatch.setattr(consumer._client, "send", recording_send)
-        await until(fetched_three_times)
+        await wait_until(fetched_three_times)
         assert set(session_ids) == {0}
 
 
 class TestProducerShutdown:
     @pytest.mark.parametrize("with_workaround", [False, True])
     async def test_a_producer_that_failed_to_start_is_closed_only_by_the_workaround(
-        self, link: Link, monkeypatch: pytest.MonkeyPatch, with_workaround: bool
+        self, link: KafkaLink, monkeypatch: pytest.MonkeyPatch, with_workaround: bool
     ) -> None:
         senders: list[Sender] = []
 
@@ -152,8 +156,10 @@ class TestProducerShutdown:
         await senders[0].client.close()
         assert is_closed == with_workaround
 
-    async def test_aiokafka_flushes_past_the_request_timeout(self, link: Link, monkeypatch: pytest.MonkeyPatch) -> None:
-        producer = AIOKafkaProducer(**link.cluster.options, enable_idempotence=True)
+    async def test_aiokafka_flushes_past_the_request_timeout(
+        self, link: KafkaLink, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        producer = AIOKafkaProducer(**link.cluster.client_options, enable_idempotence=True)
         await producer.start()
         await producer.send_and_wait(link.cluster.prefix + TOPIC, b"{}")
         producer._message_accumulator._batch_ttl = 0.1  # the request timeout; set late, so that a slow start passes
@@ -170,7 +176,7 @@ class TestProducerShutdown:
 
 class TestUndecodableRecords:
     async def test_aiokafka_raises_for_a_header_name_that_is_not_utf8(
-        self, link: Link, consumer: AIOKafkaConsumer, monkeypatch: pytest.MonkeyPatch
+        self, link: KafkaLink, consumer: AIOKafkaConsumer, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         monkeypatch.setattr(PartitionRecords, "__next__", original_next)
         await send_undecodable(link.cluster, TOPIC, partition=0)

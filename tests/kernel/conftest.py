@@ -6,13 +6,13 @@ import asyncpg
 import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from deploy.postgres.provision import database
-from shared.kernel.log import Log
+from deploy.postgres.provision import get_database_name
 from shared.kernel.migrate import migrate
-from shared.kernel.vault import Vault
-from tests.support.stores import Place, fresh_place, fresh_vault
+from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.vault import Vault
+from tests.support.stores import ScratchDatabase, create_scratch_database, open_empty_vault
 
-EMPTY = """
+RESET_DATABASE_SQL = """
 do $$ declare name text; begin
   for name in select oid::regclass from pg_class where relkind = 'r' and relnamespace::regnamespace::text ~ '^views'
   loop execute 'drop table ' || name; end loop;
@@ -22,48 +22,48 @@ truncate events, cursors, held, answers, watermarks, parked_records, views
 
 
 @pytest.fixture(scope="session")
-async def places(postgres: EmbeddedPostgres) -> tuple[Place, Place]:
+async def scratch_databases(postgres: EmbeddedPostgres) -> tuple[ScratchDatabase, ScratchDatabase]:
     """Two migrated databases that every test finds empty: to make new ones takes longer than most tests."""
-    one, two = await fresh_place(postgres), await fresh_place(postgres)
-    for place in (one, two):
-        await migrate(place.owner_dsn, place.name)
+    one, two = await create_scratch_database(postgres), await create_scratch_database(postgres)
+    for scratch_database in (one, two):
+        await migrate(scratch_database.owner_dsn, scratch_database.name)
     return one, two
 
 
 @pytest.fixture
-async def log(places: tuple[Place, Place]) -> AsyncIterator[Log]:
+async def store(scratch_databases: tuple[ScratchDatabase, ScratchDatabase]) -> AsyncIterator[EventStore]:
     """The log of the service under test."""
-    log = await _emptied("archive", places[0])
-    yield log
-    await log.close()
+    store = await _reset_and_open("archive", scratch_databases[0])
+    yield store
+    await store.close()
 
 
 @pytest.fixture
-async def other(places: tuple[Place, Place]) -> AsyncIterator[Log]:
+async def other_connection(scratch_databases: tuple[ScratchDatabase, ScratchDatabase]) -> AsyncIterator[EventStore]:
     """The log of a second service."""
-    log = await _emptied("library", places[1])
-    yield log
-    await log.close()
+    store = await _reset_and_open("library", scratch_databases[1])
+    yield store
+    await store.close()
 
 
 @pytest.fixture(scope="session")
 async def vault(postgres: EmbeddedPostgres) -> AsyncIterator[Vault]:
     """A key is a person's, and each test has persons of its own."""
-    vault = await fresh_vault(postgres)
+    vault = await open_empty_vault(postgres)
     yield vault
     await vault.pool.close()
 
 
-async def _emptied(service: str, place: Place) -> Log:
-    admin = await asyncpg.connect(place.postgres.dsn(database(place.name)))
-    await admin.execute(EMPTY)
+async def _reset_and_open(service: str, scratch_database: ScratchDatabase) -> EventStore:
+    admin = await asyncpg.connect(scratch_database.postgres.dsn(get_database_name(scratch_database.name)))
+    await admin.execute(RESET_DATABASE_SQL)
     await admin.close()
-    return await Log(service, place.dsn).open()
+    return await EventStore(service, scratch_database.dsn).open()
 
 
 @pytest.fixture
-async def beyond(log: Log) -> AsyncIterator[Log]:
+async def second_process_store(store: EventStore) -> AsyncIterator[EventStore]:
     """The same store in another process."""
-    other = await Log(log.service, log.dsn).open()
+    other = await EventStore(store.service, store.dsn).open()
     yield other
     await other.close()

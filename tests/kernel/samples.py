@@ -11,20 +11,20 @@ from eventsourcing.domain import event
 from shared.contracts.common import PublicFact
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
-from shared.kernel.events import Aggregate, DomainEvent
-from shared.kernel.log import Batch, Log, NewRow, Place, Row
-from shared.kernel.vault import Vault
-from shared.kernel.work import SYSTEM, Service, UnitOfWork, Who
-from tests.support.stores import MARCH_2019, tiny_service
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, EventActor, ServiceDefinition, UnitOfWork
+from shared.kernel.store.event_store import AppendBatch, EventRow, EventStore, GlobalPosition, NewEventRow
+from shared.kernel.store.vault import Vault
+from tests.support.stores import MARCH_2019, build_minimal_service
 
-LISTENERS = "select count(*) from pg_stat_activity where application_name = $1 and query ilike 'listen%'"
-CLERK = Who(UUID(int=7), Role.CHANCELLERY, "karaganda")
+COUNT_LISTENERS_SQL = "select count(*) from pg_stat_activity where application_name = $1 and query ilike 'listen%'"
+CLERK = EventActor(UUID(int=7), Role.CHANCELLERY, "karaganda")
 
 
 class Loan(Aggregate):
     """One book lent to one person."""
 
-    kept = True
+    is_cached = True
 
     class Opened(Aggregate.Created):
         title: str
@@ -69,12 +69,12 @@ def publish(event: DomainEvent, loan: Any, work: UnitOfWork) -> Iterable[tuple[s
             yield loan.title, LoanRenewed(happened_at=work.now, days=event.days)
 
 
-def service(name: str = "archive") -> Service:
-    return tiny_service(name, STORED, publish)
+def build_loan_service(name: str = "archive") -> ServiceDefinition:
+    return build_minimal_service(name, STORED, publish)
 
 
-def work_on(log: Log, vault: Vault, who: Who = SYSTEM) -> UnitOfWork:
-    return UnitOfWork(log, service(log.service), vault, MARCH_2019, who)
+def begin_loan_work(store: EventStore, vault: Vault, actor: EventActor = SYSTEM_ACTOR) -> UnitOfWork:
+    return UnitOfWork(store, build_loan_service(store.service), vault, MARCH_2019, actor)
 
 
 async def open_loan(work: UnitOfWork, title: str, borrower: Personal | None = None) -> str:
@@ -85,13 +85,13 @@ async def open_loan(work: UnitOfWork, title: str, borrower: Personal | None = No
 
 async def renew_loan(work: UnitOfWork, title: str, days: int = 7) -> str:
     loan = await work.load(Loan, f"loan:{title}")
-    await work.about(title)
+    await work.prepare_to_record(title)
     loan.renew(days)
     work.save(loan)
     return title
 
 
-def row(
+def build_row(
     stream: str,
     version: int,
     subject: str | None = None,
@@ -99,31 +99,33 @@ def row(
     data: str = "{}",
     origin: str | None = None,
     id: UUID | None = None,
-) -> NewRow:
+) -> NewEventRow:
     """A row as a writer hands it in; its hash isn't a real one."""
     meta = json.dumps({"class_version": 1, "hash": "0"})
-    return NewRow(id or uuid4(), stream, version, subject, kind, data, meta, datetime.now(UTC), origin)
+    return NewEventRow(id or uuid4(), stream, version, subject, kind, data, meta, datetime.now(UTC), origin)
 
 
-def noted(subject: str, version: int, kind: str = "Noted", service: str = "library", data: str = "{}") -> NewRow:
+def build_foreign_event(
+    subject: str, version: int, kind: str = "Noted", service: str = "library", data: str = "{}"
+) -> NewEventRow:
     """A public fact that came from another service."""
-    return row(f"{service}:{subject}", version, subject, kind, data, origin=service)
+    return build_row(f"{service}:{subject}", version, subject, kind, data, origin=service)
 
 
-async def put(log: Log, *rows: NewRow) -> None:
-    await log.append(Batch(rows))
+async def append_rows(store: EventStore, *rows: NewEventRow) -> None:
+    await store.append(AppendBatch(rows))
 
 
-async def whole(log: Log) -> list[Row]:
+async def read_all_events(store: EventStore) -> list[EventRow]:
     """Everything in the log, in its order."""
-    return await log.pool.fetch("select * from events order by tx, position")
+    return await store.pool.fetch("select * from events order by tx, position")
 
 
-async def caught_up(log: Log, reader: str, where: str = "subject is not null") -> bool:
+async def is_caught_up(store: EventStore, subscription: str, event_filter: str = "subject is not null") -> bool:
     """Whether this follower has come to the end of the log."""
-    cursor = await log.pool.fetchrow("select tx, position from cursors where name = $1", reader)
-    return cursor is not None and Place(*tuple(cursor)) >= await log.head(where)
+    checkpoint = await store.pool.fetchrow("select tx, position from cursors where name = $1", subscription)
+    return checkpoint is not None and GlobalPosition(*tuple(checkpoint)) >= await store.get_head_position(event_filter)
 
 
-async def both_listen(log: Log) -> bool:
-    return int(await log.pool.fetchval(LISTENERS, f"{log.service}-bells")) == 2
+async def are_both_listening(store: EventStore) -> bool:
+    return int(await store.pool.fetchval(COUNT_LISTENERS_SQL, f"{store.service}-bells")) == 2

@@ -10,77 +10,79 @@ import asyncpg
 import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from shared.kernel.log import LOST, Conflict, Log, OutcomeUnknown
-from shared.kernel.vault import Vault
-from tests.kernel.samples import open_loan, put, renew_loan, row, whole, work_on
-from tests.support.stores import fresh_log, spoil
+from shared.kernel.store.event_store import CONNECTION_ERRORS, Conflict, EventStore, OutcomeUnknown
+from shared.kernel.store.vault import Vault
+from tests.kernel.samples import append_rows, begin_loan_work, build_row, open_loan, read_all_events, renew_loan
+from tests.support.stores import exclude_from_reuse, open_empty_store
 from tests.support.waiting import eventually
 
-KILL = "select count(pg_terminate_backend(pid)) from pg_stat_activity where datname = $1"
+TERMINATE_SESSIONS_SQL = "select count(pg_terminate_backend(pid)) from pg_stat_activity where datname = $1"
 
 
-async def streams(log: Log) -> list[tuple[str, int]]:
-    return [(r.stream, r.version) for r in await whole(log)]
+async def list_stream_versions(store: EventStore) -> list[tuple[str, int]]:
+    return [(r.stream, r.version) for r in await read_all_events(store)]
 
 
-class TestWhenAStreamHasOneFact:
-    async def test_the_next_version_goes_behind_it(self, log: Log) -> None:
-        await put(log, row("a", 1))
-        await put(log, row("a", 2))
-        assert await streams(log) == [("a", 1), ("a", 2)]
+class TestAppendToExistingStream:
+    async def test_next_version_is_appended_after_the_first(self, store: EventStore) -> None:
+        await append_rows(store, build_row("a", 1))
+        await append_rows(store, build_row("a", 2))
+        assert await list_stream_versions(store) == [("a", 1), ("a", 2)]
 
-    async def test_a_second_writer_of_the_same_version_is_told_of_the_conflict(self, log: Log) -> None:
-        await put(log, row("a", 1))
+    async def test_second_writer_of_same_version_gets_conflict(self, store: EventStore) -> None:
+        await append_rows(store, build_row("a", 1))
         with pytest.raises(Conflict):
-            await put(log, row("a", 1))
+            await append_rows(store, build_row("a", 1))
 
-    async def test_one_conflicting_row_keeps_out_all_that_came_with_it(self, log: Log) -> None:
-        await put(log, row("a", 1))
+    async def test_one_conflicting_row_rejects_the_whole_batch(self, store: EventStore) -> None:
+        await append_rows(store, build_row("a", 1))
         with pytest.raises(Conflict):
-            await put(log, row("b", 1), row("a", 1), row("c", 1))
-        assert await streams(log) == [("a", 1)]
+            await append_rows(store, build_row("b", 1), build_row("a", 1), build_row("c", 1))
+        assert await list_stream_versions(store) == [("a", 1)]
 
-    async def test_a_fact_that_is_there_is_not_taken_again_under_another_place(self, log: Log) -> None:
-        twice = uuid4()
-        await put(log, row("a", 1, id=twice))
+    async def test_same_event_id_cannot_be_appended_to_another_stream(self, store: EventStore) -> None:
+        event_id = uuid4()
+        await append_rows(store, build_row("a", 1, id=event_id))
         with pytest.raises(Conflict):
-            await put(log, row("b", 1, id=twice))
+            await append_rows(store, build_row("b", 1, id=event_id))
 
 
-class TestWhenManyWriteAtOnce:
-    async def test_of_those_who_want_the_same_version_exactly_one_wins(self, log: Log) -> None:
-        wanted = [put(log, row("contested", 1), row(f"own-{n}", 1)) for n in range(50)]
-        outcomes = await asyncio.gather(*wanted, return_exceptions=True)
+class TestConcurrentAppends:
+    async def test_exactly_one_concurrent_writer_of_a_version_wins(self, store: EventStore) -> None:
+        appends = [append_rows(store, build_row("contested", 1), build_row(f"own-{n}", 1)) for n in range(50)]
+        outcomes = await asyncio.gather(*appends, return_exceptions=True)
         assert Counter(type(o) for o in outcomes) == {type(None): 1, Conflict: 49}
-        assert len(await whole(log)) == 2  # the winner's two rows, nothing of the others
+        assert len(await read_all_events(store)) == 2  # the winner's two rows, nothing of the others
 
-    async def test_a_fact_that_cannot_be_stored_hinders_no_other(self, log: Log) -> None:
-        good = [put(log, row(f"good-{n}", 1)) for n in range(20)]
-        bad = put(log, row("bad", 1, data="\0"))
+    async def test_unstorable_event_does_not_block_other_appends(self, store: EventStore) -> None:
+        good = [append_rows(store, build_row(f"good-{n}", 1)) for n in range(20)]
+        bad = append_rows(store, build_row("bad", 1, data="\0"))
         *passed, refused = await asyncio.gather(*good, bad, return_exceptions=True)
         assert passed == [None] * 20
         assert isinstance(refused, asyncpg.CharacterNotInRepertoireError)
 
-    async def test_streams_named_in_any_order_lock_nobody_out(self, log: Log, postgres: EmbeddedPostgres) -> None:
+    async def test_appending_streams_in_opposite_order_does_not_deadlock(
+        self, store: EventStore, postgres: EmbeddedPostgres
+    ) -> None:
         """Two pools: within one, group commit would put all into one statement."""
-        beside = await Log(log.service, log.dsn).open()
+        second_store = await EventStore(store.service, store.dsn).open()
         forwards, names = [f"s{n}" for n in range(40)], [f"s{n}" for n in reversed(range(40))]
         for version in range(1, 11):
             await asyncio.gather(
-                put(log, *(row(s, version) for s in forwards)),
-                put(beside, *(row(s, version) for s in names)),
+                append_rows(store, *(build_row(s, version) for s in forwards)),
+                append_rows(second_store, *(build_row(s, version) for s in names)),
                 return_exceptions=True,
             )
-        await beside.close()
-        assert Counter(s for s, _ in await streams(log)) == dict.fromkeys(forwards, 10)
+        await second_store.close()
+        assert Counter(s for s, _ in await list_stream_versions(store)) == dict.fromkeys(forwards, 10)
 
-    async def test_each_stream_stands_version_by_version_in_the_log(self, log: Log, vault: Vault) -> None:
+    async def test_each_stream_is_stored_in_version_order(self, store: EventStore, vault: Vault) -> None:
         """Eight commands at once on three loans, each decided again after a conflict."""
 
         async def renew_often(title: str) -> None:
             for _ in range(10):
                 while True:
-                    work = work_on(log, vault)
+                    work = begin_loan_work(store, vault)
                     await renew_loan(work, title)
                     try:
                         await work.commit()
@@ -89,12 +91,12 @@ class TestWhenManyWriteAtOnce:
                         continue
 
         for title in "abc":
-            work = work_on(log, vault)
+            work = begin_loan_work(store, vault)
             await open_loan(work, title)
             await work.commit()
         await asyncio.gather(*(renew_often(title) for title in "abcabcab"))
         order: dict[str, list[int]] = {}
-        for stream, version in await streams(log):
+        for stream, version in await list_stream_versions(store):
             order.setdefault(stream, []).append(version)
         # Eight tasks of ten renewals, three of them on a, three on b, two on c; and the opening: 31, 31, 21.
         assert {s: len(v) for s, v in order.items() if s.startswith("loan:")} == {
@@ -105,23 +107,23 @@ class TestWhenManyWriteAtOnce:
         assert all(later == earlier + 1 for versions in order.values() for earlier, later in pairwise(versions))
 
 
-class TestWhenConnectionsAreLostUnderLoad:
-    async def test_what_was_acknowledged_is_there_and_nothing_is_doubled(
-        self, log: Log, postgres: EmbeddedPostgres
+class TestConnectionLossDuringAppend:
+    async def test_acknowledged_appends_survive_connection_loss_without_duplicates(
+        self, store: EventStore, postgres: EmbeddedPostgres
     ) -> None:
         acknowledged: set[tuple[str, int]] = set()
         unknown = 0
-        enough = asyncio.Event()
+        stop = asyncio.Event()
 
         async def write(stream: str) -> None:
             nonlocal unknown
             version = 1
-            while not enough.is_set():
+            while not stop.is_set():
                 try:
-                    await put(log, row(stream, version), row(f"{stream}-public", version, stream))
+                    await append_rows(store, build_row(stream, version), build_row(f"{stream}-public", version, stream))
                 except OutcomeUnknown:
                     unknown += 1
-                    if not await _present(log, stream, version):
+                    if not await _is_stored(store, stream, version):
                         continue
                 acknowledged.add((stream, version))
                 version += 1
@@ -130,79 +132,85 @@ class TestWhenConnectionsAreLostUnderLoad:
             admin = await asyncpg.connect(postgres.dsn("postgres"))
             kills = written = 0
             while kills < 10 or not unknown:
-                kills += await admin.fetchval(KILL, database_of(log))
+                kills += await admin.fetchval(TERMINATE_SESSIONS_SQL, get_database_name(store))
                 while len(acknowledged) == written:  # or a slow machine would never get to write anything
                     await asyncio.sleep(0.01)
                 written = len(acknowledged)
             await admin.close()
-            enough.set()
+            stop.set()
 
         await asyncio.gather(kill(), *(write(f"w{n}") for n in range(16)))
-        present = Counter(await streams(log))
+        present = Counter(await list_stream_versions(store))
         assert set(present.values()) == {1}
         assert acknowledged <= present.keys()
 
-    async def test_the_writer_is_told_that_the_outcome_is_unknown_not_that_it_lost(self, log: Log) -> None:
+    async def test_lost_connection_raises_outcome_unknown_not_conflict(self, store: EventStore) -> None:
         """The statement waits behind a lock; its backend is ended meanwhile."""
-        holder = await asyncpg.connect(log.dsn)
+        holder = await asyncpg.connect(store.dsn)
         async with holder.transaction():
             await holder.execute(
                 "insert into events(id, stream, version, type, data, meta, at)"
                 " values(gen_random_uuid(), 'a', 1, '', '', '', now())"
             )
-            writing = asyncio.gather(put(log, row("a", 1)), put(log, row("b", 1)), return_exceptions=True)
-            await eventually(lambda: holder.fetchval(f"{KILL} and wait_event_type = 'Lock'", database_of(log)))
+            writing = asyncio.gather(
+                append_rows(store, build_row("a", 1)), append_rows(store, build_row("b", 1)), return_exceptions=True
+            )
+            await eventually(
+                lambda: holder.fetchval(
+                    f"{TERMINATE_SESSIONS_SQL} and wait_event_type = 'Lock'", get_database_name(store)
+                )
+            )
             outcomes = await writing
         await holder.close()
         assert [type(o) for o in outcomes] == [OutcomeUnknown, OutcomeUnknown]
 
-    async def test_the_next_writer_gets_a_new_connection(self, log: Log, postgres: EmbeddedPostgres) -> None:
+    async def test_the_next_writer_gets_a_new_connection(self, store: EventStore, postgres: EmbeddedPostgres) -> None:
         admin = await asyncpg.connect(postgres.dsn("postgres"))
-        await admin.fetchval(KILL, database_of(log))
+        await admin.fetchval(TERMINATE_SESSIONS_SQL, get_database_name(store))
         await admin.close()
         with suppress(OutcomeUnknown):
-            await put(log, row("a", 1))
+            await append_rows(store, build_row("a", 1))
         with suppress(Conflict):
-            await put(log, row("a", 1))
-        assert await streams(log) == [("a", 1)]
+            await append_rows(store, build_row("a", 1))
+        assert await list_stream_versions(store) == [("a", 1)]
 
 
-class TestTheServicesRole:
+class TestServiceRolePrivileges:
     @pytest.mark.parametrize(
         "statement", ["update events set data = '{}'", "delete from events", "truncate events", "drop table events"]
     )
-    async def test_can_change_nothing_that_happened(self, log: Log, statement: str) -> None:
-        await put(log, row("a", 1))
+    async def test_service_role_cannot_update_or_delete_events(self, store: EventStore, statement: str) -> None:
+        await append_rows(store, build_row("a", 1))
         with pytest.raises(asyncpg.InsufficientPrivilegeError):
-            await log.pool.execute(statement)
+            await store.pool.execute(statement)
 
-    async def test_can_write_no_version_below_one(self, log: Log) -> None:
+    async def test_version_below_one_is_rejected(self, store: EventStore) -> None:
         with pytest.raises(asyncpg.CheckViolationError):
-            await put(log, row("a", 0))
+            await append_rows(store, build_row("a", 0))
 
 
-class TestWithoutAUniquePlace:
-    async def test_two_who_decided_on_the_same_version_are_both_written(self, postgres: EmbeddedPostgres) -> None:
+class TestWithoutPrimaryKey:
+    async def test_without_primary_key_same_version_is_written_twice(self, postgres: EmbeddedPostgres) -> None:
         """The negative control, on a database of its own."""
-        log = spoil(await fresh_log(postgres, "archive"))
-        admin = await asyncpg.connect(postgres.dsn(database_of(log)))
+        store = exclude_from_reuse(await open_empty_store(postgres, "archive"))
+        admin = await asyncpg.connect(postgres.dsn(get_database_name(store)))
         await admin.execute("alter table events drop constraint events_pkey")
         await admin.close()
-        await put(log, row("a", 1))
-        await put(log, row("a", 1))
-        assert await streams(log) == [("a", 1), ("a", 1)]
-        await log.close()
+        await append_rows(store, build_row("a", 1))
+        await append_rows(store, build_row("a", 1))
+        assert await list_stream_versions(store) == [("a", 1), ("a", 1)]
+        await store.close()
 
 
-def database_of(log: Log) -> str:
-    return log.dsn.split("/")[3].split("?")[0]
+def get_database_name(store: EventStore) -> str:
+    return store.dsn.split("/")[3].split("?")[0]
 
 
-async def _present(log: Log, stream: str, version: int) -> bool:
+async def _is_stored(store: EventStore, stream: str, version: int) -> bool:
     """Whether it happened after all; asked until the store answers."""
     while True:
         try:
             query = "select exists(select from events where stream = $1 and version = $2)"
-            return bool(await log.pool.fetchval(query, stream, version))
-        except LOST:
+            return bool(await store.pool.fetchval(query, stream, version))
+        except CONNECTION_ERRORS:
             await asyncio.sleep(0.01)

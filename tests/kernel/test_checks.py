@@ -2,71 +2,84 @@
 
 import pytest
 
-from shared.kernel.checks.chains import Link, chains
-from shared.kernel.checks.copies import Fact, Version, section
-from shared.kernel.checks.difference import Wrong
-from shared.kernel.log import Log
-from shared.kernel.vault import Vault
-from shared.transport.copying import copied
-from shared.transport.entering import copy
-from tests.kernel.samples import noted, open_loan, put, renew_loan, whole, work_on
+from shared.kernel.checks.event_copies import Fact, StreamVersion, read_event_range
+from shared.kernel.checks.finding import Wrong
+from shared.kernel.checks.stream_integrity import ChainLink, check_streams
+from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.vault import Vault
+from shared.transport.copying import build_copy
+from shared.transport.inbox_insert import insert_copies
+from tests.kernel.samples import (
+    append_rows,
+    begin_loan_work,
+    build_foreign_event,
+    open_loan,
+    read_all_events,
+    renew_loan,
+)
 
 TITLES = ("abai", "auezov", "mukagali")
 
 
 @pytest.fixture
-async def lent(log: Log, vault: Vault) -> Log:
+async def store_with_loans(store: EventStore, vault: Vault) -> EventStore:
     """Three loans, each renewed: two private and two public facts of each."""
     for title in TITLES:
         for command in (open_loan, renew_loan):
-            work = work_on(log, vault)
+            work = begin_loan_work(store, vault)
             await command(work, title)
             await work.commit()
-    return log
+    return store
 
 
-async def chained(log: Log, page: int) -> tuple[list[Wrong], int]:
+async def check_all_streams(store: EventStore, page_size: int) -> tuple[list[Wrong], int]:
     """What is found in pages of so many, and how many pages there were."""
-    found: list[Wrong] = []
-    after, pages = Link(), 0
+    problems: list[Wrong] = []
+    after, pages = ChainLink(), 0
     while True:
-        wrong, following = await chains(log, after, page)
-        found, pages = found + wrong, pages + 1
-        if following is None:
-            return found, pages
-        after = following
+        page_problems, next_cursor = await check_streams(store, after, page_size)
+        problems, pages = problems + page_problems, pages + 1
+        if next_cursor is None:
+            return problems, pages
+        after = next_cursor
 
 
-class TestAStreamOverTwoPages:
-    async def test_is_one_chain(self, lent: Log) -> None:
+class TestStreamIntegrityCheck:
+    async def test_hash_chain_is_verified_across_page_boundaries(self, store_with_loans: EventStore) -> None:
         # Twelve facts: pages of 5, 5 and 2, which cut streams of two in their middle.
-        assert await chained(lent, 5) == ([], 3)
+        assert await check_all_streams(store_with_loans, 5) == ([], 3)
 
-    async def test_of_a_copy_may_still_lack_a_version_but_not_change(self, lent: Log, other: Log) -> None:
-        rows = [copied(r, "archive") for r in await whole(lent) if r.subject == "abai"]
-        async with other.pool.acquire() as connection, connection.transaction():
-            await copy(connection, rows[1:])
-        assert await chained(other, 100) == ([], 1)
-        async with other.pool.acquire() as connection, connection.transaction():
-            await copy(connection, [rows[0]._replace(data="{}")])
-        found, _ = await chained(other, 100)
-        assert [d.subject for d in found] == ["archive:abai@1"]
+    async def test_copied_stream_may_have_gaps_but_not_altered_events(
+        self, store_with_loans: EventStore, other_connection: EventStore
+    ) -> None:
+        rows = [build_copy(r, "archive") for r in await read_all_events(store_with_loans) if r.subject == "abai"]
+        async with other_connection.pool.acquire() as connection, connection.transaction():
+            await insert_copies(connection, rows[1:])
+        assert await check_all_streams(other_connection, 100) == ([], 1)
+        async with other_connection.pool.acquire() as connection, connection.transaction():
+            await insert_copies(connection, [rows[0]._replace(data="{}")])
+        problems, _ = await check_all_streams(other_connection, 100)
+        assert [d.subject for d in problems] == ["archive:abai@1"]
 
 
-class TestOwnFactsAndTheirCopies:
-    async def test_have_the_same_digest_part_by_part(self, lent: Log, other: Log) -> None:
-        rows = [copied(r, "archive") for r in await whole(lent) if r.subject]
-        async with other.pool.acquire() as connection, connection.transaction():
-            await copy(connection, rows)
-        await put(other, noted("abai", 1, service="press"))  # another source's is no part of it
-        facts: list[Fact] = []
-        after = Version()
+class TestEventCopiesCheck:
+    async def test_events_and_their_copies_have_the_same_digest_per_page(
+        self, store_with_loans: EventStore, other_connection: EventStore
+    ) -> None:
+        rows = [build_copy(r, "archive") for r in await read_all_events(store_with_loans) if r.subject]
+        async with other_connection.pool.acquire() as connection, connection.transaction():
+            await insert_copies(connection, rows)
+        await append_rows(
+            other_connection, build_foreign_event("abai", 1, service="press")
+        )  # another source's is no part of it
+        events: list[Fact] = []
+        after = StreamVersion()
         while True:
-            own = await section(lent, "archive", after, None, 4)
-            there = await section(other, "archive", after, own.until, 4)
-            assert (own.digest, len(own.facts)) == (there.digest, len(there.facts))
-            facts += own.facts
+            own = await read_event_range(store_with_loans, "archive", after, None, 4)
+            copies = await read_event_range(other_connection, "archive", after, own.until, 4)
+            assert (own.digest, len(own.events)) == (copies.digest, len(copies.events))
+            events += own.events
             if own.until is None:
                 break
             after = own.until
-        assert [(f.stream, f.version) for f in facts] == [(f"archive:{t}", v) for t in TITLES for v in (1, 2)]
+        assert [(f.stream, f.version) for f in events] == [(f"archive:{t}", v) for t in TITLES for v in (1, 2)]

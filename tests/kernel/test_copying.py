@@ -9,142 +9,164 @@ from uuid import uuid4
 import asyncpg
 import pytest
 
-from shared.kernel.log import Log, NewRow, Row
-from shared.kernel.vault import Vault
-from shared.transport.copying import copied, copying
-from shared.transport.entering import COPY, COPY_LOCK, Forked, copy, enter
-from shared.transport.parked import Seal, parked
-from tests.kernel.samples import noted, open_loan, put, renew_loan, row, whole, work_on
-from tests.support.waiting import beside, eventually
+from shared.kernel.store.event_store import EventRow, EventStore, NewEventRow
+from shared.kernel.store.vault import Vault
+from shared.transport.copying import build_copy, copy_events_forever
+from shared.transport.dead_letters import DeadLetterCipher, list_dead_letters
+from shared.transport.inbox_insert import (
+    COPY_LOCK_SQL,
+    INSERT_COPIES_SQL,
+    HistoryDiverged,
+    insert_copies,
+    insert_valid_events,
+)
+from tests.kernel.samples import (
+    append_rows,
+    begin_loan_work,
+    build_foreign_event,
+    build_row,
+    open_loan,
+    read_all_events,
+    renew_loan,
+)
+from tests.support.waiting import eventually, run_in_background
 
-SEAL = Seal(b"the installation's secret")
-EIGHT = [noted("abai", version) for version in range(1, 9)]
-BEGUN = "select pg_current_xact_id()"
+CIPHER = DeadLetterCipher(b"the installation's secret")
+EIGHT_EVENTS = [build_foreign_event("abai", version) for version in range(1, 9)]
+ASSIGN_TRANSACTION_ID_SQL = "select pg_current_xact_id()"
 """What a transaction has when an insert of it met a conflict."""
 Connection: TypeAlias = "asyncpg.Connection[asyncpg.Record]"
-FACT = ("id", "stream", "version", "subject", "type", "data", "meta", "at")
+COMPARED_COLUMNS = ("id", "stream", "version", "subject", "type", "data", "meta", "at")
 
 
 @pytest.fixture
-async def second(log: Log) -> AsyncIterator[Connection]:
+async def second_connection(store: EventStore) -> AsyncIterator[Connection]:
     """A connection of another process."""
-    connection = await asyncpg.connect(log.dsn)
+    connection = await asyncpg.connect(store.dsn)
     yield connection
     await connection.close()
 
 
-def facts(rows: Sequence[Row]) -> list[tuple[Any, ...]]:
-    return [tuple(r[column] for column in FACT) for r in rows]
+def get_event_columns(rows: Sequence[EventRow]) -> list[tuple[Any, ...]]:
+    return [tuple(r[column] for column in COMPARED_COLUMNS) for r in rows]
 
 
-async def copy_in_one(log: Log, rows: Sequence[NewRow]) -> None:
-    async with log.pool.acquire() as connection, connection.transaction():
-        await copy(connection, rows)
+async def copy_in_transaction(store: EventStore, rows: Sequence[NewEventRow]) -> None:
+    async with store.pool.acquire() as connection, connection.transaction():
+        await insert_copies(connection, rows)
 
 
-async def two_loans(log: Log, vault: Vault) -> list[Row]:
+async def store_two_loans(store: EventStore, vault: Vault) -> list[EventRow]:
     """Two loans, one renewed: three private facts and three public ones, which are returned."""
     for command, title in ((open_loan, "abai"), (open_loan, "auezov"), (renew_loan, "abai")):
-        work = work_on(log, vault)
+        work = begin_loan_work(store, vault)
         await command(work, title)
         await work.commit()
-    return [r for r in await whole(log) if r.subject]
+    return [r for r in await read_all_events(store) if r.subject]
 
 
-class TestWhenASourceIsFollowed:
-    async def test_its_public_facts_arrive_verbatim_and_say_where_they_came_from(
-        self, log: Log, other: Log, vault: Vault
+class TestCopyingBetweenStores:
+    async def test_integration_events_are_copied_verbatim_with_their_origin(
+        self, store: EventStore, other_connection: EventStore, vault: Vault
     ) -> None:
-        public = await two_loans(log, vault)
-        async with beside(copying(log, other, SEAL)):
-            await eventually(lambda: came_to(other, 3))
-        assert facts(await whole(other)) == facts(public)
-        assert {r.origin for r in await whole(other)} == {"archive"}
+        public = await store_two_loans(store, vault)
+        async with run_in_background(copy_events_forever(store, other_connection, CIPHER)):
+            await eventually(lambda: has_event_count(other_connection, 3))
+        assert get_event_columns(await read_all_events(other_connection)) == get_event_columns(public)
+        assert {r.origin for r in await read_all_events(other_connection)} == {"archive"}
 
-    async def test_everything_sent_again_changes_nothing(self, log: Log, other: Log, vault: Vault) -> None:
-        await two_loans(log, vault)
-        async with beside(copying(log, other, SEAL)):
-            await eventually(lambda: came_to(other, 3))
-        before = [tuple(r) for r in await whole(other)]
-        await other.pool.execute("delete from cursors")
-        await put(log, row("archive:last", 1, "last"))
-        async with beside(copying(log, other, SEAL)):
-            await eventually(lambda: came_to(other, 4))
-        assert [tuple(r) for r in await whole(other)][:3] == before
+    async def test_copying_all_events_again_changes_nothing(
+        self, store: EventStore, other_connection: EventStore, vault: Vault
+    ) -> None:
+        await store_two_loans(store, vault)
+        async with run_in_background(copy_events_forever(store, other_connection, CIPHER)):
+            await eventually(lambda: has_event_count(other_connection, 3))
+        before = [tuple(r) for r in await read_all_events(other_connection)]
+        await other_connection.pool.execute("delete from cursors")
+        await append_rows(store, build_row("archive:last", 1, "last"))
+        async with run_in_background(copy_events_forever(store, other_connection, CIPHER)):
+            await eventually(lambda: has_event_count(other_connection, 4))
+        assert [tuple(r) for r in await read_all_events(other_connection)][:3] == before
 
-    async def test_what_it_received_itself_is_not_passed_on(self, log: Log, other: Log) -> None:
-        await put(log, noted("abai", 1, service="museum"), row("archive:abai", 1, "abai"))
-        async with beside(copying(log, other, SEAL)):
-            await eventually(lambda: came_to(other, 1))
-        assert [r.stream for r in await whole(other)] == ["archive:abai"]
+    async def test_copies_from_other_services_are_not_forwarded(
+        self, store: EventStore, other_connection: EventStore
+    ) -> None:
+        await append_rows(store, build_foreign_event("abai", 1, service="museum"), build_row("archive:abai", 1, "abai"))
+        async with run_in_background(copy_events_forever(store, other_connection, CIPHER)):
+            await eventually(lambda: has_event_count(other_connection, 1))
+        assert [r.stream for r in await read_all_events(other_connection)] == ["archive:abai"]
 
-    async def test_a_fact_whose_place_is_taken_is_parked_while_others_pass(self, log: Log, other: Log) -> None:
-        await put(other, noted("abai", 1, service="archive"))
-        await put(log, row("archive:abai", 1, "abai"), row("archive:auezov", 1, "auezov"))
-        async with beside(copying(log, other, SEAL)):
-            await eventually(lambda: came_to(other, 2))
-        assert [r.stream for r in await whole(other)] == ["archive:abai", "archive:auezov"]
-        assert [p.place.cluster for p in await parked(other)] == ["log:archive"]
-
-
-class TestTwoHistories:
-    async def test_another_fact_in_the_same_place_is_found(self, log: Log) -> None:
-        await put(log, noted("abai", 1))
-        with pytest.raises(Forked, match="library:abai@1"):
-            await copy_in_one(log, [noted("abai", 1)])
-
-    async def test_the_same_fact_in_another_place_is_found(self, log: Log) -> None:
-        fact = noted("abai", 1)
-        await put(log, fact)
-        with pytest.raises(Forked, match="library:abai@2"):
-            await copy_in_one(log, [fact._replace(version=2)])
-
-    async def test_nothing_that_came_with_it_stays(self, log: Log) -> None:
-        await put(log, noted("abai", 1))
-        with pytest.raises(Forked):
-            await copy_in_one(log, [noted("auezov", 1), noted("abai", 1)])
-        assert len(await whole(log)) == 1
-
-    async def test_the_same_fact_twice_in_one_batch_is_one(self, log: Log) -> None:
-        fact = noted("abai", 1)
-        await copy_in_one(log, [fact, fact])
-        assert [r.id for r in await whole(log)] == [fact.id]
+    async def test_conflicting_event_is_dead_lettered_while_others_are_copied(
+        self, store: EventStore, other_connection: EventStore
+    ) -> None:
+        await append_rows(other_connection, build_foreign_event("abai", 1, service="archive"))
+        await append_rows(store, build_row("archive:abai", 1, "abai"), build_row("archive:auezov", 1, "auezov"))
+        async with run_in_background(copy_events_forever(store, other_connection, CIPHER)):
+            await eventually(lambda: has_event_count(other_connection, 2))
+        assert [r.stream for r in await read_all_events(other_connection)] == ["archive:abai", "archive:auezov"]
+        assert [p.location.cluster for p in await list_dead_letters(other_connection)] == ["log:archive"]
 
 
-class TestTwoCopiersOfTheSameRows:
+class TestDivergedHistory:
+    async def test_different_event_at_same_version_is_detected(self, store: EventStore) -> None:
+        await append_rows(store, build_foreign_event("abai", 1))
+        with pytest.raises(HistoryDiverged, match="library:abai@1"):
+            await copy_in_transaction(store, [build_foreign_event("abai", 1)])
+
+    async def test_same_event_at_different_version_is_detected(self, store: EventStore) -> None:
+        event = build_foreign_event("abai", 1)
+        await append_rows(store, event)
+        with pytest.raises(HistoryDiverged, match="library:abai@2"):
+            await copy_in_transaction(store, [event._replace(version=2)])
+
+    async def test_diverged_event_rolls_back_its_whole_batch(self, store: EventStore) -> None:
+        await append_rows(store, build_foreign_event("abai", 1))
+        with pytest.raises(HistoryDiverged):
+            await copy_in_transaction(store, [build_foreign_event("auezov", 1), build_foreign_event("abai", 1)])
+        assert len(await read_all_events(store)) == 1
+
+    async def test_duplicate_event_in_one_batch_is_stored_once(self, store: EventStore) -> None:
+        event = build_foreign_event("abai", 1)
+        await copy_in_transaction(store, [event, event])
+        assert [r.id for r in await read_all_events(store)] == [event.id]
+
+
+class TestConcurrentCopiers:
     """The first has begun to write all eight when the second comes with four of them."""
 
-    async def test_keep_the_order_of_the_stream(self, log: Log, second: Connection) -> None:
-        async with log.pool.acquire() as first, first.transaction():
-            await first.execute(COPY_LOCK)
-            await first.execute(BEGUN)
-            overtaking = asyncio.create_task(copy_by(second, EIGHT[:4]))
-            await enter(first, EIGHT)
+    async def test_concurrent_copiers_keep_stream_order(self, store: EventStore, second_connection: Connection) -> None:
+        async with store.pool.acquire() as first, first.transaction():
+            await first.execute(COPY_LOCK_SQL)
+            await first.execute(ASSIGN_TRANSACTION_ID_SQL)
+            overtaking = asyncio.create_task(copy_on_connection(second_connection, EIGHT_EVENTS[:4]))
+            await insert_valid_events(first, EIGHT_EVENTS)
         await overtaking
-        assert in_order(await whole(log))
+        assert is_in_version_order(await read_all_events(store))
 
-    async def test_mix_it_without_the_lock(self, log: Log, second: Connection) -> None:
+    async def test_concurrent_copiers_mix_stream_order_without_the_lock(
+        self, store: EventStore, second_connection: Connection
+    ) -> None:
         """The negative control."""
-        async with log.pool.acquire() as first, first.transaction():
-            await first.execute(BEGUN)
-            await second.execute(COPY, *zip(*EIGHT[:4], strict=True))
-            await first.execute(COPY, *zip(*EIGHT, strict=True))
-        assert not in_order(await whole(log))
+        async with store.pool.acquire() as first, first.transaction():
+            await first.execute(ASSIGN_TRANSACTION_ID_SQL)
+            await second_connection.execute(INSERT_COPIES_SQL, *zip(*EIGHT_EVENTS[:4], strict=True))
+            await first.execute(INSERT_COPIES_SQL, *zip(*EIGHT_EVENTS, strict=True))
+        assert not is_in_version_order(await read_all_events(store))
 
 
-async def copy_by(connection: Connection, rows: Sequence[NewRow]) -> None:
+async def copy_on_connection(connection: Connection, rows: Sequence[NewEventRow]) -> None:
     async with connection.transaction():
-        await enter(connection, rows)
+        await insert_valid_events(connection, rows)
 
 
-def in_order(rows: Sequence[Row]) -> bool:
+def is_in_version_order(rows: Sequence[EventRow]) -> bool:
     return all(earlier.version < later.version for earlier, later in pairwise(rows))
 
 
-async def came_to(log: Log, count: int) -> bool:
-    return len(await whole(log)) >= count
+async def has_event_count(store: EventStore, count: int) -> bool:
+    return len(await read_all_events(store)) >= count
 
 
 def test_a_copy_differs_only_in_its_origin() -> None:
-    fact: Any = noted("abai", 3)._replace(id=uuid4(), origin=None)
-    assert copied(fact, "library") == fact._replace(origin="library")
+    event: Any = build_foreign_event("abai", 3)._replace(id=uuid4(), origin=None)
+    assert build_copy(event, "library") == event._replace(origin="library")

@@ -5,117 +5,122 @@ from itertools import count
 
 import pytest
 
-from shared.kernel import group_commit
-from shared.kernel.group_commit import BUSY, MOST, GroupCommit
-from shared.kernel.log import Conflict
-from shared.kernel.node import TRIES, Node
-from shared.kernel.work import SYSTEM
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
+from shared.kernel.node import MAX_ATTEMPTS, Node
+from shared.kernel.store import group_commit
+from shared.kernel.store.event_store import Conflict
+from shared.kernel.store.group_commit import BUSY_COMMAND_COUNT, MAX_GROUP_SIZE, GroupCommit
 from shared.refusal import NotFound
-from tests.kernel.samples import open_loan, put, renew_loan, row, service, whole
+from tests.kernel.samples import append_rows, build_loan_service, build_row, open_loan, read_all_events, renew_loan
 from tests.support.stores import FixedClock
-from tests.support.waiting import PATIENCE
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 
-class Store:
-    def __init__(self, under_way):
+class FakeStore:
+    def __init__(self, running_count):
         self.groups, self.commits = [], GroupCommit(self.commit)
-        for command in range(under_way):
-            self.commits.expect(command)
+        for command in range(running_count):
+            self.commits.register_command(command)
 
     async def commit(self, group):
         self.groups.append(group)
-        return [ValueError(one) if one == "wrong" else None for one in group]
+        return [ValueError(item) if item == "wrong" else None for item in group]
 
-    async def one_after_another(self, *written):
-        waited_for = []
-        for one in written:
-            waited_for.append(self.commits.write(one))
+    async def write_in_sequence(self, *items):
+        futures = []
+        for item in items:
+            futures.append(self.commits.write(item))
             await asyncio.sleep(0.002)
-        async with asyncio.timeout(PATIENCE):
-            return await asyncio.gather(*waited_for, return_exceptions=True)
+        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
+            return await asyncio.gather(*futures, return_exceptions=True)
 
 
 @pytest.fixture
-def patient(monkeypatch):
+def unlimited_commit_wait(monkeypatch):
     """Whoever waits, waits however slow the machine is."""
-    monkeypatch.setattr(group_commit, "PATIENCE", 2 * PATIENCE)
-    monkeypatch.setattr(group_commit, "QUICK", 2 * PATIENCE)
+    monkeypatch.setattr(group_commit, "MAX_WAIT_SECONDS", 2 * TEST_TIMEOUT_SECONDS)
+    monkeypatch.setattr(group_commit, "SLOW_COMMAND_SECONDS", 2 * TEST_TIMEOUT_SECONDS)
 
 
-@pytest.mark.usefixtures("patient")
-class TestHoweverLongACommitMayWait:
-    async def test_with_few_under_way_each_is_committed_at_once(self):
-        store = Store(BUSY - 1)
-        await store.one_after_another("a", "b")
+@pytest.mark.usefixtures("unlimited_commit_wait")
+class TestGroupCommitWaiting:
+    async def test_with_few_running_commands_each_write_commits_at_once(self):
+        store = FakeStore(BUSY_COMMAND_COUNT - 1)
+        await store.write_in_sequence("a", "b")
         assert store.groups == [["a"], ["b"]]
 
-    async def test_with_many_all_are_committed_together_and_each_told_their_own(self):
-        store = Store(BUSY)
-        told = await store.one_after_another("a", "wrong", "c", "d")
+    async def test_under_load_writes_share_a_commit_and_get_their_own_result(self):
+        store = FakeStore(BUSY_COMMAND_COUNT)
+        results = await store.write_in_sequence("a", "wrong", "c", "d")
         assert store.groups == [["a", "wrong", "c", "d"]]
-        assert [type(one) for one in told] == [type(None), ValueError, type(None), type(None)]
+        assert [type(item) for item in results] == [type(None), ValueError, type(None), type(None)]
 
     async def test_slow_commands_are_not_waited_for(self, monkeypatch):
-        monkeypatch.setattr(group_commit, "QUICK", 0)
-        assert await Store(under_way=100).one_after_another("a") == [None]
+        monkeypatch.setattr(group_commit, "SLOW_COMMAND_SECONDS", 0)
+        assert await FakeStore(running_count=100).write_in_sequence("a") == [None]
 
-    async def test_a_command_that_is_refused_is_waited_for_no_longer(self, log, vault):
-        node, begun = Node(service(), log, vault, FixedClock()), asyncio.Barrier(BUSY + 1)
+    async def test_a_command_that_is_refused_is_waited_for_no_longer(self, store, vault):
+        node, barrier = Node(build_loan_service(), store, vault, FixedClock()), asyncio.Barrier(BUSY_COMMAND_COUNT + 1)
 
         async def command(act, title, pause):
-            async def slowly(work):
-                await begun.wait()
+            async def run_slowly(work):
+                await barrier.wait()
                 await asyncio.sleep(pause)
                 return await act(work, title)
 
-            return await node.perform(slowly, SYSTEM)
+            return await node.execute(run_slowly, SYSTEM_ACTOR)
 
-        opening = [command(open_loan, f"book {n}", n / 100) for n in range(BUSY)]
-        async with asyncio.timeout(PATIENCE):
+        opening = [command(open_loan, f"book {n}", n / 100) for n in range(BUSY_COMMAND_COUNT)]
+        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             *_, refused = await asyncio.gather(*opening, command(renew_loan, "none", 0.1), return_exceptions=True)
         assert isinstance(refused, NotFound)
-        assert len({row.tx for row in await whole(log)}) == 1
+        assert len({row.tx for row in await read_all_events(store)}) == 1
 
 
-async def test_nobody_waits_longer_than_ten_milliseconds(monkeypatch):
-    looks = count()
+async def test_commit_waits_at_most_ten_milliseconds(monkeypatch):
+    clock_reads = count()
     monkeypatch.setattr(group_commit, "monotonic", lambda: 0)
-    store = Store(under_way=100)
-    monkeypatch.setattr(group_commit, "monotonic", lambda: next(looks) / 1000)
+    store = FakeStore(running_count=100)
+    monkeypatch.setattr(group_commit, "monotonic", lambda: next(clock_reads) / 1000)
     await store.commits.write("a")
-    assert next(looks) == 11
+    assert next(clock_reads) == 11
 
 
-async def test_more_than_fit_into_one_commit_go_into_the_next():
-    store = Store(under_way=0)
-    async with asyncio.timeout(PATIENCE):
-        await asyncio.gather(*map(store.commits.write, range(MOST + 1)))
-    assert [len(group) for group in store.groups] == [MOST, 1]
+async def test_writes_beyond_max_group_size_go_into_the_next_commit():
+    store = FakeStore(running_count=0)
+    async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
+        await asyncio.gather(*map(store.commits.write, range(MAX_GROUP_SIZE + 1)))
+    assert [len(group) for group in store.groups] == [MAX_GROUP_SIZE, 1]
 
 
-async def test_however_many_rivals_for_one_stream_take_turns(log, vault):
-    node = Node(service(), log, vault, FixedClock())
-    await node.perform(lambda work: open_loan(work, "abai"), SYSTEM)
-    rivals, decided = TRIES + 20, count()
+async def test_many_concurrent_writers_of_one_stream_take_turns(store, vault):
+    node = Node(build_loan_service(), store, vault, FixedClock())
+    await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
+    writer_count, attempts = MAX_ATTEMPTS + 20, count()
 
     async def renew(work):
-        next(decided)
+        next(attempts)
         return await renew_loan(work, "abai", 1)
 
-    await asyncio.gather(*(node.perform(renew, SYSTEM) for _ in range(rivals)))
-    assert len(await log.stream("loan:abai")) == 1 + rivals
-    assert next(decided) <= 3 * rivals  # twice each, and once more whom a late first attempt overtook
+    await asyncio.gather(*(node.execute(renew, SYSTEM_ACTOR) for _ in range(writer_count)))
+    assert len(await store.read_stream("loan:abai")) == 1 + writer_count
+    assert next(attempts) <= 3 * writer_count  # twice each, and once more whom a late first attempt overtook
 
 
-async def test_rivals_in_one_commit_dont_part_the_others(log):
-    rows = [row("loan:abai", 1), row("loan:auezov", 1), row("loan:abai", 1), row("loan:zhambyl", 1)]
-    told = await asyncio.gather(*(put(log, one) for one in rows), return_exceptions=True)
-    assert [isinstance(one, Conflict) for one in told] == [False, False, True, False]
-    assert len({kept.tx for kept in await whole(log)}) == 1
+async def test_conflict_within_a_group_does_not_split_the_commit(store):
+    rows = [
+        build_row("loan:abai", 1),
+        build_row("loan:auezov", 1),
+        build_row("loan:abai", 1),
+        build_row("loan:zhambyl", 1),
+    ]
+    results = await asyncio.gather(*(append_rows(store, item) for item in rows), return_exceptions=True)
+    assert [isinstance(item, Conflict) for item in results] == [False, False, True, False]
+    assert len({stored.tx for stored in await read_all_events(store)}) == 1
 
 
-async def test_what_nobody_waits_for_any_more_is_committed_before_the_end():
-    store = Store(BUSY)
+async def test_cancelled_write_is_still_committed_before_shutdown():
+    store = FakeStore(BUSY_COMMAND_COUNT)
     store.commits.write("a").cancel()
-    await store.commits.finish()
+    await store.commits.drain()
     assert store.groups == [["a"]]

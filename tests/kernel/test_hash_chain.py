@@ -9,14 +9,14 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from shared.kernel.chain import chained
-from shared.kernel.checks.chains import examine
-from shared.kernel.log import Log, Row
-from shared.kernel.vault import Vault
-from tests.kernel.samples import CLERK, open_loan, renew_loan, row, work_on
+from shared.kernel.checks.stream_integrity import find_stream_problems
+from shared.kernel.store.event_store import EventRow, EventStore
+from shared.kernel.store.hash_chain import compute_event_hash
+from shared.kernel.store.vault import Vault
+from tests.kernel.samples import CLERK, begin_loan_work, build_row, open_loan, renew_loan
 
-CHANGED = "it isn't as it was written"
-CHANGES = [
+ALTERED_MESSAGE = "it isn't as it was written"
+COLUMN_CHANGES = [
     ("id", "gen_random_uuid()"),
     ("subject", "'another'"),
     ("type", "'loan.returned'"),
@@ -27,58 +27,63 @@ CHANGES = [
 ]
 
 
-async def renewed_twice(log: Log, vault: Vault) -> None:
+async def store_twice_renewed_loan(store: EventStore, vault: Vault) -> None:
     for command in (open_loan, renew_loan, renew_loan):
-        work = work_on(log, vault, CLERK)
+        work = begin_loan_work(store, vault, CLERK)
         await command(work, "abai")
         await work.commit()
 
 
-async def tampered(log: Log, postgres: EmbeddedPostgres, statement: str) -> list[Row]:
+async def tamper_and_read(store: EventStore, postgres: EmbeddedPostgres, statement: str) -> list[EventRow]:
     """The loan's stream after somebody with full rights changed the table."""
-    admin = await asyncpg.connect(postgres.dsn(log.dsn.split("/")[3].split("?")[0]))
+    admin = await asyncpg.connect(postgres.dsn(store.dsn.split("/")[3].split("?")[0]))
     await admin.execute(statement)
     await admin.close()
-    return await log.stream("loan:abai")
+    return await store.read_stream("loan:abai")
 
 
-def wrong(rows: list[Row]) -> list[tuple[str, str]]:
-    return [(found.subject, found.what) for found in examine(rows)]
+def list_problems(rows: list[EventRow]) -> list[tuple[str, str]]:
+    return [(problem.subject, problem.what) for problem in find_stream_problems(rows)]
 
 
-class TestAStreamOfThreeFacts:
-    async def test_is_whole_as_it_was_written(self, log: Log, vault: Vault) -> None:
-        await renewed_twice(log, vault)
-        assert wrong(await log.stream("loan:abai")) == []
-        assert wrong(await log.stream("archive:abai")) == []
+class TestHashChainVerification:
+    async def test_untouched_stream_has_no_problems(self, store: EventStore, vault: Vault) -> None:
+        await store_twice_renewed_loan(store, vault)
+        assert list_problems(await store.read_stream("loan:abai")) == []
+        assert list_problems(await store.read_stream("archive:abai")) == []
 
-    @pytest.mark.parametrize(("column", "value"), CHANGES)
-    async def test_shows_a_change_in_its_second(
-        self, log: Log, vault: Vault, postgres: EmbeddedPostgres, column: str, value: str
+    @pytest.mark.parametrize(("column", "value"), COLUMN_CHANGES)
+    async def test_altered_event_is_detected(
+        self, store: EventStore, vault: Vault, postgres: EmbeddedPostgres, column: str, value: str
     ) -> None:
-        await renewed_twice(log, vault)
+        await store_twice_renewed_loan(store, vault)
         change = f"update events set {column} = {value} where (stream, version) = ('loan:abai', 2)"
-        assert wrong(await tampered(log, postgres, change))[0] == ("loan:abai@2", CHANGED)
+        assert list_problems(await tamper_and_read(store, postgres, change))[0] == ("loan:abai@2", ALTERED_MESSAGE)
 
-    async def test_shows_that_its_second_was_taken_out(
-        self, log: Log, vault: Vault, postgres: EmbeddedPostgres
-    ) -> None:
-        await renewed_twice(log, vault)
+    async def test_deleted_event_is_detected(self, store: EventStore, vault: Vault, postgres: EmbeddedPostgres) -> None:
+        await store_twice_renewed_loan(store, vault)
         cut = "delete from events where (stream, version) = ('loan:abai', 2)"
-        assert wrong(await tampered(log, postgres, cut)) == [("loan:abai@3", "it comes after version 1")]
+        assert list_problems(await tamper_and_read(store, postgres, cut)) == [
+            ("loan:abai@3", "it comes after version 1")
+        ]
 
-    async def test_shows_that_two_were_exchanged(self, log: Log, vault: Vault, postgres: EmbeddedPostgres) -> None:
-        await renewed_twice(log, vault)
+    async def test_swapped_event_data_is_detected(
+        self, store: EventStore, vault: Vault, postgres: EmbeddedPostgres
+    ) -> None:
+        await store_twice_renewed_loan(store, vault)
         exchange = """with a as (select data from events where (stream, version) = ('loan:abai', 1))
             update events e set data = case version when 1 then '{}' else a.data end
             from a where stream = 'loan:abai'"""
-        assert wrong(await tampered(log, postgres, exchange))[0] == ("loan:abai@1", CHANGED)
+        assert list_problems(await tamper_and_read(store, postgres, exchange))[0] == ("loan:abai@1", ALTERED_MESSAGE)
 
 
 @given(st.text(), st.none() | st.text(), st.text())
 @example("".join(map(chr, range(0x100))) + "\u2028\uffff😀", None, "Қарағанды")
-def test_a_hash_is_of_the_same_bytes_as_in_the_first_release(data, subject, provider):
-    fact, who = row("loan:abai", 2, subject, data=data), {"role": "head", "provider": provider, "class_version": 1}
-    what = ["before", str(fact.id), "loan:abai", 2, subject, "Noted", data, fact.at.isoformat(), who]
-    expected = hashlib.sha256(json.dumps(what, ensure_ascii=False, sort_keys=True).encode()).hexdigest()
-    assert chained("before", fact, who) == expected
+def test_event_hash_matches_the_first_release(data, subject, provider):
+    event, meta = (
+        build_row("loan:abai", 2, subject, data=data),
+        {"role": "head", "provider": provider, "class_version": 1},
+    )
+    hashed_fields = ["before", str(event.id), "loan:abai", 2, subject, "Noted", data, event.at.isoformat(), meta]
+    expected = hashlib.sha256(json.dumps(hashed_fields, ensure_ascii=False, sort_keys=True).encode()).hexdigest()
+    assert compute_event_hash("before", event, meta) == expected

@@ -7,11 +7,11 @@ import asyncpg
 import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from deploy.postgres.provision import owner
+from deploy.postgres.provision import get_owner_role
 from shared.kernel.migrate import MigrationChanged, migrate
-from tests.support.stores import Place, fresh_place
+from tests.support.stores import ScratchDatabase, create_scratch_database
 
-KERNEL = [
+KERNEL_MIGRATIONS = [
     "kernel/0001_log.sql",
     "kernel/0002_missing.sql",
     "kernel/0003_held_by_what_it_awaits.sql",
@@ -20,8 +20,8 @@ KERNEL = [
 
 
 @pytest.fixture
-async def place(postgres: EmbeddedPostgres) -> Place:
-    return await fresh_place(postgres)
+async def scratch_database(postgres: EmbeddedPostgres) -> ScratchDatabase:
+    return await create_scratch_database(postgres)
 
 
 @pytest.fixture
@@ -32,7 +32,7 @@ def folder(tmp_path: Path) -> Path:
     return folder
 
 
-async def value(dsn: str, query: str) -> object:
+async def fetch_value(dsn: str, query: str) -> object:
     connection = await asyncpg.connect(dsn)
     try:
         return await connection.fetchval(query)
@@ -40,66 +40,85 @@ async def value(dsn: str, query: str) -> object:
         await connection.close()
 
 
-class TestAnEmptyDatabase:
-    async def test_gets_the_kernels_files_then_the_services(self, place: Place, folder: Path) -> None:
-        assert await migrate(place.owner_dsn, place.name, folder) == [*KERNEL, "archive/0001_shelf.sql"]
+class TestMigrateEmptyDatabase:
+    async def test_kernel_migrations_run_before_service_migrations(
+        self, scratch_database: ScratchDatabase, folder: Path
+    ) -> None:
+        assert await migrate(scratch_database.owner_dsn, scratch_database.name, folder) == [
+            *KERNEL_MIGRATIONS,
+            "archive/0001_shelf.sql",
+        ]
 
-    async def test_is_migrated_once_by_two_that_start_together(self, place: Place, folder: Path) -> None:
-        applied = await asyncio.gather(*(migrate(place.owner_dsn, place.name, folder) for _ in range(3)))
-        assert sorted(map(len, applied)) == [0, 0, len(KERNEL) + 1]
+    async def test_concurrent_starts_migrate_only_once(self, scratch_database: ScratchDatabase, folder: Path) -> None:
+        applied = await asyncio.gather(
+            *(migrate(scratch_database.owner_dsn, scratch_database.name, folder) for _ in range(3))
+        )
+        assert sorted(map(len, applied)) == [0, 0, len(KERNEL_MIGRATIONS) + 1]
 
-    async def test_lets_the_service_do_what_its_files_grant(self, place: Place, folder: Path) -> None:
-        await migrate(place.owner_dsn, place.name, folder)
-        assert await value(place.dsn, "select count(*) from shelf") == 0
+    async def test_service_role_gets_only_the_rights_that_migrations_grant(
+        self, scratch_database: ScratchDatabase, folder: Path
+    ) -> None:
+        await migrate(scratch_database.owner_dsn, scratch_database.name, folder)
+        assert await fetch_value(scratch_database.dsn, "select count(*) from shelf") == 0
         with pytest.raises(asyncpg.InsufficientPrivilegeError):
-            await value(place.dsn, "insert into shelf values(1)")
+            await fetch_value(scratch_database.dsn, "insert into shelf values(1)")
 
 
-class TestAMigratedDatabase:
-    async def test_needs_nothing_more(self, place: Place, folder: Path) -> None:
-        await migrate(place.owner_dsn, place.name, folder)
-        assert await migrate(place.owner_dsn, place.name, folder) == []
+class TestMigrateAgain:
+    async def test_second_migration_run_applies_nothing(self, scratch_database: ScratchDatabase, folder: Path) -> None:
+        await migrate(scratch_database.owner_dsn, scratch_database.name, folder)
+        assert await migrate(scratch_database.owner_dsn, scratch_database.name, folder) == []
 
-    async def test_gets_what_is_new(self, place: Place, folder: Path) -> None:
-        await migrate(place.owner_dsn, place.name, folder)
+    async def test_only_new_migrations_are_applied(self, scratch_database: ScratchDatabase, folder: Path) -> None:
+        await migrate(scratch_database.owner_dsn, scratch_database.name, folder)
         (folder / "0002_book.sql").write_text("create table book(n int)")
-        assert await migrate(place.owner_dsn, place.name, folder) == ["archive/0002_book.sql"]
+        assert await migrate(scratch_database.owner_dsn, scratch_database.name, folder) == ["archive/0002_book.sql"]
 
-    async def test_refuses_a_file_that_was_changed_since(self, place: Place, folder: Path) -> None:
-        await migrate(place.owner_dsn, place.name, folder)
+    async def test_edited_migration_is_rejected(self, scratch_database: ScratchDatabase, folder: Path) -> None:
+        await migrate(scratch_database.owner_dsn, scratch_database.name, folder)
         (folder / "0001_shelf.sql").write_text("create table shelf(n bigint)")
         with pytest.raises(MigrationChanged, match=r"archive/0001_shelf\.sql"):
-            await migrate(place.owner_dsn, place.name, folder)
+            await migrate(scratch_database.owner_dsn, scratch_database.name, folder)
 
 
-class TestAFileThatNeedsMoreThanItsTransaction:
-    async def test_takes_as_long_as_it_takes(self, place: Place, folder: Path) -> None:
-        admin = await asyncpg.connect(place.postgres.dsn("postgres"))
-        await admin.execute(f"alter role {owner(place.name)} set transaction_timeout = '500ms'")
+class TestLongRunningMigration:
+    async def test_migration_is_not_subject_to_transaction_timeout(
+        self, scratch_database: ScratchDatabase, folder: Path
+    ) -> None:
+        admin = await asyncpg.connect(scratch_database.postgres.dsn("postgres"))
+        await admin.execute(f"alter role {get_owner_role(scratch_database.name)} set transaction_timeout = '500ms'")
         await admin.close()
         (folder / "0002_slow.sql").write_text("select pg_sleep(0.6)")
-        assert "archive/0002_slow.sql" in await migrate(place.owner_dsn, place.name, folder)
+        assert "archive/0002_slow.sql" in await migrate(scratch_database.owner_dsn, scratch_database.name, folder)
 
-    async def test_has_an_index_made_while_others_write(self, place: Place, folder: Path) -> None:
+    async def test_migration_can_create_index_concurrently(
+        self, scratch_database: ScratchDatabase, folder: Path
+    ) -> None:
         (folder / "0002_index.sql").write_text(
             "-- statement by statement\n"
             "drop index concurrently if exists by_n;\ncreate index concurrently by_n on shelf(n);\n"
         )
-        await asyncio.gather(*(migrate(place.owner_dsn, place.name, folder) for _ in range(2)))
-        assert await value(place.owner_dsn, "select indisvalid from pg_index where indexrelid = 'by_n'::regclass")
+        await asyncio.gather(*(migrate(scratch_database.owner_dsn, scratch_database.name, folder) for _ in range(2)))
+        assert await fetch_value(
+            scratch_database.owner_dsn, "select indisvalid from pg_index where indexrelid = 'by_n'::regclass"
+        )
 
 
-class TestAFileThatFails:
-    async def test_leaves_nothing_and_runs_when_it_is_mended(self, place: Place, folder: Path) -> None:
+class TestFailingMigration:
+    async def test_failed_migration_rolls_back_and_runs_once_fixed(
+        self, scratch_database: ScratchDatabase, folder: Path
+    ) -> None:
         broken = folder / "0002_book.sql"
         broken.write_text("create table book(n int); select nonsense;")
         with pytest.raises(asyncpg.UndefinedColumnError):
-            await migrate(place.owner_dsn, place.name, folder)
-        assert await value(place.owner_dsn, "select to_regclass('book')") is None
+            await migrate(scratch_database.owner_dsn, scratch_database.name, folder)
+        assert await fetch_value(scratch_database.owner_dsn, "select to_regclass('book')") is None
         broken.write_text("create table book(n int)")
-        assert await migrate(place.owner_dsn, place.name, folder) == ["archive/0002_book.sql"]
+        assert await migrate(scratch_database.owner_dsn, scratch_database.name, folder) == ["archive/0002_book.sql"]
 
-    async def test_takes_a_cast_to_a_type_called_service_as_it_is(self, place: Place, folder: Path) -> None:
+    async def test_cast_to_type_named_service_is_not_replaced_with_role(
+        self, scratch_database: ScratchDatabase, folder: Path
+    ) -> None:
         (folder / "0002_kind.sql").write_text("create domain service as text; create table k as select 'a'::service s")
-        await migrate(place.owner_dsn, place.name, folder)
-        assert await value(place.owner_dsn, "select s from k") == "a"
+        await migrate(scratch_database.owner_dsn, scratch_database.name, folder)
+        assert await fetch_value(scratch_database.owner_dsn, "select s from k") == "a"

@@ -12,26 +12,43 @@ import asyncpg
 import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from reglament.distributed.processes import hindrances
-from shared.kernel import answers, held
+from reglament.distributed.processes import find_readiness_problems
 from shared.kernel import node as nodes
-from shared.kernel.answers import IdempotencyKey
-from shared.kernel.follow import LOOK, Waiting
-from shared.kernel.held import Hold
-from shared.kernel.log import EVERYTHING, START, Batch, Log, OutcomeUnknown, Row
-from shared.kernel.missing import Missing, RestoredBehind
+from shared.kernel.commands import idempotency
+from shared.kernel.commands.idempotency import IdempotencyKey
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, SubjectNotRead, UnitOfWork
 from shared.kernel.node import Node
-from shared.kernel.reading import reading
-from shared.kernel.vault import Vault
-from shared.kernel.work import SYSTEM, UnitOfWork, Unread
+from shared.kernel.store.event_store import (
+    ALL_EVENTS_FILTER,
+    START_POSITION,
+    AppendBatch,
+    EventRow,
+    EventStore,
+    OutcomeUnknown,
+)
+from shared.kernel.store.read_sql import build_read_query
+from shared.kernel.store.restore_guard import RestoredBehind, RestoreGuard
+from shared.kernel.store.vault import Vault
+from shared.kernel.subscriptions import held_events
+from shared.kernel.subscriptions.held_events import HoldRequest
+from shared.kernel.subscriptions.subscription import POLL_SQL, DependencyMissing
 from shared.refusal import KeyReused, NotFound, NotOpenYet, Unavailable
-from tests.kernel.samples import MARCH_2019, LoanOpened, noted, open_loan, put, renew_loan, service, whole
+from tests.kernel.samples import (
+    MARCH_2019,
+    LoanOpened,
+    append_rows,
+    build_foreign_event,
+    build_loan_service,
+    open_loan,
+    read_all_events,
+    renew_loan,
+)
+from tests.kernel.test_projections import LOANS
 from tests.kernel.test_reactions import when_noted_then_open_loan
-from tests.kernel.test_views import LOANS
-from tests.support.stores import FixedClock, Place
-from tests.support.waiting import PATIENCE, eventually
+from tests.support.stores import FixedClock, ScratchDatabase
+from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
 
-MORE = {
+INSERT_MANY_SQL = {
     "answers": "insert into answers select 'account', n, 'body', 200, '{}' from generate_series($1::int, $2::int) n",
     "events": "insert into events(id, stream, version, type, data, meta, at)"
     " select gen_random_uuid(), n, 1, 'loan.opened', '{}', '{}', now() from generate_series($1::int, $2::int) n",
@@ -39,17 +56,17 @@ MORE = {
 
 
 @pytest.fixture
-async def node(log: Log, vault: Vault) -> AsyncIterator[Node]:
-    node = Node(service(), log, vault, FixedClock())
+async def node(store: EventStore, vault: Vault) -> AsyncIterator[Node]:
+    node = Node(build_loan_service(), store, vault, FixedClock())
     yield node
     await node.stop()
 
 
-def key(name: str = "k", body: str = "body", scope: str = "account POST /loans") -> IdempotencyKey:
+def build_key(name: str = "k", body: str = "body", scope: str = "account POST /loans") -> IdempotencyKey:
     return IdempotencyKey(scope, name, body)
 
 
-async def open_new(work: UnitOfWork) -> str:
+async def open_unique_loan(work: UnitOfWork) -> str:
     """A command whose result is another one each time that it is decided."""
     return await open_loan(work, f"book-{uuid4()}")
 
@@ -58,171 +75,179 @@ async def renew(work: UnitOfWork) -> str:
     return await renew_loan(work, "abai")
 
 
-async def loans(log: Log) -> int:
-    return len([r for r in await whole(log) if r.type == "loan.opened"])
+async def count_loans(store: EventStore) -> int:
+    return len([r for r in await read_all_events(store) if r.type == "loan.opened"])
 
 
-async def test_a_command_that_records_without_having_read_is_told_so_at_once(node: Node) -> None:
+async def test_recording_without_reading_raises_instead_of_retrying(node: Node) -> None:
     """Deciding it again, forty times, would end the same."""
-    decided = 0
+    run_count = 0
 
-    async def careless(work: UnitOfWork) -> str:
-        nonlocal decided
-        decided += 1
+    async def record_without_reading(work: UnitOfWork) -> str:
+        nonlocal run_count
+        run_count += 1
         work.record("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
         return "abai"
 
-    await node.perform(lambda work: open_loan(work, "abai"), SYSTEM)
-    with pytest.raises(Unread):
-        await node.perform(careless, SYSTEM)
-    assert decided == 2
+    await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
+    with pytest.raises(SubjectNotRead):
+        await node.execute(record_without_reading, SYSTEM_ACTOR)
+    assert run_count == 2
 
 
-class TestACommandUnderAKey:
-    async def test_repeated_gets_the_same_answer_and_does_nothing(self, node: Node) -> None:
-        first = await node.perform(open_new, SYSTEM, key())
-        assert await node.perform(open_new, SYSTEM, key()) == first
+class TestIdempotentCommand:
+    async def test_repeated_command_returns_same_result_and_writes_nothing(self, node: Node) -> None:
+        first = await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key())
+        assert await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key()) == first
         assert first.token == f"archive:{first.result}@1"
-        assert await loans(node.log) == 1
+        assert await count_loans(node.store) == 1
 
-    async def test_repeated_is_not_decided_again_once_it_has_read(self, node: Node) -> None:
-        decided = 0
+    async def test_repeated_command_stops_at_its_first_read(self, node: Node) -> None:
+        run_count = 0
 
-        async def renewed(work: UnitOfWork) -> str:
-            nonlocal decided
+        async def renew_and_count(work: UnitOfWork) -> str:
+            nonlocal run_count
             await renew_loan(work, "abai")
-            decided += 1
+            run_count += 1
             return "abai"
 
-        await node.perform(lambda work: open_loan(work, "abai"), SYSTEM)
-        assert await node.perform(renewed, SYSTEM, key()) == await node.perform(renewed, SYSTEM, key())
-        assert decided == 1
+        await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
+        assert await node.execute(renew_and_count, SYSTEM_ACTOR, build_key()) == await node.execute(
+            renew_and_count, SYSTEM_ACTOR, build_key()
+        )
+        assert run_count == 1
 
-    async def test_repeated_gets_its_answer_also_where_it_would_be_refused_by_now(self, node: Node) -> None:
+    async def test_repeated_command_returns_its_result_even_if_now_refusable(self, node: Node) -> None:
         refusing = False
 
-        async def first_come(work: UnitOfWork) -> str:
+        async def open_unless_refusing(work: UnitOfWork) -> str:
             if refusing:
                 raise NotFound
-            return await open_new(work)
+            return await open_unique_loan(work)
 
-        first = await node.perform(first_come, SYSTEM, key())
+        first = await node.execute(open_unless_refusing, SYSTEM_ACTOR, build_key())
         refusing = True
-        assert await node.perform(first_come, SYSTEM, key()) == first
+        assert await node.execute(open_unless_refusing, SYSTEM_ACTOR, build_key()) == first
 
-    async def test_with_another_body_is_refused(self, node: Node) -> None:
-        await node.perform(open_new, SYSTEM, key())
+    async def test_same_key_with_different_body_is_refused(self, node: Node) -> None:
+        await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key())
         with pytest.raises(KeyReused):
-            await node.perform(open_new, SYSTEM, key(body="another"))
+            await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key(body="another"))
 
-    async def test_of_another_caller_or_route_is_another_command(self, node: Node) -> None:
-        await node.perform(open_new, SYSTEM, key())
-        await node.perform(open_new, SYSTEM, key(scope="somebody else POST /loans"))
-        assert await loans(node.log) == 2
+    async def test_same_key_in_another_scope_is_a_new_command(self, node: Node) -> None:
+        await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key())
+        await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key(scope="somebody else POST /loans"))
+        assert await count_loans(node.store) == 2
 
-    async def test_sent_in_parallel_runs_once(self, node: Node) -> None:
-        decided = 0
+    async def test_parallel_duplicates_run_once(self, node: Node) -> None:
+        run_count = 0
 
-        async def slowly(work: UnitOfWork) -> str:
-            nonlocal decided
-            decided += 1
+        async def open_slowly(work: UnitOfWork) -> str:
+            nonlocal run_count
+            run_count += 1
             await asyncio.sleep(0.01)
-            return await open_new(work)
+            return await open_unique_loan(work)
 
-        answers = await asyncio.gather(*(node.perform(slowly, SYSTEM, key()) for _ in range(10)))
-        assert len(set(answers)) == 1
-        assert decided == 1
-        assert await loans(node.log) == 1
+        results = await asyncio.gather(*(node.execute(open_slowly, SYSTEM_ACTOR, build_key()) for _ in range(10)))
+        assert len(set(results)) == 1
+        assert run_count == 1
+        assert await count_loans(node.store) == 1
 
-    async def test_sent_to_two_processes_at_once_takes_effect_once(self, node: Node, vault: Vault) -> None:
-        second = Node(service(), await Log("archive", node.log.dsn).open(), vault, FixedClock())
-        decided, both = 0, asyncio.Event()
+    async def test_duplicate_sent_to_two_processes_takes_effect_once(self, node: Node, vault: Vault) -> None:
+        second = Node(build_loan_service(), await EventStore("archive", node.store.dsn).open(), vault, FixedClock())
+        run_count, both = 0, asyncio.Event()
 
-        async def together(work: UnitOfWork) -> str:
-            nonlocal decided
-            decided += 1
-            if decided == 2:
+        async def open_when_both_started(work: UnitOfWork) -> str:
+            nonlocal run_count
+            run_count += 1
+            if run_count == 2:
                 both.set()
-            await asyncio.wait_for(both.wait(), PATIENCE)
-            return await open_new(work)
+            await asyncio.wait_for(both.wait(), TEST_TIMEOUT_SECONDS)
+            return await open_unique_loan(work)
 
-        answers = await asyncio.gather(*(n.perform(together, SYSTEM, key()) for n in (node, second)))
-        await second.log.close()
-        assert len(set(answers)) == 1
-        assert await loans(node.log) == 1
+        results = await asyncio.gather(
+            *(n.execute(open_when_both_started, SYSTEM_ACTOR, build_key()) for n in (node, second))
+        )
+        await second.store.close()
+        assert len(set(results)) == 1
+        assert await count_loans(node.store) == 1
 
-    async def test_that_was_refused_may_be_sent_again(self, node: Node) -> None:
+    async def test_refused_command_can_be_sent_again_with_same_key(self, node: Node) -> None:
         with pytest.raises(NotFound):
-            await node.perform(renew, SYSTEM, key())
-        await node.perform(lambda work: open_loan(work, "abai"), SYSTEM, key("other"))
-        assert (await node.perform(renew, SYSTEM, key())).result == "abai"
+            await node.execute(renew, SYSTEM_ACTOR, build_key())
+        await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR, build_key("other"))
+        assert (await node.execute(renew, SYSTEM_ACTOR, build_key())).result == "abai"
 
-    async def test_that_changes_nothing_is_answered_the_same_again(self, node: Node) -> None:
-        async def nothing(_: UnitOfWork) -> str:
+    async def test_command_without_events_still_repeats_its_result(self, node: Node) -> None:
+        async def write_nothing(_: UnitOfWork) -> str:
             return str(uuid4())
 
-        assert await node.perform(nothing, SYSTEM, key()) == await node.perform(nothing, SYSTEM, key())
+        assert await node.execute(write_nothing, SYSTEM_ACTOR, build_key()) == await node.execute(
+            write_nothing, SYSTEM_ACTOR, build_key()
+        )
 
-    async def test_leaves_no_lock_behind(self, node: Node) -> None:
-        await asyncio.gather(*(node.perform(open_new, SYSTEM, key(str(n % 3))) for n in range(9)))
+    async def test_idempotency_locks_are_released(self, node: Node) -> None:
+        await asyncio.gather(*(node.execute(open_unique_loan, SYSTEM_ACTOR, build_key(str(n % 3))) for n in range(9)))
         assert len(node._locks) == 0
 
 
 @pytest.mark.parametrize(
-    ("table", "asked"),
+    ("table", "query"),
     [
-        ("answers", (answers.ANSWERED, "account", "0")),
-        ("answers", reading([], {}, [("account", "0")])),
-        ("answers", reading(["abai"], {"0": 1}, [("account", "0")])),
-        ("events", reading(["abai"], {"0": 1}, [("account", "0")])),
-        ("events", (LOOK % EVERYTHING, *START, 1)),
+        ("answers", (idempotency.SELECT_IDEMPOTENCY_RECORD_SQL, "account", "0")),
+        ("answers", build_read_query([], {}, [("account", "0")])),
+        ("answers", build_read_query(["abai"], {"0": 1}, [("account", "0")])),
+        ("events", build_read_query(["abai"], {"0": 1}, [("account", "0")])),
+        ("events", (POLL_SQL % ALL_EVENTS_FILTER, *START_POSITION, 1)),
     ],
 )
-async def test_a_plan_made_while_there_was_one_row_doesnt_read_all_when_there_are_many(
-    table: str, asked: tuple[Any, ...], places: tuple[Place, Place], log: Log
+async def test_plan_cached_for_small_table_does_not_scan_large_table(
+    table: str, query: tuple[Any, ...], scratch_databases: tuple[ScratchDatabase, ScratchDatabase], store: EventStore
 ) -> None:
-    owner = await asyncpg.connect(places[0].owner_dsn)
-    await owner.execute(MORE[table], 0, 0)
+    owner = await asyncpg.connect(scratch_databases[0].owner_dsn)
+    await owner.execute(INSERT_MANY_SQL[table], 0, 0)
     await owner.execute(f"analyze {table}")
-    async with log.pool.acquire() as connection:
+    async with store.pool.acquire() as connection:
         for _ in range(10):  # the server keeps a plan from the sixth time on
-            assert await connection.fetchrow(*asked)
-        await owner.execute(MORE[table], 1, 1000)
+            assert await connection.fetchrow(*query)
+        await owner.execute(INSERT_MANY_SQL[table], 1, 1000)
         async with connection.transaction():
-            assert await connection.fetchrow(*asked)
+            assert await connection.fetchrow(*query)
             assert await connection.fetchval("select pg_stat_get_xact_numscans($1::regclass)", table) == 0
     await owner.close()
 
 
-class TestWhenTheConnectionIsLostDuringTheCommit:
+class TestConnectionLostDuringCommit:
     @pytest.mark.parametrize("when", ["before", "after"])
     async def test_a_command_with_a_key_takes_effect_once(
         self, node: Node, when: str, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        losing(node.log, when, monkeypatch)
-        performed = await node.perform(open_new, SYSTEM, key())
-        assert await loans(node.log) == 1
-        assert [r.subject for r in await whole(node.log) if r.subject] == [performed.result]
+        lose_connection_on_first_commit(node.store, when, monkeypatch)
+        result = await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key())
+        assert await count_loans(node.store) == 1
+        assert [r.subject for r in await read_all_events(node.store) if r.subject] == [result.result]
 
-    @pytest.mark.parametrize(("when", "happened"), [("before", 0), ("after", 1)])
-    async def test_without_a_key_it_is_not_tried_again(
-        self, node: Node, when: str, happened: int, monkeypatch: pytest.MonkeyPatch
+    @pytest.mark.parametrize(("when", "expected_loans"), [("before", 0), ("after", 1)])
+    async def test_command_without_key_is_not_retried_after_connection_loss(
+        self, node: Node, when: str, expected_loans: int, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        losing(node.log, when, monkeypatch)
+        lose_connection_on_first_commit(node.store, when, monkeypatch)
         with pytest.raises(Unavailable):
-            await node.perform(open_new, SYSTEM)
-        assert await loans(node.log) == happened
+            await node.execute(open_unique_loan, SYSTEM_ACTOR)
+        assert await count_loans(node.store) == expected_loans
 
-    async def test_many_under_load_take_effect_once_each(self, node: Node, postgres: EmbeddedPostgres) -> None:
+    async def test_commands_take_effect_once_despite_repeated_connection_loss(
+        self, node: Node, postgres: EmbeddedPostgres
+    ) -> None:
         """Sessions are ended again and again while eight clients send one command after another."""
         done = asyncio.Event()
-        name = node.log.dsn.split("/")[3].split("?")[0]
+        name = node.store.dsn.split("/")[3].split("?")[0]
 
         async def send(name: str) -> str:
             """As often as needed, as a client does who gets no answer."""
             while True:
                 with suppress(Unavailable):
-                    return (await node.perform(open_new, SYSTEM, key(name))).result
+                    return (await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key(name))).result
 
         async def client(number: int) -> list[str]:
             return [await send(f"{number}-{n}") async for n in until_done()]
@@ -244,135 +269,140 @@ class TestWhenTheConnectionIsLostDuringTheCommit:
         killing = asyncio.create_task(kill())
         results = [r for some in await asyncio.gather(*(client(n) for n in range(8))) for r in some]
         await killing
-        stored = await asyncpg.connect(node.log.dsn)
+        stored = await asyncpg.connect(node.store.dsn)
         titles = [r["subject"] for r in await stored.fetch("select subject from events where subject is not null")]
         await stored.close()
         assert sorted(titles) == sorted(results)
 
 
-class TestWhenSomebodyWasFaster:
-    async def test_the_command_is_decided_again(self, node: Node) -> None:
-        await node.perform(lambda work: open_loan(work, "abai"), SYSTEM)
-        await asyncio.gather(*(node.perform(renew, SYSTEM) for _ in range(10)))
-        assert len([r for r in await whole(node.log) if r.type == "loan.renewed"]) == 10
+class TestVersionConflict:
+    async def test_command_is_retried_after_version_conflict(self, node: Node) -> None:
+        await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
+        await asyncio.gather(*(node.execute(renew, SYSTEM_ACTOR) for _ in range(10)))
+        assert len([r for r in await read_all_events(node.store) if r.type == "loan.renewed"]) == 10
 
-    async def test_one_that_never_gets_through_is_told_that_the_store_cannot_say(
+    async def test_command_that_always_conflicts_raises_unavailable(
         self, node: Node, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        monkeypatch.setattr(nodes, "TRIES", 3)
-        await node.perform(lambda work: open_loan(work, "abai"), SYSTEM)
+        monkeypatch.setattr(nodes, "MAX_ATTEMPTS", 3)
+        await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
 
-        async def overtaken(work: UnitOfWork) -> str:
+        async def renew_with_conflict(work: UnitOfWork) -> str:
             result = await renew(work)
-            await node.perform(renew, SYSTEM)
+            await node.execute(renew, SYSTEM_ACTOR)
             return result
 
         with pytest.raises(Unavailable):
-            await node.perform(overtaken, SYSTEM)
+            await node.execute(renew_with_conflict, SYSTEM_ACTOR)
 
 
-class TestWhenFactsAreOnTheirWay:
-    async def test_the_refusal_says_when_to_ask_again(self, node: Node) -> None:
-        async def waits(_: UnitOfWork) -> str:
-            raise Waiting("edition")
+class TestMissingDependency:
+    async def test_missing_dependency_is_refused_with_retry_after(self, node: Node) -> None:
+        async def wait_for_edition(_: UnitOfWork) -> str:
+            raise DependencyMissing("edition")
 
         with pytest.raises(NotOpenYet) as refused:
-            await node.perform(waits, SYSTEM)
+            await node.execute(wait_for_edition, SYSTEM_ACTOR)
         assert refused.value.retry_after == 1
 
 
-class TestAStartedNode:
-    async def test_runs_its_reactions_and_views(self, log: Log, vault: Vault) -> None:
-        node = Node(service(), log, vault, FixedClock(), {"Noted": when_noted_then_open_loan}, (LOANS,))
+class TestStartedNode:
+    async def test_node_runs_its_reactions_and_projections(self, store: EventStore, vault: Vault) -> None:
+        node = Node(build_loan_service(), store, vault, FixedClock(), {"Noted": when_noted_then_open_loan}, (LOANS,))
         await node.start()
-        await put(log, noted("abai", 1))
-        await eventually(lambda: shown(log, "abai-1"))
-        assert await node.readiness() == {}
+        await append_rows(store, build_foreign_event("abai", 1))
+        await eventually(lambda: is_projected(store, "abai-1"))
+        assert await node.check_readiness() == {}
         await node.stop()
 
-    async def test_takes_up_what_was_parked_when_an_operator_says_so(self, log: Log, vault: Vault) -> None:
-        async def errs(work: UnitOfWork, fact: Row) -> None:
+    async def test_discarding_dead_letter_processes_the_events_behind_it(self, store: EventStore, vault: Vault) -> None:
+        async def fail(work: UnitOfWork, event: EventRow) -> None:
             raise ZeroDivisionError
 
-        bad = noted("abai", 1)
-        node = Node(service(), log, vault, FixedClock(), {"Noted": errs})
+        bad = build_foreign_event("abai", 1)
+        node = Node(build_loan_service(), store, vault, FixedClock(), {"Noted": fail})
         await node.start()
-        await put(log, bad, noted("abai", 2))
-        await eventually(lambda: parked(log, 1))
+        await append_rows(store, bad, build_foreign_event("abai", 2))
+        await eventually(lambda: has_dead_letter_count(store, 1))
         await node.stop()
-        mended = Node(service(), log, vault, FixedClock(), {"Noted": when_noted_then_open_loan})
-        await mended.retry("archive-reactions", "abai", discarding=bad.id)
-        assert [r.stream for r in await whole(log) if r.type == "loan.opened"] == ["loan:abai-2"]
-        assert await parked(log, 0)
+        fixed_node = Node(build_loan_service(), store, vault, FixedClock(), {"Noted": when_noted_then_open_loan})
+        await fixed_node.retry_held_events("archive-reactions", "abai", discard_event_id=bad.id)
+        assert [r.stream for r in await read_all_events(store) if r.type == "loan.opened"] == ["loan:abai-2"]
+        assert await has_dead_letter_count(store, 0)
 
-    async def test_starts_a_loop_again_that_failed_and_shows_it_meanwhile(self, node: Node) -> None:
+    async def test_failed_loop_is_restarted_and_reported_meanwhile(self, node: Node) -> None:
         runs = 0
-        again = asyncio.Event()
+        restarted = asyncio.Event()
 
         async def fails_once() -> None:
             nonlocal runs
             runs += 1
             if runs == 1:
                 raise ZeroDivisionError
-            again.set()
+            restarted.set()
             await asyncio.sleep(3600)
 
         node.loops["relay"] = fails_once
         await node.start()
         await eventually(lambda: is_failing(node))
-        assert await node.readiness() == {"relay": "ZeroDivisionError"}
-        await asyncio.wait_for(again.wait(), PATIENCE)
-        assert await node.readiness() == {}
+        assert await node.check_readiness() == {"relay": "ZeroDivisionError"}
+        await asyncio.wait_for(restarted.wait(), TEST_TIMEOUT_SECONDS)
+        assert await node.check_readiness() == {}
 
-    async def test_forgets_answers_after_a_day(self, node: Node) -> None:
-        await node.perform(open_new, SYSTEM, key("old"))
-        await node.perform(open_new, SYSTEM, key("new"))
-        await node.log.pool.execute("update answers set at = now() - interval '25 hours' where key = 'old'")
+    async def test_idempotency_records_expire_after_a_day(self, node: Node) -> None:
+        await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key("old"))
+        await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key("new"))
+        await node.store.pool.execute("update answers set at = now() - interval '25 hours' where key = 'old'")
         await node.start()
-        await eventually(lambda: keys_are(node.log, ["new"]))
+        await eventually(lambda: has_idempotency_keys(node.store, ["new"]))
 
-    async def test_is_not_ready_while_the_store_does_not_answer(self, node: Node) -> None:
-        await node.log.close()
-        assert list(await node.readiness()) == ["store"]
+    async def test_node_is_not_ready_while_database_is_unavailable(self, node: Node) -> None:
+        await node.store.close()
+        assert list(await node.check_readiness()) == ["store"]
 
 
-class TestANodeWhoseStoreTakesNothing:
+class TestReadOnlyDatabase:
     """As a server does that became a standby, or whose disk is full."""
 
-    async def test_says_so_and_sends_its_callers_away_for_a_while(
-        self, log: Log, vault: Vault, monkeypatch: pytest.MonkeyPatch
+    async def test_read_only_database_is_reported_and_commands_are_unavailable(
+        self, store: EventStore, vault: Vault, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        monkeypatch.setattr(nodes, "TRIES", 2)
+        monkeypatch.setattr(nodes, "MAX_ATTEMPTS", 2)
         node = Node(
-            service(), await Log("archive", log.dsn).open(default_transaction_read_only="on"), vault, FixedClock()
+            build_loan_service(),
+            await EventStore("archive", store.dsn).open(default_transaction_read_only="on"),
+            vault,
+            FixedClock(),
         )
-        assert await node.readiness() == {"store": "ReadOnly"}
+        assert await node.check_readiness() == {"store": "ReadOnly"}
         with pytest.raises(Unavailable):
-            await node.perform(open_new, SYSTEM)
-        await node.log.close()
+            await node.execute(open_unique_loan, SYSTEM_ACTOR)
+        await node.store.close()
 
 
-class TestANodeRestoredBehindItsNeighbours:
-    async def test_answers_what_it_did_before_and_does_nothing_new(self, node: Node) -> None:
-        first = await node.perform(open_new, SYSTEM, key())
-        node.missing = Missing(node.log, facts=2, _asked=inf)
-        assert await node.perform(open_new, SYSTEM, key()) == first
+class TestRestoredNodeWithMissingEvents:
+    async def test_restored_node_repeats_old_results_but_refuses_new_commands(self, node: Node) -> None:
+        first = await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key())
+        node.restore_guard = RestoreGuard(node.store, missing_count=2, _checked_at=inf)
+        assert await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key()) == first
         with pytest.raises(RestoredBehind):
-            await node.perform(open_new, SYSTEM, key(scope="somebody else POST /loans"))
-        node.missing = Missing(node.log)
+            await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key(scope="somebody else POST /loans"))
+        node.restore_guard = RestoreGuard(node.store)
 
-    async def test_says_so_and_yet_each_of_its_processes_is_asked(self, log: Log, vault: Vault) -> None:
-        node = Node(service(), log, vault, FixedClock(), views=(LOANS,))
-        node.missing = Missing(log, facts=2, _asked=inf)
-        assert await node.readiness() == {"view:loans": "NotBuilt", "log": "RestoredBehind"}
-        assert await hindrances(node) == {"view:loans": "NotBuilt"}
+    async def test_restored_node_reports_missing_events_but_still_gets_traffic(
+        self, store: EventStore, vault: Vault
+    ) -> None:
+        node = Node(build_loan_service(), store, vault, FixedClock(), projections=(LOANS,))
+        node.restore_guard = RestoreGuard(store, missing_count=2, _checked_at=inf)
+        assert await node.check_readiness() == {"view:loans": "NotBuilt", "log": "RestoredBehind"}
+        assert await find_readiness_problems(node) == {"view:loans": "NotBuilt"}
 
 
-def losing(log: Log, when: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def lose_connection_on_first_commit(store: EventStore, when: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """The connection is lost at the first commit, just before or just after it took effect."""
-    commit, lost = log._commit, False
+    commit, lost = store._commit, False
 
-    async def first_is_lost(batches: list[Batch]) -> Exception | None:
+    async def commit_losing_first(batches: list[AppendBatch]) -> Exception | None:
         nonlocal lost
         if lost:
             return await commit(batches)
@@ -381,57 +411,67 @@ def losing(log: Log, when: str, monkeypatch: pytest.MonkeyPatch) -> None:
             assert await commit(batches) is None
         return OutcomeUnknown("ConnectionResetError")
 
-    monkeypatch.setattr(log, "_commit", first_is_lost)
+    monkeypatch.setattr(store, "_commit", commit_losing_first)
 
 
-async def parked(log: Log, count: int) -> bool:
-    return len(await held.listed(log)) == count
+async def has_dead_letter_count(store: EventStore, count: int) -> bool:
+    return len(await held_events.list_held(store)) == count
 
 
 async def is_failing(node: Node) -> bool:
-    return bool(node.failing)
+    return bool(node.failing_loops)
 
 
-async def keys_are(log: Log, expected: list[str]) -> bool:
-    return [r["key"] for r in await log.pool.fetch("select key from answers")] == expected
+async def has_idempotency_keys(store: EventStore, expected: list[str]) -> bool:
+    return [r["key"] for r in await store.pool.fetch("select key from answers")] == expected
 
 
-async def shown(log: Log, subject: str) -> Any:
-    return await log.pool.fetchval("select exists(select from views.loans where subject = $1)", subject)
+async def is_projected(store: EventStore, subject: str) -> Any:
+    return await store.pool.fetchval("select exists(select from views.loans where subject = $1)", subject)
 
 
-class TestWhenAFactIsHeldBack:
+class TestRetryHeldEvents:
     """By the reactions and by a view."""
 
     @pytest.fixture
-    async def fact(self, log: Log) -> Row:
-        await put(log, noted("abai", 1))
-        [fact] = await whole(log)
-        async with log.pool.acquire() as connection:
-            for reader in ("archive-reactions", "loans"):
-                await held.hold(connection, reader, [Hold("abai", fact.place, fact.id, error="KeyError")])
-        return fact
+    async def held_event(self, store: EventStore) -> EventRow:
+        await append_rows(store, build_foreign_event("abai", 1))
+        [event] = await read_all_events(store)
+        async with store.pool.acquire() as connection:
+            for subscription in ("archive-reactions", "loans"):
+                await held_events.save_holds(
+                    connection, subscription, [HoldRequest("abai", event.global_position, event.id, error="KeyError")]
+                )
+        return event
 
     @pytest.mark.parametrize(
-        ("reader", "subject"), [("nobody", "abai"), ("archive-reactions", "auezov"), ("loans", "auezov")]
+        ("subscription", "subject"), [("nobody", "abai"), ("archive-reactions", "auezov"), ("loans", "auezov")]
     )
-    async def test_nothing_else_can_be_taken_up(
-        self, log: Log, vault: Vault, fact: Row, reader: str, subject: str
+    async def test_retry_of_unknown_subscription_or_subject_raises_not_found(
+        self, store: EventStore, vault: Vault, held_event: EventRow, subscription: str, subject: str
     ) -> None:
         with pytest.raises(NotFound):
-            await watching(log, vault).retry(reader, subject)
-        assert await parked(log, 2)
+            await build_node_with_subscriptions(store, vault).retry_held_events(subscription, subject)
+        assert await has_dead_letter_count(store, 2)
 
-    async def test_no_other_fact_can_be_given_up(self, log: Log, vault: Vault, fact: Row) -> None:
+    async def test_discarding_an_event_that_is_not_held_raises_not_found(
+        self, store: EventStore, vault: Vault, held_event: EventRow
+    ) -> None:
         with pytest.raises(NotFound):
-            await watching(log, vault).retry("archive-reactions", "abai", discarding=uuid4())
-        assert await parked(log, 2)
+            await build_node_with_subscriptions(store, vault).retry_held_events(
+                "archive-reactions", "abai", discard_event_id=uuid4()
+            )
+        assert await has_dead_letter_count(store, 2)
 
-    async def test_a_view_can_only_be_told_to_fold_it(self, log: Log, vault: Vault, fact: Row) -> None:
+    async def test_projection_cannot_discard_an_event(
+        self, store: EventStore, vault: Vault, held_event: EventRow
+    ) -> None:
         with pytest.raises(NotFound):
-            await watching(log, vault).retry("loans", "abai", discarding=fact.id)
-        assert await parked(log, 2)
+            await build_node_with_subscriptions(store, vault).retry_held_events(
+                "loans", "abai", discard_event_id=held_event.id
+            )
+        assert await has_dead_letter_count(store, 2)
 
 
-def watching(log: Log, vault: Vault) -> Node:
-    return Node(service(), log, vault, FixedClock(), {"Noted": when_noted_then_open_loan}, (LOANS,))
+def build_node_with_subscriptions(store: EventStore, vault: Vault) -> Node:
+    return Node(build_loan_service(), store, vault, FixedClock(), {"Noted": when_noted_then_open_loan}, (LOANS,))

@@ -8,48 +8,48 @@ from pydantic_core import PydanticSerializationError
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from shared.contracts.personal import Personal
-from shared.kernel.log import Log
-from shared.kernel.vault import Keys, Vault, persons_in
-from shared.kernel.work import UnitOfWork
-from tests.kernel.samples import Loan, LoanOpened, open_loan, renew_loan, work_on
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.vault import KeyRing, Vault, extract_person_ids
+from tests.kernel.samples import Loan, LoanOpened, begin_loan_work, open_loan, renew_loan
 
 NAME = "Асан Үсенов"
-ALL_TEXT = "select string_agg(e::text, ' ') from events e"
+SELECT_ALL_TEXT_SQL = "select string_agg(e::text, ' ') from events e"
 
 
-async def person_with_a_key(vault: Vault) -> UUID:
+async def create_person(vault: Vault) -> UUID:
     person = uuid4()
-    await vault.create(person)
+    await vault.create_key(person)
     return person
 
 
-async def lent_to(log: Log, vault: Vault, person: UUID) -> None:
-    work = work_on(log, vault)
-    await work.learn_persons([person])
+async def lend_to_person(store: EventStore, vault: Vault, person: UUID) -> None:
+    work = begin_loan_work(store, vault)
+    await work.load_person_keys([person])
     await open_loan(work, "abai", Personal(person=person, text=NAME))
     await work.commit()
 
 
-async def name_in(work: UnitOfWork) -> tuple[str | None, str | None]:
+async def read_borrower_names(work: UnitOfWork) -> tuple[str | None, str | None]:
     """The borrower's name, as the private facts and as the public one give it."""
     loan = await work.load(Loan, "loan:abai")
-    [opened, *_] = await work.facts("abai")
-    public = work.read(LoanOpened, opened)
+    [opened, *_] = await work.load_events("abai")
+    public = work.parse_event(LoanOpened, opened)
     assert loan.borrower is not None
     assert public.borrower is not None
     return loan.borrower.text, public.borrower.text
 
 
-class TestWhenALoanNamesAPerson:
-    async def test_who_has_the_key_reads_the_name(self, log: Log, vault: Vault) -> None:
-        await lent_to(log, vault, await person_with_a_key(vault))
-        assert await name_in(work_on(log, vault)) == (NAME, NAME)
+class TestEncryptedPersonalField:
+    async def test_name_is_readable_with_the_key(self, store: EventStore, vault: Vault) -> None:
+        await lend_to_person(store, vault, await create_person(vault))
+        assert await read_borrower_names(begin_loan_work(store, vault)) == (NAME, NAME)
 
-    async def test_the_bytes_of_the_database_hold_nothing_of_it(
-        self, log: Log, vault: Vault, postgres: EmbeddedPostgres
+    async def test_database_file_does_not_contain_the_name(
+        self, store: EventStore, vault: Vault, postgres: EmbeddedPostgres
     ) -> None:
-        await lent_to(log, vault, await person_with_a_key(vault))
-        admin = await asyncpg.connect(postgres.dsn(log.dsn.split("/")[3].split("?")[0]))
+        await lend_to_person(store, vault, await create_person(vault))
+        admin = await asyncpg.connect(postgres.dsn(store.dsn.split("/")[3].split("?")[0]))
         await admin.execute("checkpoint")
         path = await admin.fetchval("select pg_relation_filepath('events')")
         content = await admin.fetchval("select pg_read_binary_file($1)", path)
@@ -58,90 +58,90 @@ class TestWhenALoanNamesAPerson:
         assert NAME.encode() not in content
         assert "Үсенов".encode() not in content
 
-    async def test_who_has_no_vault_key_reads_that_there_is_a_name_only(self, log: Log, vault: Vault) -> None:
-        person = await person_with_a_key(vault)
-        await lent_to(log, vault, person)
-        [opened] = await log.subjects(["abai"])
-        fact = LoanOpened.model_validate_json(opened.data, context=Keys({}))
-        assert fact.borrower == Personal(person=person, text=None)
+    async def test_name_has_no_text_without_the_key(self, store: EventStore, vault: Vault) -> None:
+        person = await create_person(vault)
+        await lend_to_person(store, vault, person)
+        [opened] = await store.read_subjects(["abai"])
+        event = LoanOpened.model_validate_json(opened.data, context=KeyRing({}))
+        assert event.borrower == Personal(person=person, text=None)
 
-    async def test_the_same_name_is_sealed_differently_each_time(self, vault: Vault) -> None:
-        person = await person_with_a_key(vault)
-        keys = await vault.keys([person])
+    async def test_same_name_is_encrypted_differently_each_time(self, vault: Vault) -> None:
+        person = await create_person(vault)
+        keys = await vault.load_keys([person])
         assert keys.seal(person, NAME) != keys.seal(person, NAME)
 
-    async def test_another_persons_key_does_not_open_it(self, vault: Vault) -> None:
-        one, two = await person_with_a_key(vault), await person_with_a_key(vault)
-        keys = await vault.keys([one, two])
+    async def test_another_persons_key_cannot_decrypt_the_name(self, vault: Vault) -> None:
+        one, two = await create_person(vault), await create_person(vault)
+        keys = await vault.load_keys([one, two])
         assert keys.open(two, keys.seal(one, NAME)) is None
 
 
-class TestWhenTheKeyIsGone:
-    async def test_everything_still_loads_and_the_name_is_erased(self, log: Log, vault: Vault) -> None:
-        person = await person_with_a_key(vault)
-        await lent_to(log, vault, person)
-        await vault.forget(person)
-        assert await name_in(work_on(log, vault)) == (None, None)
+class TestDeletedKey:
+    async def test_events_still_load_without_the_erased_name(self, store: EventStore, vault: Vault) -> None:
+        person = await create_person(vault)
+        await lend_to_person(store, vault, person)
+        await vault.delete_key(person)
+        assert await read_borrower_names(begin_loan_work(store, vault)) == (None, None)
 
-    async def test_what_needs_no_name_goes_on(self, log: Log, vault: Vault) -> None:
-        person = await person_with_a_key(vault)
-        await lent_to(log, vault, person)
-        await vault.forget(person)
-        work = work_on(log, vault)
+    async def test_commands_that_need_no_name_work_after_erasure(self, store: EventStore, vault: Vault) -> None:
+        person = await create_person(vault)
+        await lend_to_person(store, vault, person)
+        await vault.delete_key(person)
+        work = begin_loan_work(store, vault)
         await renew_loan(work, "abai")
         await work.commit()
-        assert (await work_on(log, vault).load(Loan, "loan:abai")).days == 21
+        assert (await begin_loan_work(store, vault).load(Loan, "loan:abai")).days == 21
 
-    async def test_a_new_key_of_the_same_person_does_not_bring_it_back(self, log: Log, vault: Vault) -> None:
-        person = await person_with_a_key(vault)
-        await lent_to(log, vault, person)
-        await vault.forget(person)
-        await vault.create(person)
-        assert await name_in(work_on(log, vault)) == (None, None)
+    async def test_new_key_does_not_restore_erased_name(self, store: EventStore, vault: Vault) -> None:
+        person = await create_person(vault)
+        await lend_to_person(store, vault, person)
+        await vault.delete_key(person)
+        await vault.create_key(person)
+        assert await read_borrower_names(begin_loan_work(store, vault)) == (None, None)
 
-    async def test_writing_about_the_person_is_refused(self, log: Log, vault: Vault) -> None:
-        person = await person_with_a_key(vault)
-        await vault.forget(person)
+    async def test_writing_erased_persons_data_is_refused(self, store: EventStore, vault: Vault) -> None:
+        person = await create_person(vault)
+        await vault.delete_key(person)
         with pytest.raises(PydanticSerializationError, match="NoKeys"):
-            await lent_to(log, vault, person)
+            await lend_to_person(store, vault, person)
 
-    async def test_an_erased_name_is_not_written_again_as_if_it_were_known(self, vault: Vault) -> None:
-        person = await person_with_a_key(vault)
+    async def test_erased_name_cannot_be_serialized_again(self, vault: Vault) -> None:
+        person = await create_person(vault)
         with pytest.raises(PydanticSerializationError, match="NoKeys"):
-            Personal(person=person, text=None).model_dump_json(context=await vault.keys([person]))
+            Personal(person=person, text=None).model_dump_json(context=await vault.load_keys([person]))
 
 
 class TestWithoutTheVault:
-    def test_writing_a_personal_field_is_refused(self) -> None:
+    def test_writing_personal_field_without_vault_is_refused(self) -> None:
         with pytest.raises(PydanticSerializationError, match="NoKeys"):
             Personal(person=uuid4(), text=NAME).model_dump_json()
 
     def test_writing_without_the_persons_key_is_refused(self) -> None:
         with pytest.raises(PydanticSerializationError, match="NoKeys"):
-            Personal(person=uuid4(), text=NAME).model_dump_json(context=Keys({}))
+            Personal(person=uuid4(), text=NAME).model_dump_json(context=KeyRing({}))
 
 
-class TestAKey:
-    async def test_is_made_once(self, vault: Vault) -> None:
-        person = await person_with_a_key(vault)
-        sealed = (await vault.keys([person])).seal(person, NAME)
-        await vault.create(person)
-        assert (await vault.keys([person])).open(person, sealed) == NAME
+class TestPersonKey:
+    async def test_creating_a_key_again_keeps_the_first(self, vault: Vault) -> None:
+        person = await create_person(vault)
+        encrypted = (await vault.load_keys([person])).seal(person, NAME)
+        await vault.create_key(person)
+        assert (await vault.load_keys([person])).open(person, encrypted) == NAME
 
-    async def test_seals_a_documents_bytes_too(self, vault: Vault) -> None:
-        person = await person_with_a_key(vault)
-        keys = await vault.keys([person])
-        sealed = keys.seal_bytes(person, b"%PDF")
-        assert b"%PDF" not in sealed
-        assert keys.open_bytes(person, sealed) == b"%PDF"
-        assert Keys({}).open_bytes(person, sealed) is None
+    async def test_key_encrypts_document_bytes(self, vault: Vault) -> None:
+        person = await create_person(vault)
+        keys = await vault.load_keys([person])
+        encrypted = keys.encrypt_bytes(person, b"%PDF")
+        assert b"%PDF" not in encrypted
+        assert keys.decrypt_bytes(person, encrypted) == b"%PDF"
+        assert KeyRing({}).decrypt_bytes(person, encrypted) is None
 
 
-class TestLookingForPersons:
-    async def test_finds_everyone_whose_sealed_values_stand_in_a_text(self, vault: Vault) -> None:
-        person = await person_with_a_key(vault)
-        sealed = Personal(person=person, text=NAME).model_dump_json(context=await vault.keys([person]))
-        assert persons_in([f'{{"a": {sealed}, "b": [{sealed}]}}', "{}"]) == {person}
+class TestExtractPersonIds:
+    async def test_person_ids_are_extracted_from_encrypted_values(self, vault: Vault) -> None:
+        person = await create_person(vault)
+        encrypted = Personal(person=person, text=NAME).model_dump_json(context=await vault.load_keys([person]))
+        assert extract_person_ids([f'{{"a": {encrypted}, "b": [{encrypted}]}}', "{}"]) == {person}
 
-    def test_isnt_stopped_by_what_only_looks_like_one(self) -> None:
-        assert persons_in(['{"person": "------------------------------------", "sealed": ""}']) == set()
+    def test_malformed_person_id_is_ignored(self) -> None:
+        assert extract_person_ids(['{"person": "------------------------------------", "sealed": ""}']) == set()

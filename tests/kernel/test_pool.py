@@ -9,12 +9,12 @@ import asyncpg
 import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from shared.kernel.log import LOST
-from shared.kernel.pool import Pool
-from shared.kernel.sessions import open_pool
+from shared.kernel.postgres.connections import open_pool
+from shared.kernel.postgres.pool import Pool
+from shared.kernel.store.event_store import CONNECTION_ERRORS
 
-WHO = "select pg_backend_pid()"
-LOCKED = "select pg_advisory_xact_lock(7)"
+SELECT_BACKEND_PID_SQL = "select pg_backend_pid()"
+TAKE_LOCK_SQL = "select pg_advisory_xact_lock(7)"
 
 
 @pytest.fixture
@@ -26,25 +26,25 @@ async def pool(postgres: EmbeddedPostgres) -> AsyncIterator[Pool[Any]]:
 
 
 @pytest.fixture
-async def other(postgres: EmbeddedPostgres) -> AsyncIterator[Any]:
+async def other_connection(postgres: EmbeddedPostgres) -> AsyncIterator[Any]:
     connection = await asyncpg.connect(postgres.dsn("postgres"))
     yield connection
     await connection.close()
 
 
-async def under_way(other: Any) -> None:
+async def wait_until_blocked(other: Any) -> None:
     """Until somebody's statement waits for the lock."""
     while not await other.fetchval("select exists(select from pg_locks where locktype = 'advisory' and not granted)"):
         await asyncio.sleep(0.001)
 
 
-async def turn() -> None:
+async def let_tasks_run() -> None:
     """Everybody comes to where they have to wait."""
     for _ in range(10):
         await asyncio.sleep(0)
 
 
-async def test_every_kind_of_statement_gives_its_session_back(pool: Pool[Any]) -> None:
+async def test_every_query_method_returns_its_connection(pool: Pool[Any]) -> None:
     for _ in range(2):
         await pool.executemany("select $1::int", [(1,), (2,)])
         await pool.execute("select 1")
@@ -52,64 +52,64 @@ async def test_every_kind_of_statement_gives_its_session_back(pool: Pool[Any]) -
         assert await pool.fetchval("select 1") == 1
 
 
-async def test_who_was_refused_by_the_database_gives_a_session_back_that_goes_on(pool: Pool[Any]) -> None:
-    before = await pool.fetchval(WHO)
+async def test_connection_is_reused_after_sql_error(pool: Pool[Any]) -> None:
+    before = await pool.fetchval(SELECT_BACKEND_PID_SQL)
     with pytest.raises(asyncpg.DivisionByZeroError):
         async with pool.acquire() as connection, connection.transaction():
             await connection.execute("select 1 / 0")
-    assert await pool.fetchval(WHO) == before
+    assert await pool.fetchval(SELECT_BACKEND_PID_SQL) == before
 
 
-async def test_a_session_that_was_lost_is_given_to_nobody(pool: Pool[Any], other: Any) -> None:
-    lost = await pool.fetchval(WHO)
-    await other.execute("select pg_terminate_backend($1, 10000)", lost)
-    with suppress(*LOST):  # it may have been noticed already
-        await pool.fetchval(WHO)
-    assert await pool.fetchval(WHO) != lost
+async def test_lost_connection_is_not_reused(pool: Pool[Any], other_connection: Any) -> None:
+    lost = await pool.fetchval(SELECT_BACKEND_PID_SQL)
+    await other_connection.execute("select pg_terminate_backend($1, 10000)", lost)
+    with suppress(*CONNECTION_ERRORS):  # it may have been noticed already
+        await pool.fetchval(SELECT_BACKEND_PID_SQL)
+    assert await pool.fetchval(SELECT_BACKEND_PID_SQL) != lost
 
 
-class TestWhoIsCancelled:
-    async def test_amid_a_statement_leaves_a_sound_session_to_the_next(self, pool: Pool[Any], other: Any) -> None:
-        async with other.transaction():
-            await other.execute(LOCKED)
-            waiting = asyncio.create_task(pool.execute(LOCKED))
-            await under_way(other)
+class TestPoolCancellation:
+    async def test_cancelling_a_query_leaves_a_working_connection(self, pool: Pool[Any], other_connection: Any) -> None:
+        async with other_connection.transaction():
+            await other_connection.execute(TAKE_LOCK_SQL)
+            waiting = asyncio.create_task(pool.execute(TAKE_LOCK_SQL))
+            await wait_until_blocked(other_connection)
             waiting.cancel()
             assert await pool.fetchval("select 2") == 2
 
-    async def test_while_waiting_for_a_session_leaves_the_place_to_the_next(self, pool: Pool[Any]) -> None:
+    async def test_cancelled_waiter_passes_its_turn_to_the_next(self, pool: Pool[Any]) -> None:
         async with pool.acquire():
             cancelled, next_one = [asyncio.create_task(pool.fetchval("select 1")) for _ in range(2)]
-            await turn()
+            await let_tasks_run()
             cancelled.cancel()
         assert await next_one == 1
 
-    async def test_at_the_moment_of_being_given_one_leaves_it_to_the_next(self, pool: Pool[Any]) -> None:
+    async def test_waiter_cancelled_at_handover_passes_the_connection_on(self, pool: Pool[Any]) -> None:
         async with pool.acquire():
             cancelled, next_one = [asyncio.create_task(pool.fetchval("select 1")) for _ in range(2)]
-            await turn()
+            await let_tasks_run()
         cancelled.cancel()
         assert await next_one == 1
 
 
-class TestWhileItCloses:
-    async def test_a_statement_under_way_is_finished_first(self, pool: Pool[Any], other: Any) -> None:
-        async with other.transaction():
-            await other.execute(LOCKED)
-            working = asyncio.create_task(pool.execute(LOCKED))
-            await under_way(other)
+class TestPoolClosing:
+    async def test_close_waits_for_running_query(self, pool: Pool[Any], other_connection: Any) -> None:
+        async with other_connection.transaction():
+            await other_connection.execute(TAKE_LOCK_SQL)
+            working = asyncio.create_task(pool.execute(TAKE_LOCK_SQL))
+            await wait_until_blocked(other_connection)
             closing = asyncio.create_task(pool.close())
-            await turn()
+            await let_tasks_run()
             assert not closing.done()
         await closing
         assert await working == "SELECT 1"
 
-    async def test_who_waits_for_a_session_is_refused_and_so_is_who_comes_later(self, pool: Pool[Any]) -> None:
+    async def test_close_rejects_waiting_and_later_callers(self, pool: Pool[Any]) -> None:
         async with pool.acquire():
             waiting = asyncio.create_task(pool.fetchval("select 1"))
-            await turn()
+            await let_tasks_run()
             closing = asyncio.create_task(pool.close())
-            await turn()
+            await let_tasks_run()
         await closing
         for refused in (waiting, pool.fetchval("select 1")):
             with pytest.raises(asyncpg.InterfaceError):

@@ -8,114 +8,119 @@ from contextlib import suppress
 import asyncpg
 import pytest
 
-from shared.kernel import held
-from shared.kernel.follow import Effect, Moved, Waiting, cursor
-from shared.kernel.log import PUBLIC, Conflict, Log, Row
-from shared.kernel.reactions import Reaction, Reactor
-from shared.kernel.vault import Vault
-from shared.kernel.work import UnitOfWork
-from shared.transport.entering import copy
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import PUBLIC_EVENTS_FILTER, Conflict, EventRow, EventStore
+from shared.kernel.store.vault import Vault
+from shared.kernel.subscriptions import held_events
+from shared.kernel.subscriptions.reactions import Reaction, Reactor
+from shared.kernel.subscriptions.subscription import (
+    CheckpointMoved,
+    DependencyMissing,
+    Effect,
+    get_or_create_checkpoint,
+)
+from shared.transport.inbox_insert import insert_copies
 from tests.kernel.samples import (
     MARCH_2019,
     Loan,
     LoanOpened,
-    caught_up,
-    noted,
+    append_rows,
+    begin_loan_work,
+    build_foreign_event,
+    is_caught_up,
     open_loan,
-    put,
+    read_all_events,
     renew_loan,
-    whole,
-    work_on,
 )
-from tests.support.waiting import beside, eventually
+from tests.support.waiting import eventually, run_in_background
 
-NAME = "archive-reactions"
+REACTOR_NAME = "archive-reactions"
 
 
-async def when_noted_then_open_loan(work: UnitOfWork, fact: Row) -> None:
+async def when_noted_then_open_loan(work: UnitOfWork, event: EventRow) -> None:
     """A loan of its own for each fact."""
-    await open_loan(work, f"{fact.subject}-{fact.version}")
+    await open_loan(work, f"{event.subject}-{event.version}")
 
 
-def reactor(log: Log, vault: Vault, reaction: Reaction = when_noted_then_open_loan) -> Reactor:
+def build_reactor(store: EventStore, vault: Vault, reaction: Reaction = when_noted_then_open_loan) -> Reactor:
     async def open_work() -> UnitOfWork:
-        return work_on(log, vault)
+        return begin_loan_work(store, vault)
 
-    return Reactor(NAME, log, open_work, {"Noted": reaction})
+    return Reactor(REACTOR_NAME, store, open_work, {"Noted": reaction})
 
 
-async def react(log: Log, vault: Vault, reaction: Reaction = when_noted_then_open_loan) -> None:
+async def run_reactor(store: EventStore, vault: Vault, reaction: Reaction = when_noted_then_open_loan) -> None:
     """Until it has come to the end of what lies there now."""
-    async with beside(reactor(log, vault, reaction).run()):
-        await eventually(lambda: caught_up(log, NAME))
+    async with run_in_background(build_reactor(store, vault, reaction).run()):
+        await eventually(lambda: is_caught_up(store, REACTOR_NAME))
 
 
-async def loans(log: Log) -> Counter[str]:
-    return Counter(r.stream.removeprefix("loan:") for r in await whole(log) if r.type == "loan.opened")
+async def count_loans(store: EventStore) -> Counter[str]:
+    return Counter(r.stream.removeprefix("loan:") for r in await read_all_events(store) if r.type == "loan.opened")
 
 
-async def is_held(log: Log) -> list[tuple[str, tuple[str, ...], str | None]]:
-    rows = sorted(await held.listed(log, everything=True), key=lambda h: h.place)
+async def list_held_summary(store: EventStore) -> list[tuple[str, tuple[str, ...], str | None]]:
+    rows = sorted(await held_events.list_held(store, include_deferred=True), key=lambda h: h.global_position)
     return [(h.subject, h.awaits, h.error and h.error.split()[0]) for h in rows]
 
 
-class TestWhenFactsCome:
-    async def test_each_is_reacted_to_once(self, log: Log, vault: Vault) -> None:
-        await put(log, *(noted(f"s{n}", 1) for n in range(50)))
-        await react(log, vault)
-        assert await loans(log) == {f"s{n}-1": 1 for n in range(50)}
+class TestReactions:
+    async def test_each_event_is_reacted_to_once(self, store: EventStore, vault: Vault) -> None:
+        await append_rows(store, *(build_foreign_event(f"s{n}", 1) for n in range(50)))
+        await run_reactor(store, vault)
+        assert await count_loans(store) == {f"s{n}-1": 1 for n in range(50)}
 
-    async def test_a_duplicate_on_the_wire_is_no_second_fact(self, log: Log, vault: Vault) -> None:
-        fact = noted("abai", 1)
+    async def test_redelivered_event_triggers_no_second_reaction(self, store: EventStore, vault: Vault) -> None:
+        event = build_foreign_event("abai", 1)
         for _ in range(2):
-            async with log.pool.acquire() as connection, connection.transaction():
-                await copy(connection, [fact])
-            await react(log, vault)
-        assert await loans(log) == {"abai-1": 1}
+            async with store.pool.acquire() as connection, connection.transaction():
+                await insert_copies(connection, [event])
+            await run_reactor(store, vault)
+        assert await count_loans(store) == {"abai-1": 1}
 
-    async def test_two_workers_on_one_cursor_react_once(self, log: Log, vault: Vault) -> None:
-        second = await Log(log.service, log.dsn).open()
-        async with beside(reactor(log, vault).run(), reactor(second, vault).run()):
+    async def test_two_workers_on_one_checkpoint_react_once(self, store: EventStore, vault: Vault) -> None:
+        second = await EventStore(store.service, store.dsn).open()
+        async with run_in_background(build_reactor(store, vault).run(), build_reactor(second, vault).run()):
             for n in range(40):
-                await put(log, noted(f"s{n}", 1))
-            await eventually(lambda: caught_up(log, NAME))
+                await append_rows(store, build_foreign_event(f"s{n}", 1))
+            await eventually(lambda: is_caught_up(store, REACTOR_NAME))
         await second.close()
-        assert await loans(log) == {f"s{n}-1": 1 for n in range(40)}
+        assert await count_loans(store) == {f"s{n}-1": 1 for n in range(40)}
 
-    async def test_what_follows_names_its_cause(self, log: Log, vault: Vault) -> None:
-        fact = noted("abai", 1)
-        await put(log, fact)
-        await react(log, vault)
-        followed = [r for r in await whole(log) if r.type == "loan.opened"]
-        assert [json.loads(r.meta)["cause"] for r in followed] == [str(fact.id)]
+    async def test_events_written_by_a_reaction_record_their_cause(self, store: EventStore, vault: Vault) -> None:
+        event = build_foreign_event("abai", 1)
+        await append_rows(store, event)
+        await run_reactor(store, vault)
+        caused_rows = [r for r in await read_all_events(store) if r.type == "loan.opened"]
+        assert [json.loads(r.meta)["cause"] for r in caused_rows] == [str(event.id)]
 
-    async def test_two_facts_of_one_batch_about_the_same_loan_are_both_done(self, log: Log, vault: Vault) -> None:
-        async def open_or_renew(work: UnitOfWork, fact: Row) -> None:
-            await (open_loan(work, "abai") if fact.version == 1 else renew_loan(work, "abai"))
+    async def test_events_in_one_batch_can_change_the_same_aggregate(self, store: EventStore, vault: Vault) -> None:
+        async def open_or_renew(work: UnitOfWork, event: EventRow) -> None:
+            await (open_loan(work, "abai") if event.version == 1 else renew_loan(work, "abai"))
 
-        await put(log, *(noted("s", version) for version in (1, 2, 3)))
-        await react(log, vault, open_or_renew)
-        assert (await work_on(log, vault).load(Loan, "loan:abai")).days == 28  # 14, and 7 twice
+        await append_rows(store, *(build_foreign_event("s", version) for version in (1, 2, 3)))
+        await run_reactor(store, vault, open_or_renew)
+        assert (await begin_loan_work(store, vault).load(Loan, "loan:abai")).days == 28  # 14, and 7 twice
 
 
-class TestWhenCommandsWriteTheSameStreams:
-    async def test_every_reaction_gets_through_once(self, log: Log, vault: Vault) -> None:
+class TestReactionsWithConcurrentCommands:
+    async def test_every_reaction_commits_once_despite_conflicts(self, store: EventStore, vault: Vault) -> None:
         """Four busy writers renew the loans that the reactions renew by one day each."""
         titles = [f"t{n}" for n in range(10)]
         for title in titles:
-            work = work_on(log, vault)
+            work = begin_loan_work(store, vault)
             await open_loan(work, title)
             await work.commit()
-        await put(log, *(noted(title, version) for title in titles for version in range(1, 6)))
+        await append_rows(store, *(build_foreign_event(title, version) for title in titles for version in range(1, 6)))
         done = asyncio.Event()
 
-        async def renew_by_one(work: UnitOfWork, fact: Row) -> None:
-            await renew_loan(work, str(fact.subject), 1)
+        async def renew_by_one(work: UnitOfWork, event: EventRow) -> None:
+            await renew_loan(work, str(event.subject), 1)
 
         async def disturb(first: int) -> None:
             turn = first
             while not done.is_set():
-                work = work_on(log, vault)
+                work = begin_loan_work(store, vault)
                 await renew_loan(work, titles[turn % 10], 1000)
                 turn += 1
                 with suppress(Conflict):
@@ -123,249 +128,269 @@ class TestWhenCommandsWriteTheSameStreams:
 
         async def stop_when_caught_up() -> None:
             query = "select count(*) from events where type = 'loan.renewed' and data = '{\"days\":1}'"
-            await eventually(lambda: at_least(log, query, 50))
+            await eventually(lambda: has_count_at_least(store, query, 50))
             done.set()
 
-        async with beside(reactor(log, vault, renew_by_one).run()):
+        async with run_in_background(build_reactor(store, vault, renew_by_one).run()):
             await asyncio.gather(stop_when_caught_up(), *(disturb(n) for n in range(4)))
-        days = [(await work_on(log, vault).load(Loan, f"loan:{title}")).days for title in titles]
+        days = [(await begin_loan_work(store, vault).load(Loan, f"loan:{title}")).days for title in titles]
         assert [d % 1000 for d in days] == [19] * 10  # 14 at first, and five reactions of a day
 
 
-class TestWhenAReactionFails:
-    async def test_only_its_subject_is_held_back(self, log: Log, vault: Vault) -> None:
-        await put(log, noted("bad", 1), noted("good", 1), noted("bad", 2), noted("good", 2))
-        await react(log, vault, failing_at("bad-1"))
-        assert await loans(log) == {"good-1": 1, "good-2": 1}
-        assert await is_held(log) == [("bad", (), "ZeroDivisionError"), ("bad", (), None)]
+class TestFailingReaction:
+    async def test_failed_reaction_blocks_only_its_subject(self, store: EventStore, vault: Vault) -> None:
+        await append_rows(
+            store,
+            build_foreign_event("bad", 1),
+            build_foreign_event("good", 1),
+            build_foreign_event("bad", 2),
+            build_foreign_event("good", 2),
+        )
+        await run_reactor(store, vault, build_failing_reaction("bad-1"))
+        assert await count_loans(store) == {"good-1": 1, "good-2": 1}
+        assert await list_held_summary(store) == [("bad", (), "ZeroDivisionError"), ("bad", (), None)]
 
-    async def test_later_facts_of_its_subject_stay_behind_it(self, log: Log, vault: Vault) -> None:
-        await put(log, noted("bad", 1))
-        await react(log, vault, failing_at("bad-1"))
-        await put(log, noted("bad", 2), noted("good", 1))
-        await react(log, vault)
-        assert await loans(log) == {"good-1": 1}
-        assert await is_held(log) == [("bad", (), "ZeroDivisionError"), ("bad", (), None)]
+    async def test_later_events_queue_behind_a_dead_letter(self, store: EventStore, vault: Vault) -> None:
+        await append_rows(store, build_foreign_event("bad", 1))
+        await run_reactor(store, vault, build_failing_reaction("bad-1"))
+        await append_rows(store, build_foreign_event("bad", 2), build_foreign_event("good", 1))
+        await run_reactor(store, vault)
+        assert await count_loans(store) == {"good-1": 1}
+        assert await list_held_summary(store) == [("bad", (), "ZeroDivisionError"), ("bad", (), None)]
 
-    async def test_a_retry_takes_them_in_order(self, log: Log, vault: Vault) -> None:
-        await put(log, noted("bad", 1), noted("bad", 2), noted("bad", 3))
-        await react(log, vault, failing_at("bad-1"))
+    async def test_retry_handles_held_events_in_order(self, store: EventStore, vault: Vault) -> None:
+        await append_rows(
+            store, build_foreign_event("bad", 1), build_foreign_event("bad", 2), build_foreign_event("bad", 3)
+        )
+        await run_reactor(store, vault, build_failing_reaction("bad-1"))
         order: list[int] = []
 
-        async def note_order(work: UnitOfWork, fact: Row) -> None:
-            order.append(fact.version)
-            await when_noted_then_open_loan(work, fact)
+        async def note_order(work: UnitOfWork, event: EventRow) -> None:
+            order.append(event.version)
+            await when_noted_then_open_loan(work, event)
 
-        await reactor(log, vault, note_order).retry("bad")
+        await build_reactor(store, vault, note_order).retry("bad")
         assert order == [1, 2, 3]
-        assert await loans(log) == {"bad-1": 1, "bad-2": 1, "bad-3": 1}
-        assert await is_held(log) == []
+        assert await count_loans(store) == {"bad-1": 1, "bad-2": 1, "bad-3": 1}
+        assert await list_held_summary(store) == []
 
-    async def test_a_retry_stops_at_the_next_failure(self, log: Log, vault: Vault) -> None:
-        await put(log, noted("bad", 1), noted("bad", 2), noted("bad", 3))
-        await react(log, vault, failing_at("bad-1"))
-        await reactor(log, vault, failing_at("bad-2")).retry("bad")
-        assert await loans(log) == {"bad-1": 1}
-        assert await is_held(log) == [("bad", (), "ZeroDivisionError"), ("bad", (), None)]
+    async def test_a_retry_stops_at_the_next_failure(self, store: EventStore, vault: Vault) -> None:
+        await append_rows(
+            store, build_foreign_event("bad", 1), build_foreign_event("bad", 2), build_foreign_event("bad", 3)
+        )
+        await run_reactor(store, vault, build_failing_reaction("bad-1"))
+        await build_reactor(store, vault, build_failing_reaction("bad-2")).retry("bad")
+        assert await count_loans(store) == {"bad-1": 1}
+        assert await list_held_summary(store) == [("bad", (), "ZeroDivisionError"), ("bad", (), None)]
 
-    async def test_what_is_given_up_lets_the_rest_pass(self, log: Log, vault: Vault) -> None:
-        bad = noted("bad", 1)
-        await put(log, bad, noted("bad", 2))
-        await react(log, vault, failing_at("bad-1"))
-        await reactor(log, vault).retry("bad", discarding=bad.id)
-        assert await loans(log) == {"bad-2": 1}
-        assert await is_held(log) == []
+    async def test_discarding_dead_letter_releases_queued_events(self, store: EventStore, vault: Vault) -> None:
+        bad = build_foreign_event("bad", 1)
+        await append_rows(store, bad, build_foreign_event("bad", 2))
+        await run_reactor(store, vault, build_failing_reaction("bad-1"))
+        await build_reactor(store, vault).retry("bad", discard_event_id=bad.id)
+        assert await count_loans(store) == {"bad-2": 1}
+        assert await list_held_summary(store) == []
 
-    async def test_what_it_had_decided_before_it_failed_is_not_written(self, log: Log, vault: Vault) -> None:
-        async def half(work: UnitOfWork, fact: Row) -> None:
-            await when_noted_then_open_loan(work, fact)
-            if fact.subject == "bad":
+    async def test_failed_reaction_writes_nothing(self, store: EventStore, vault: Vault) -> None:
+        async def write_then_fail(work: UnitOfWork, event: EventRow) -> None:
+            await when_noted_then_open_loan(work, event)
+            if event.subject == "bad":
                 raise ZeroDivisionError
 
-        await put(log, noted("good", 1), noted("bad", 1), noted("other", 1))
-        await react(log, vault, half)
-        assert await loans(log) == {"good-1": 1, "other-1": 1}
+        await append_rows(
+            store, build_foreign_event("good", 1), build_foreign_event("bad", 1), build_foreign_event("other", 1)
+        )
+        await run_reactor(store, vault, write_then_fail)
+        assert await count_loans(store) == {"good-1": 1, "other-1": 1}
 
-    async def test_the_reason_quotes_nothing_of_the_fact(self, log: Log, vault: Vault) -> None:
-        async def quoting(work: UnitOfWork, fact: Row) -> None:
+    async def test_dead_letter_reason_omits_the_error_message(self, store: EventStore, vault: Vault) -> None:
+        async def fail_with_personal_data(work: UnitOfWork, event: EventRow) -> None:
             raise ValueError("Asan Usenov")
 
-        await put(log, noted("bad", 1))
-        await react(log, vault, quoting)
-        [parked] = await held.listed(log)
+        await append_rows(store, build_foreign_event("bad", 1))
+        await run_reactor(store, vault, fail_with_personal_data)
+        [parked] = await held_events.list_held(store)
         assert parked.error is not None
         assert parked.error.startswith("ValueError at test_reactions.py:")
         assert "Asan" not in parked.error
 
-    async def test_trouble_with_the_store_is_retried_and_parks_nothing(self, log: Log, vault: Vault) -> None:
+    async def test_transient_error_is_retried_and_not_dead_lettered(self, store: EventStore, vault: Vault) -> None:
         attempts = 0
 
-        async def troubled(work: UnitOfWork, fact: Row) -> None:
+        async def fail_twice(work: UnitOfWork, event: EventRow) -> None:
             nonlocal attempts
             attempts += 1
             if attempts < 3:
                 raise asyncpg.TooManyConnectionsError
-            await when_noted_then_open_loan(work, fact)
+            await when_noted_then_open_loan(work, event)
 
-        await put(log, noted("abai", 1))
-        await react(log, vault, troubled)
-        assert await loans(log) == {"abai-1": 1}
-        assert await is_held(log) == []
+        await append_rows(store, build_foreign_event("abai", 1))
+        await run_reactor(store, vault, fail_twice)
+        assert await count_loans(store) == {"abai-1": 1}
+        assert await list_held_summary(store) == []
 
 
-class TestWhenAFactComesDuringARetry:
-    async def test_it_is_not_left_behind_what_is_gone(self, log: Log, vault: Vault) -> None:
+class TestEventArrivesDuringRetry:
+    async def test_new_event_is_not_queued_behind_a_released_dead_letter(self, store: EventStore, vault: Vault) -> None:
         """The follower has seen the parked fact and is about to put the new one behind it."""
-        await put(log, noted("bad", 1))
-        await react(log, vault, failing_at("bad-1"))
-        await put(log, noted("bad", 2))
-        node = reactor(log, vault)
-        effect = await node.handle(await log.read(await cursor(log, NAME), PUBLIC))
+        await append_rows(store, build_foreign_event("bad", 1))
+        await run_reactor(store, vault, build_failing_reaction("bad-1"))
+        await append_rows(store, build_foreign_event("bad", 2))
+        node = build_reactor(store, vault)
+        effect = await node.handle(
+            await store.read_after(await get_or_create_checkpoint(store, REACTOR_NAME), PUBLIC_EVENTS_FILTER)
+        )
         assert effect is not None
         await node.retry("bad")
-        with pytest.raises(Moved):
-            await commit(log, effect)
-        await react(log, vault)
-        assert await loans(log) == {"bad-1": 1, "bad-2": 1}
+        with pytest.raises(CheckpointMoved):
+            await commit_effect(store, effect)
+        await run_reactor(store, vault)
+        assert await count_loans(store) == {"bad-1": 1, "bad-2": 1}
 
-    async def test_the_retry_does_not_overlook_it(self, log: Log, vault: Vault) -> None:
+    async def test_retry_notices_event_queued_while_it_runs(self, store: EventStore, vault: Vault) -> None:
         """The other way round: the new one is put behind while the retry decides."""
-        await put(log, noted("bad", 1))
-        await react(log, vault, failing_at("bad-1"))
-        await put(log, noted("bad", 2))
+        await append_rows(store, build_foreign_event("bad", 1))
+        await run_reactor(store, vault, build_failing_reaction("bad-1"))
+        await append_rows(store, build_foreign_event("bad", 2))
 
-        async def meanwhile(work: UnitOfWork, fact: Row) -> None:
-            if fact.version == 1 and not await behind():
-                await react(log, vault)
-            await when_noted_then_open_loan(work, fact)
+        async def react_concurrently(work: UnitOfWork, event: EventRow) -> None:
+            if event.version == 1 and not await is_queued():
+                await run_reactor(store, vault)
+            await when_noted_then_open_loan(work, event)
 
-        async def behind() -> bool:
-            return len(await is_held(log)) > 1
+        async def is_queued() -> bool:
+            return len(await list_held_summary(store)) > 1
 
-        node = reactor(log, vault, meanwhile)
-        with pytest.raises(Moved):
+        node = build_reactor(store, vault, react_concurrently)
+        with pytest.raises(CheckpointMoved):
             await node.retry("bad")
-        assert await loans(log) == {}
+        assert await count_loans(store) == {}
         await node.retry("bad")
-        assert await loans(log) == {"bad-1": 1, "bad-2": 1}
+        assert await count_loans(store) == {"bad-1": 1, "bad-2": 1}
 
 
-class TestWhenWhatItNeedsHasNotCome:
-    async def test_it_is_taken_up_when_a_fact_of_its_own_subject_comes(self, log: Log, vault: Vault) -> None:
-        await put(log, noted("abai", 1))
-        await react(log, vault, needing("abai@2"))
-        assert await loans(log) == {}
-        await put(log, noted("abai", 2))
-        await react(log, vault, needing("abai@2"))
-        assert await loans(log) == {"abai-1": 1, "abai-2": 1}
-        assert await is_held(log) == []
+class TestDeferredEvent:
+    async def test_deferred_event_resumes_on_new_event_of_its_subject(self, store: EventStore, vault: Vault) -> None:
+        await append_rows(store, build_foreign_event("abai", 1))
+        await run_reactor(store, vault, build_waiting_reaction("abai@2"))
+        assert await count_loans(store) == {}
+        await append_rows(store, build_foreign_event("abai", 2))
+        await run_reactor(store, vault, build_waiting_reaction("abai@2"))
+        assert await count_loans(store) == {"abai-1": 1, "abai-2": 1}
+        assert await list_held_summary(store) == []
 
-    async def test_it_is_taken_up_when_another_subject_comes(self, log: Log, vault: Vault) -> None:
+    async def test_deferred_event_resumes_when_awaited_subject_arrives(self, store: EventStore, vault: Vault) -> None:
         """As all the cases do that run by an edition."""
-        await put(log, noted("abai", 1), noted("auezov", 1), noted("abai", 2))
-        await react(log, vault, needing("edition@1"))
-        assert await is_held(log) == [("abai", ("edition",), None), ("abai", (), None), ("auezov", ("edition",), None)]
-        await put(log, noted("edition", 1))
-        await react(log, vault, needing("edition@1"))
-        assert await loans(log) == {"abai-1": 1, "auezov-1": 1, "abai-2": 1, "edition-1": 1}
-        assert await is_held(log) == []
+        await append_rows(
+            store, build_foreign_event("abai", 1), build_foreign_event("auezov", 1), build_foreign_event("abai", 2)
+        )
+        await run_reactor(store, vault, build_waiting_reaction("edition@1"))
+        assert await list_held_summary(store) == [
+            ("abai", ("edition",), None),
+            ("abai", (), None),
+            ("auezov", ("edition",), None),
+        ]
+        await append_rows(store, build_foreign_event("edition", 1))
+        await run_reactor(store, vault, build_waiting_reaction("edition@1"))
+        assert await count_loans(store) == {"abai-1": 1, "auezov-1": 1, "abai-2": 1, "edition-1": 1}
+        assert await list_held_summary(store) == []
 
-    async def test_it_is_taken_up_when_a_named_fact_comes(self, log: Log, vault: Vault) -> None:
-        awaited = noted("auezov", 1)
+    async def test_deferred_event_resumes_when_awaited_event_id_arrives(self, store: EventStore, vault: Vault) -> None:
+        awaited = build_foreign_event("auezov", 1)
 
-        async def needs_it(work: UnitOfWork, fact: Row) -> None:
-            if not await log.subjects(["auezov"]):
-                raise Waiting(str(awaited.id))
-            await when_noted_then_open_loan(work, fact)
+        async def wait_for_event(work: UnitOfWork, event: EventRow) -> None:
+            if not await store.read_subjects(["auezov"]):
+                raise DependencyMissing(str(awaited.id))
+            await when_noted_then_open_loan(work, event)
 
-        await put(log, noted("abai", 1))
-        await react(log, vault, needs_it)
-        await put(log, awaited)
-        await react(log, vault, needs_it)
-        assert await loans(log) == {"abai-1": 1, "auezov-1": 1}
+        await append_rows(store, build_foreign_event("abai", 1))
+        await run_reactor(store, vault, wait_for_event)
+        await append_rows(store, awaited)
+        await run_reactor(store, vault, wait_for_event)
+        assert await count_loans(store) == {"abai-1": 1, "auezov-1": 1}
 
-    async def test_it_waits_on_when_something_else_comes(self, log: Log, vault: Vault) -> None:
-        await put(log, noted("abai", 1))
-        await react(log, vault, needing("edition@1"))
-        await put(log, noted("abai", 2))
-        await react(log, vault, needing("edition@1"))
-        assert await loans(log) == {}
-        assert await is_held(log) == [("abai", ("edition",), None), ("abai", (), None)]
+    async def test_deferred_event_keeps_waiting_after_unrelated_event(self, store: EventStore, vault: Vault) -> None:
+        await append_rows(store, build_foreign_event("abai", 1))
+        await run_reactor(store, vault, build_waiting_reaction("edition@1"))
+        await append_rows(store, build_foreign_event("abai", 2))
+        await run_reactor(store, vault, build_waiting_reaction("edition@1"))
+        assert await count_loans(store) == {}
+        assert await list_held_summary(store) == [("abai", ("edition",), None), ("abai", (), None)]
 
-    async def test_what_it_had_decided_before_is_not_written(self, log: Log, vault: Vault) -> None:
-        async def decides_then_waits(work: UnitOfWork, fact: Row) -> None:
-            await when_noted_then_open_loan(work, fact)
-            if fact.subject == "early":
-                raise Waiting("edition")
+    async def test_deferred_reaction_writes_nothing(self, store: EventStore, vault: Vault) -> None:
+        async def decides_then_waits(work: UnitOfWork, event: EventRow) -> None:
+            await when_noted_then_open_loan(work, event)
+            if event.subject == "early":
+                raise DependencyMissing("edition")
 
-        await put(log, noted("early", 1), noted("good", 1))
-        await react(log, vault, decides_then_waits)
-        assert await loans(log) == {"good-1": 1}
+        await append_rows(store, build_foreign_event("early", 1), build_foreign_event("good", 1))
+        await run_reactor(store, vault, decides_then_waits)
+        assert await count_loans(store) == {"good-1": 1}
 
-    async def test_what_it_had_changed_before_does_not_leak_into_the_next_reaction(
-        self, log: Log, vault: Vault
-    ) -> None:
-        work = work_on(log, vault)
+    async def test_deferred_reactions_changes_do_not_leak_into_the_next(self, store: EventStore, vault: Vault) -> None:
+        work = begin_loan_work(store, vault)
         await open_loan(work, "abai")
         await work.commit()
 
-        async def changes_then_waits(work: UnitOfWork, fact: Row) -> None:
+        async def changes_then_waits(work: UnitOfWork, event: EventRow) -> None:
             loan = await work.load(Loan, "loan:abai")
-            await work.about("abai")
+            await work.prepare_to_record("abai")
             loan.renew(1)
-            if fact.subject == "early":
-                raise Waiting("edition")
+            if event.subject == "early":
+                raise DependencyMissing("edition")
             work.save(loan)
 
-        await put(log, noted("early", 1), noted("good", 1))
-        await react(log, vault, changes_then_waits)
-        assert (await work_on(log, vault).load(Loan, "loan:abai")).days == 15  # 14, and one day, once
+        await append_rows(store, build_foreign_event("early", 1), build_foreign_event("good", 1))
+        await run_reactor(store, vault, changes_then_waits)
+        assert (await begin_loan_work(store, vault).load(Loan, "loan:abai")).days == 15  # 14, and one day, once
 
-    async def test_one_that_records_without_having_read_is_parked(self, log: Log, vault: Vault) -> None:
-        async def careless(work: UnitOfWork, fact: Row) -> None:
+    async def test_reaction_that_records_without_reading_is_dead_lettered(
+        self, store: EventStore, vault: Vault
+    ) -> None:
+        async def record_without_reading(work: UnitOfWork, event: EventRow) -> None:
             work.record("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
 
-        work = work_on(log, vault)
+        work = begin_loan_work(store, vault)
         await open_loan(work, "abai")
         await work.commit()
-        await put(log, noted("early", 1))
-        await react(log, vault, careless)
-        assert await is_held(log) == [("early", (), "Unread")]
+        await append_rows(store, build_foreign_event("early", 1))
+        await run_reactor(store, vault, record_without_reading)
+        assert await list_held_summary(store) == [("early", (), "SubjectNotRead")]
 
-    async def test_a_failure_behind_it_stays_behind(self, log: Log, vault: Vault) -> None:
-        await put(log, noted("abai", 1))
-        await react(log, vault, needing("edition@1"))
-        await put(log, noted("abai", 2), noted("edition", 1))
-        await react(log, vault, failing_at("abai-2"))
-        assert await loans(log) == {"abai-1": 1, "edition-1": 1}
-        assert await is_held(log) == [("abai", (), "ZeroDivisionError")]
+    async def test_failing_event_behind_a_deferred_one_is_dead_lettered(self, store: EventStore, vault: Vault) -> None:
+        await append_rows(store, build_foreign_event("abai", 1))
+        await run_reactor(store, vault, build_waiting_reaction("edition@1"))
+        await append_rows(store, build_foreign_event("abai", 2), build_foreign_event("edition", 1))
+        await run_reactor(store, vault, build_failing_reaction("abai-2"))
+        assert await count_loans(store) == {"abai-1": 1, "edition-1": 1}
+        assert await list_held_summary(store) == [("abai", (), "ZeroDivisionError")]
 
 
-def failing_at(loan: str) -> Reaction:
-    async def reaction(work: UnitOfWork, fact: Row) -> None:
-        if f"{fact.subject}-{fact.version}" == loan:
+def build_failing_reaction(loan: str) -> Reaction:
+    async def reaction(work: UnitOfWork, event: EventRow) -> None:
+        if f"{event.subject}-{event.version}" == loan:
             raise ZeroDivisionError
-        await when_noted_then_open_loan(work, fact)
+        await when_noted_then_open_loan(work, event)
 
     return reaction
 
 
-def needing(place: str) -> Reaction:
+def build_waiting_reaction(awaited_version: str) -> Reaction:
     """Every fact waits for the one at `subject@version`."""
-    subject, version = place.split("@")
+    subject, version = awaited_version.split("@")
 
-    async def reaction(work: UnitOfWork, fact: Row) -> None:
-        if int(version) not in [r.version for r in await work.log.subjects([subject])]:
-            raise Waiting(subject)
-        await when_noted_then_open_loan(work, fact)
+    async def reaction(work: UnitOfWork, event: EventRow) -> None:
+        if int(version) not in [r.version for r in await work.store.read_subjects([subject])]:
+            raise DependencyMissing(subject)
+        await when_noted_then_open_loan(work, event)
 
     return reaction
 
 
-async def at_least(log: Log, query: str, count: int) -> bool:
-    return bool(await log.pool.fetchval(query) >= count)
+async def has_count_at_least(store: EventStore, query: str, count: int) -> bool:
+    return bool(await store.pool.fetchval(query) >= count)
 
 
-async def commit(log: Log, effect: Effect) -> None:
-    async with log.pool.acquire() as connection, connection.transaction():
+async def commit_effect(store: EventStore, effect: Effect) -> None:
+    async with store.pool.acquire() as connection, connection.transaction():
         await effect(connection)

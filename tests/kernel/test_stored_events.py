@@ -7,14 +7,14 @@ import pytest
 from eventsourcing.domain import event
 from pydantic import ValidationError
 
-from shared.kernel.events import Aggregate, EventNames, envelope, replay
-from shared.kernel.log import Log
-from shared.kernel.vault import Keys, Vault
-from shared.kernel.work import UnitOfWork
-from tests.kernel.samples import STORED, Loan, put, row
-from tests.support.stores import MARCH_2019, tiny_service
+from shared.kernel.commands.aggregate import Aggregate, EventRegistry, build_envelope, replay_events
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.vault import KeyRing, Vault
+from tests.kernel.samples import STORED, Loan, append_rows, build_row
+from tests.support.stores import MARCH_2019, build_minimal_service
 
-AT = datetime(2019, 3, 11, tzinfo=UTC)
+EVENT_TIME = datetime(2019, 3, 11, tzinfo=UTC)
 
 
 class Shelf(Aggregate):
@@ -43,57 +43,62 @@ class Shelf(Aggregate):
         self.label, self.width = label, width
 
 
-def built(version: int, data: str) -> Shelf:
-    names, known = EventNames({"shelf.built": Shelf.Built}), envelope(Shelf, "shelf:a", 1, AT)
-    shelf = replay(Shelf, [names.load("shelf.built", version, data, known, Keys({}))])
+def load_shelf(version: int, data: str) -> Shelf:
+    registry, envelope_fields = (
+        EventRegistry({"shelf.built": Shelf.Built}),
+        build_envelope(Shelf, "shelf:a", 1, EVENT_TIME),
+    )
+    shelf = replay_events(Shelf, [registry.load("shelf.built", version, data, envelope_fields, KeyRing({}))])
     assert shelf is not None
     return shelf
 
 
-class TestAnEventOfAnOlderForm:
+class TestUpcasting:
     @pytest.mark.parametrize(
         ("version", "data"),
         [(1, '{"name": "A", "width": 2}'), (2, '{"label": "A", "width": 2}'), (3, '{"label": "A", "width": 200}')],
     )
-    def test_is_read_as_one_of_today(self, version: int, data: str) -> None:
-        shelf = built(version, data)
+    def test_old_event_version_is_upcast_to_current(self, version: int, data: str) -> None:
+        shelf = load_shelf(version, data)
         assert (shelf.label, shelf.width) == ("A", 200)
 
-    def test_with_a_field_that_no_form_had_is_refused(self) -> None:
+    def test_event_with_unknown_field_is_rejected(self) -> None:
         with pytest.raises(ValidationError):
-            built(3, '{"label": "A", "width": 200, "colour": "red"}')
+            load_shelf(3, '{"label": "A", "width": 200, "colour": "red"}')
 
-    async def test_is_read_so_from_the_log(self, log: Log, vault: Vault) -> None:
-        await put(log, row("shelf:a", 1, kind="shelf.built", data='{"name": "A", "width": 2}'))
-        service = tiny_service("archive", {"shelf.built": Shelf.Built})
-        shelf = await UnitOfWork(log, service, vault, MARCH_2019).load(Shelf, "shelf:a")
+    async def test_old_event_is_upcast_when_loaded_from_store(self, store: EventStore, vault: Vault) -> None:
+        await append_rows(store, build_row("shelf:a", 1, kind="shelf.built", data='{"name": "A", "width": 2}'))
+        service = build_minimal_service("archive", {"shelf.built": Shelf.Built})
+        shelf = await UnitOfWork(store, service, vault, MARCH_2019).load(Shelf, "shelf:a")
         assert (shelf.label, shelf.width) == ("A", 200)
 
 
-class TestAStoredEvent:
-    def test_holds_the_fact_alone(self) -> None:
-        opened, renewed = _events()
-        names = EventNames(STORED)
-        assert names.dump(opened, Keys({})) == '{"title":"abai","borrower":null}'
-        assert names.dump(renewed, Keys({})) == '{"days":7}'
+class TestEventSerialization:
+    def test_serialized_event_has_no_envelope_fields(self) -> None:
+        opened, renewed = _build_loan_events()
+        registry = EventRegistry(STORED)
+        assert registry.dump(opened, KeyRing({})) == '{"title":"abai","borrower":null}'
+        assert registry.dump(renewed, KeyRing({})) == '{"days":7}'
 
-    def test_comes_back_as_what_it_was(self) -> None:
-        names, keys = EventNames(STORED), Keys({})
-        stored = [(names.names[type(e)], names.dump(e, keys)) for e in _events()]
+    def test_serialized_events_replay_to_the_same_aggregate(self) -> None:
+        registry, keys = EventRegistry(STORED), KeyRing({})
+        stored = [(registry.names[type(e)], registry.dump(e, keys)) for e in _build_loan_events()]
         events = [
-            names.load(name, 1, data, envelope(Loan, "loan:abai", version, AT), keys)
+            registry.load(name, 1, data, build_envelope(Loan, "loan:abai", version, EVENT_TIME), keys)
             for version, (name, data) in enumerate(stored, 1)
         ]
-        loan = replay(Loan, events)
+        loan = replay_events(Loan, events)
         assert loan is not None
         assert (loan.id, loan.version, loan.title, loan.days) == ("loan:abai", 2, "abai", 21)
 
-    def test_with_an_unknown_name_is_an_error(self) -> None:
+    def test_unknown_stored_event_name_raises(self) -> None:
         with pytest.raises(KeyError):
-            EventNames(STORED).load("loan.burnt", 1, "{}", envelope(Loan, "loan:abai", 2, AT), Keys({}))
+            EventRegistry(STORED).load(
+                "loan.burnt", 1, "{}", build_envelope(Loan, "loan:abai", 2, EVENT_TIME), KeyRing({})
+            )
 
 
-def _events() -> Any:
+def _build_loan_events() -> Any:
     loan = Loan("abai")
     loan.renew(7)
     return loan.collect_events()

@@ -5,41 +5,45 @@ from functools import cache
 from typing import Any
 
 from services.intake.lint.finding import ProcedureText
-from services.intake.lint.report import report, texts
+from services.intake.lint.report import lint_procedure, load_procedure_texts
 from shared.procedure.act import Act
-from shared.procedure.editions import ACTS
+from shared.procedure.editions import BUILT_IN_ACTS_DIR
 from shared.procedure.format import Procedure
 
 Change = Callable[[dict[str, Any]], object]
 
 
 @cache
-def products() -> dict[str, ProcedureText]:
-    return {text.code: text for act in sorted(ACTS.glob("*/act.yaml")) for text in texts(act.parent)}
+def built_in_procedures() -> dict[str, ProcedureText]:
+    return {
+        text.code: text
+        for act in sorted(BUILT_IN_ACTS_DIR.glob("*/act.yaml"))
+        for text in load_procedure_texts(act.parent)
+    }
 
 
-def changed(text: ProcedureText, *changes: Change) -> ProcedureText:
+def with_changes(text: ProcedureText, *changes: Change) -> ProcedureText:
     """The same text with something else written in it."""
-    said = text.procedure.model_dump(mode="json", by_alias=True, exclude_unset=True)
+    data = text.procedure.model_dump(mode="json", by_alias=True, exclude_unset=True)
     for change in changes:
-        change(said)
-    return ProcedureText(text.act, Procedure.model_validate(said), text.sisters)
+        change(data)
+    return ProcedureText(text.act, Procedure.model_validate(data), text.siblings)
 
 
-def keys(text: ProcedureText) -> set[str]:
+def finding_keys(text: ProcedureText) -> set[str]:
     """The keys of what the rules find, with the numbers that they compared."""
-    return {finding.key for finding in report(text).findings}
+    return {finding.key for finding in lint_procedure(text).findings}
 
 
-def found(text: ProcedureText) -> set[str]:
+def finding_names(text: ProcedureText) -> set[str]:
     """What the rules find, whatever the numbers."""
-    return {key.partition("=")[0] for key in keys(text)}
+    return {key.partition("=")[0] for key in finding_keys(text)}
 
 
-def invented() -> ProcedureText:
+def consistent_procedure() -> ProcedureText:
     """A text in which nothing contradicts anything: 5 + 1 + 3 + 2 working days are the 11 that it states."""
-    council = products()["shymkent-2019/infrastructure"]
+    council = built_in_procedures()["shymkent-2019/infrastructure"]
     act = Act.model_validate(council.act.model_dump(mode="json") | {"code": "invented-2030"})
     total = {"term": {"working_days": 11}, "from": {"moment": "receipt"}, "paragraph": "annex 2 §5"}
-    clean = changed(council, lambda p: p.update(total=total, contradictions=[], code="support"))
+    clean = with_changes(council, lambda p: p.update(total=total, contradictions=[], code="support"))
     return ProcedureText(act, clean.procedure, ())

@@ -13,13 +13,13 @@ from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
-NUMBERED = re.compile(r"(\d+)(?:\)| ?- ?іс ?- ?қ[иы]мыл)")
-PORTAL = re.compile(r"\d+-(?:үдеріс|процесс|шарт)")
-PARAGRAPH = re.compile(r"(\d+)\\?\. ?\D")
-INDENTED = " " * 6
+SUB_ITEM_PATTERN = re.compile(r"(\d+)(?:\)| ?- ?іс ?- ?қ[иы]мыл)")
+PORTAL_STEP_PATTERN = re.compile(r"\d+-(?:үдеріс|процесс|шарт)")
+PARAGRAPH_NUMBER_PATTERN = re.compile(r"(\d+)\\?\. ?\D")
+PARAGRAPH_INDENT = " " * 6
 
 
-class Counted(NamedTuple):
+class SubItemCount(NamedTuple):
     """One list of sub-items; a paragraph may hold several, one after another."""
 
     part: int
@@ -27,54 +27,58 @@ class Counted(NamedTuple):
     items: int
 
 
-def counted(text: str) -> list[Counted]:
-    return [Counted(part, number, n) for part, number, blocks in _paragraphs(text) for n in _lists(blocks)]
+def count_sub_items(text: str) -> list[SubItemCount]:
+    return [
+        SubItemCount(part, number, n)
+        for part, number, blocks in _iter_paragraphs(text)
+        for n in _iter_list_lengths(blocks)
+    ]
 
 
-def _lists(blocks: list[str]) -> Iterator[int]:
+def _iter_list_lengths(blocks: list[str]) -> Iterator[int]:
     """How many each list has. A list ends where the next begins with 1."""
-    numbers = [int(found[1]) for block in blocks if (found := NUMBERED.match(block))]
+    numbers = [int(match[1]) for block in blocks if (match := SUB_ITEM_PATTERN.match(block))]
     if not numbers:
-        steps = [i for i, block in enumerate(blocks, 1) if PORTAL.match(block)]
+        steps = [i for i, block in enumerate(blocks, 1) if PORTAL_STEP_PATTERN.match(block)]
         yield (steps[-1] if steps else len(blocks)) - blocks[0].endswith(":")
         return
     starts = [*(i for i, number in enumerate(numbers) if number == 1), len(numbers)]
     yield from (end - start for start, end in pairwise(starts))
 
 
-def _paragraphs(text: str) -> Iterator[tuple[int, int, list[str]]]:
+def _iter_paragraphs(text: str) -> Iterator[tuple[int, int, list[str]]]:
     part, number = -1, 0
     blocks: list[str] = []
-    for block in _blocks(text):
-        found = PARAGRAPH.match(block)
-        following = int(found[1]) if found else 0
-        if following == 1 or (following and following == number + 1):
+    for block in _iter_text_blocks(text):
+        match = PARAGRAPH_NUMBER_PATTERN.match(block)
+        next_number = int(match[1]) if match else 0
+        if next_number == 1 or (next_number and next_number == number + 1):
             if blocks:
                 yield part, number, blocks
-            part, number, blocks = part + (following == 1), following, [block]
+            part, number, blocks = part + (next_number == 1), next_number, [block]
         elif blocks:
             blocks.append(block)
     if blocks:
         yield part, number, blocks
 
 
-def _blocks(text: str) -> Iterator[str]:
+def _iter_text_blocks(text: str) -> Iterator[str]:
     """Paragraphs as printed, without headings; what a page's end broke off is put together again."""
-    whole = ""
-    for piece in re.split(rf"\n\s*\n|\n(?={INDENTED}|- \d)", text):
-        said = " ".join(piece.split()).lstrip("-* ")
-        if not said or said.startswith("#"):
+    block = ""
+    for piece in re.split(rf"\n\s*\n|\n(?={PARAGRAPH_INDENT}|- \d)", text):
+        line = " ".join(piece.split()).lstrip("-* ")
+        if not line or line.startswith("#"):
             continue
-        if whole and said[0].islower():
-            whole += f" {said}"
+        if block and line[0].islower():
+            block += f" {line}"
         else:
-            yield from [whole] if whole else []
-            whole = said
-    yield whole
+            yield from [block] if block else []
+            block = line
+    yield block
 
 
 if __name__ == "__main__":
     for name in sys.argv[1:]:
         print(name)
-        for found in counted(Path(name).read_text()):
+        for found in count_sub_items(Path(name).read_text()):
             print(f"  part {found.part} §{found.paragraph}: {found.items}")

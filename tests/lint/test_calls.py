@@ -2,21 +2,21 @@
 
 import pytest
 
-from services.intake.lint.calls import closes_after_work
-from tests.lint.acts import changed, products
+from services.intake.lint.calls import find_calls_closing_after_hours
+from tests.lint.acts import built_in_procedures, with_changes
 
-SHYMKENT = products()["shymkent-2019/new-business-ideas"]
+SHYMKENT = built_in_procedures()["shymkent-2019/new-business-ideas"]
 
 
 @pytest.mark.parametrize(
-    ("closes", "told"),
+    ("closes", "expected_count"),
     [("2019-11-15T18:29:00", 0), ("2019-11-15T18:30:00", 1), ("2019-11-15T23:59:00", 1), ("2019-11-16T18:30:00", 0)],
     ids=["a minute before", "at the end of work", "at night", "on a Saturday"],
 )
-def test_only_a_close_after_work_is_told(closes: str, told: int) -> None:
-    text = changed(SHYMKENT, lambda p: p["calls"]["announced"][0].update(closes=closes))
-    assert len(list(closes_after_work(text))) == told
+def test_only_a_call_closing_after_working_hours_is_reported(closes: str, expected_count: int) -> None:
+    text = with_changes(SHYMKENT, lambda p: p["calls"]["announced"][0].update(closes=closes))
+    assert len(list(find_calls_closing_after_hours(text))) == expected_count
 
 
-def test_the_products_calls_close_in_time() -> None:
-    assert [told for text in products().values() for told in closes_after_work(text)] == []
+def test_built_in_calls_close_within_working_hours() -> None:
+    assert [fault for text in built_in_procedures().values() for fault in find_calls_closing_after_hours(text)] == []

@@ -9,10 +9,10 @@ from typing import Any
 import pytest
 import yaml
 
-from reglament.demo.case_checks import faults
+from reglament.demo.case_checks import find_faults
 from reglament.demo.worked_case import WorkedCase
 from shared.procedure.act import InForce
-from shared.procedure.editions import ACTS, load_file
+from shared.procedure.editions import BUILT_IN_ACTS_DIR, load_file
 from shared.procedure.format import Procedure
 
 Change = Callable[[dict[str, Any]], object]
@@ -20,19 +20,19 @@ IDEAS = "new-business-ideas"
 
 
 @cache
-def procedure(act: str) -> Procedure:
-    return load_file(ACTS / act / f"{IDEAS}.yaml").edition.procedure
+def load_ideas_procedure(act: str) -> Procedure:
+    return load_file(BUILT_IN_ACTS_DIR / act / f"{IDEAS}.yaml").edition.procedure
 
 
-def found(act: str, name: str, change: Change) -> list[tuple[str, str]]:
+def faults_after_change(act: str, name: str, change: Change) -> list[tuple[str, str]]:
     """The place and what is said of it, in a copy of the case with something else written in it."""
-    said = yaml.safe_load((ACTS / act / "cases" / IDEAS / f"{name}.yaml").read_text())
-    change(said)
-    wrong = faults(WorkedCase.model_validate(said), procedure(act))
-    return [(".".join(map(str, fault.loc)), fault.what) for fault in wrong]
+    case_data = yaml.safe_load((BUILT_IN_ACTS_DIR / act / "cases" / IDEAS / f"{name}.yaml").read_text())
+    change(case_data)
+    case_faults = find_faults(WorkedCase.model_validate(case_data), load_ideas_procedure(act))
+    return [(".".join(map(str, fault.loc)), fault.message) for fault in case_faults]
 
 
-GRANTED: list[tuple[str, Change, str, str]] = [
+IMPOSSIBLE_CHANGES: list[tuple[str, Change, str, str]] = [
     (
         "an outcome that no case has",
         lambda c: c["expect"].update(outcome="granted"),
@@ -102,35 +102,43 @@ GRANTED: list[tuple[str, Change, str, str]] = [
 ]
 
 
-class TestAGrantedCaseWith:
-    @pytest.mark.parametrize(("what", "change", "place", "says"), GRANTED, ids=[g[0] for g in GRANTED])
-    def test_is_refused_with_its_place(self, what: str, change: Change, place: str, says: str) -> None:
-        assert (place, says) in found("karaganda-2019", "granted", change)
+class TestImpossibleGrantedCase:
+    @pytest.mark.parametrize(
+        ("case_name", "change", "location", "message"), IMPOSSIBLE_CHANGES, ids=[g[0] for g in IMPOSSIBLE_CHANGES]
+    )
+    def test_impossible_worked_case_is_reported_with_its_location(
+        self, case_name: str, change: Change, location: str, message: str
+    ) -> None:
+        assert (location, message) in faults_after_change("karaganda-2019", "granted", change)
 
 
-class TestACaseOfACall:
-    def test_filed_before_it_opens_is_refused_with_the_calls(self) -> None:
-        ((place, says),) = found("shymkent-2019", "refused", lambda c: c["acts"][0].update(receipt="2019-11-04 08:50"))
-        assert place == "acts.0.receipt"
-        assert says.startswith("applications are taken in a call alone: 2019-11-04 09:00:00 – 2019-11-15 18:00:00,")
+class TestWorkedCaseWithCall:
+    def test_case_filed_before_the_call_opens_is_reported_with_the_call_dates(self) -> None:
+        ((location, message),) = faults_after_change(
+            "shymkent-2019", "refused", lambda c: c["acts"][0].update(receipt="2019-11-04 08:50")
+        )
+        assert location == "acts.0.receipt"
+        assert message.startswith("applications are taken in a call alone: 2019-11-04 09:00:00 – 2019-11-15 18:00:00,")
 
 
 class TestAWithdrawnCase:
-    def test_that_is_to_end_by_a_contract_is_refused(self) -> None:
-        wrong = found("karaganda-2019", "withdrawn", lambda c: c["expect"].update(outcome="contract"))
-        assert wrong == [("expect.outcome", "no such case ends contract; write withdrawn")]
+    def test_withdrawn_case_cannot_expect_a_contract(self) -> None:
+        case_faults = faults_after_change(
+            "karaganda-2019", "withdrawn", lambda c: c["expect"].update(outcome="contract")
+        )
+        assert case_faults == [("expect.outcome", "no such case ends contract; write withdrawn")]
 
 
-def test_one_that_begins_before_the_act_is_in_force_is_found() -> None:
-    said = yaml.safe_load((ACTS / "karaganda-2019/cases" / IDEAS / "refused.yaml").read_text())
+def test_case_that_starts_before_the_act_is_in_force_is_reported() -> None:
+    case_data = yaml.safe_load((BUILT_IN_ACTS_DIR / "karaganda-2019/cases" / IDEAS / "refused.yaml").read_text())
     later = InForce(since=date(2020, 1, 1), until=date(2021, 1, 1))
-    [fault] = faults(WorkedCase.model_validate(said), procedure("karaganda-2019"), later)
-    assert fault.what == "the act isn't in force on 2019-11-25, but from 2020-01-01 until 2021-01-01"
+    [fault] = find_faults(WorkedCase.model_validate(case_data), load_ideas_procedure("karaganda-2019"), later)
+    assert fault.message == "the act isn't in force on 2019-11-25, but from 2020-01-01 until 2021-01-01"
 
 
-def test_what_the_case_goes_without_needs_nobody_to_do_it() -> None:
+def test_skipped_step_does_not_need_to_be_performed() -> None:
     """The fire service found faults, so that no fee is asked for; here the head decides right after the fee."""
     act = Path(__file__).parents[1] / "reglament/mysal-2023"
     text = (act / "guest-house.yaml").read_text().replace("after: [inspection]", "after: [fee]")
     refused = yaml.safe_load((act / "cases/guest-house/refused.yaml").read_text())
-    assert faults(WorkedCase.model_validate(refused), Procedure.model_validate(yaml.safe_load(text))) == []
+    assert find_faults(WorkedCase.model_validate(refused), Procedure.model_validate(yaml.safe_load(text))) == []

@@ -8,15 +8,15 @@ from typing import Any
 
 import pytest
 
-from reglament.law.lint.show import lines
+from reglament.law.lint.formatting import format_report
 from services.intake.lint.finding import ProcedureText
-from services.intake.lint.report import report
+from services.intake.lint.report import lint_procedure
 from shared.procedure.act import Act
 from shared.procedure.format import Procedure
-from shared.procedure.text import Section
-from tests.lint.acts import Change, changed, found, invented, keys, products
+from shared.procedure.text_details import Section
+from tests.lint.acts import Change, built_in_procedures, consistent_procedure, finding_keys, finding_names, with_changes
 
-FOUND = {
+EXPECTED_FINDINGS = {
     # 29 stated; 20 min + 2 + 1 + 10 + 3 + 1 + 1 + 10 = 28; the contract runs from the approval beside the notice: 27.
     "karaganda-2019/new-business-ideas": {
         "sum:total=29/28/27", "own-result:sitting", "no-trigger:protocol", "no-trigger:notice", "ground-and-term:contract",
@@ -54,45 +54,50 @@ FOUND = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize("code", sorted(FOUND))
-class TestTheTextOf:
-    def test_has_these_contradictions_and_no_other(self, code: str) -> None:
-        assert keys(products()[code]) == FOUND[code]
+@pytest.mark.parametrize("code", sorted(EXPECTED_FINDINGS))
+class TestBuiltInProcedureFindings:
+    def test_built_in_procedure_has_exactly_the_expected_findings(self, code: str) -> None:
+        assert finding_keys(built_in_procedures()[code]) == EXPECTED_FINDINGS[code]
 
-    def test_has_each_declared_with_its_readings(self, code: str) -> None:
-        assert report(products()[code]).undeclared == []
+    def test_every_finding_of_a_built_in_procedure_is_declared(self, code: str) -> None:
+        assert lint_procedure(built_in_procedures()[code]).undeclared == []
 
-    def test_declares_none_as_found_that_no_rule_finds(self, code: str) -> None:
-        text = products()[code]
-        assert {key for c in text.procedure.contradictions for key in c.shows} == keys(text)
+    def test_declared_finding_keys_equal_the_actual_findings(self, code: str) -> None:
+        text = built_in_procedures()[code]
+        assert {key for c in text.procedure.contradictions for key in c.shows} == finding_keys(text)
 
-    def test_has_the_same_under_other_codes_and_paragraphs(self, code: str) -> None:
-        rules = sorted(f.rule for f in report(products()[code]).findings)
-        assert sorted(f.rule for f in report(_renamed(products()[code])).findings) == rules
+    def test_findings_do_not_depend_on_action_codes_or_paragraph_numbers(self, code: str) -> None:
+        rules = sorted(f.rule for f in lint_procedure(built_in_procedures()[code]).findings)
+        assert (
+            sorted(
+                f.rule for f in lint_procedure(_with_other_codes_and_paragraphs(built_in_procedures()[code])).findings
+            )
+            == rules
+        )
 
 
-def _renamed(text: ProcedureText) -> ProcedureText:
+def _with_other_codes_and_paragraphs(text: ProcedureText) -> ProcedureText:
     """Every action called otherwise, every paragraph twenty later."""
 
-    def rename(said: Any) -> Any:
-        if isinstance(said, dict):
-            return {k: f"x-{v}" if k == "starts" else rename(v) for k, v in said.items()}
-        if isinstance(said, list):
-            return [rename(item) for item in said]
-        return re.sub(r"§(\d+)", lambda m: f"§{int(m[1]) + 20}", said) if isinstance(said, str) else said
+    def rename(data: Any) -> Any:
+        if isinstance(data, dict):
+            return {k: f"x-{v}" if k == "starts" else rename(v) for k, v in data.items()}
+        if isinstance(data, list):
+            return [rename(item) for item in data]
+        return re.sub(r"§(\d+)", lambda m: f"§{int(m[1]) + 20}", data) if isinstance(data, str) else data
 
     def apply(procedure: Procedure) -> Procedure:
-        said = rename(procedure.model_dump(mode="json", by_alias=True, exclude_unset=True))
-        for action in said["actions"]:
+        data = rename(procedure.model_dump(mode="json", by_alias=True, exclude_unset=True))
+        for action in data["actions"]:
             action["code"] = f"x-{action['code']}"
-        return Procedure.model_validate(said)
+        return Procedure.model_validate(data)
 
     act = Act.model_validate(rename(text.act.model_dump(mode="json")))
-    return ProcedureText(act, apply(text.procedure), tuple(map(apply, text.sisters)))
+    return ProcedureText(act, apply(text.procedure), tuple(map(apply, text.siblings)))
 
 
-def action(said: dict[str, Any], code: str) -> dict[str, Any]:
-    return next(a for a in said["actions"] if a["code"] == code)
+def action(data: dict[str, Any], code: str) -> dict[str, Any]:
+    return next(a for a in data["actions"] if a["code"] == code)
 
 
 def total(days: int) -> Change:
@@ -101,11 +106,14 @@ def total(days: int) -> Change:
     )
 
 
-KARAGANDA, INNOVATION = "karaganda-2019/new-business-ideas", "karaganda-2019/innovation-projects"
-COUNCIL, ATYRAU = "karaganda-2019/infrastructure", "atyrau-2019/grants"
-SHYMKENT, SHYMKENT_IDEAS = "shymkent-2019/innovation-projects", "shymkent-2019/new-business-ideas"
+KARAGANDA = "karaganda-2019/new-business-ideas"
+INNOVATION = "karaganda-2019/innovation-projects"
+COUNCIL = "karaganda-2019/infrastructure"
+ATYRAU = "atyrau-2019/grants"
+SHYMKENT = "shymkent-2019/innovation-projects"
+SHYMKENT_IDEAS = "shymkent-2019/new-business-ideas"
 
-MENDED: list[tuple[str, str, Change]] = [
+FIXES: list[tuple[str, str, Change]] = [
     ("two-terms:check-and-agenda", COUNCIL,
      lambda p: action(p, "check-and-agenda")["also"][0].update(term={"working_days": 7})),
     ("sum:total", COUNCIL, lambda p: action(p, "check-and-agenda")["also"][0].update(term={"working_days": 7})),
@@ -130,14 +138,14 @@ MENDED: list[tuple[str, str, Change]] = [
 ]  # fmt: skip
 
 
-class TestAFinding:
-    @pytest.mark.parametrize(("key", "code", "change"), MENDED, ids=[m[0] for m in MENDED])
-    def test_goes_when_its_cause_is_mended(self, key: str, code: str, change: Change) -> None:
-        assert key in found(products()[code])
-        assert key not in found(changed(products()[code], change))
+class TestFixingAFinding:
+    @pytest.mark.parametrize(("key", "code", "change"), FIXES, ids=[m[0] for m in FIXES])
+    def test_finding_disappears_when_its_cause_is_fixed(self, key: str, code: str, change: Change) -> None:
+        assert key in finding_names(built_in_procedures()[code])
+        assert key not in finding_names(with_changes(built_in_procedures()[code], change))
 
 
-MADE: list[tuple[str, Change]] = [
+INJECTED_CONTRADICTIONS: list[tuple[str, Change]] = [
     ("two-terms:protocol", lambda p: (
         action(p, "protocol").pop("term"), action(p, "protocol").pop("from"), total(8)(p))),  # printed in §8.5 alone
     ("two-terms:check:check.refused", lambda p: action(p, "check")["also"][0].update(
@@ -166,7 +174,7 @@ MADE: list[tuple[str, Change]] = [
 ]  # fmt: skip
 
 
-def side_by_side(p: dict[str, Any]) -> None:
+def add_parallel_actions(p: dict[str, Any]) -> None:
     """The extract is registered within 1 day, beside the 2 days in which the executor prepares it; it waits for both."""
     extract = action(p, "extract")
     issue = extract["steps"].pop()
@@ -190,7 +198,7 @@ def side_by_side(p: dict[str, Any]) -> None:
     extract["result"]["starts"] = register["result"]["starts"] = "handing-out"
 
 
-def presumed(p: dict[str, Any]) -> None:
+def add_assumed_action(p: dict[str, Any]) -> None:
     """An action that stands in no text."""
     notify = {
         "code": "tell-admission",
@@ -203,16 +211,16 @@ def presumed(p: dict[str, Any]) -> None:
     p["actions"].append({"code": "telling", "assumed": True, "actor": "executor", "title": title, "steps": [notify]})
 
 
-CLEAN: dict[str, Change] = {
-    "two actions side by side that a third waits for, and a total that is right on the path": side_by_side,
-    "an assumed action without a paragraph": presumed,
+HARMLESS_CHANGES: dict[str, Change] = {
+    "two actions side by side that a third waits for, and a total that is right on the path": add_parallel_actions,
+    "an assumed action without a paragraph": add_assumed_action,
     "an hour in one place and sixty minutes in another": lambda p: action(p, "assign")["also"][0].update(
         term={"minutes": 60}
     ),
 }
 
 # The terms are 20 minutes, 1 hour, 5, 1, 3 and 2 working days; the refusal's 2 days end the case and don't count.
-SUMS: list[tuple[dict[str, Any], str | None]] = [
+TOTAL_CASES: list[tuple[dict[str, Any], str | None]] = [
     ({"term": {"working_days": 11}, "from": {"moment": "receipt"}}, None),
     ({"term": {"working_days": 12}, "from": {"moment": "receipt"}}, "12/11"),
     ({"term": {"working_days": 11}, "from": {"first": "register"}}, None),
@@ -224,66 +232,74 @@ SUMS: list[tuple[dict[str, Any], str | None]] = [
 ]
 
 
-class TestAnInventedText:
-    def test_without_a_fault_has_no_finding(self) -> None:
-        assert found(invented()) == set()
+class TestFictionalProcedure:
+    def test_consistent_procedure_has_no_findings(self) -> None:
+        assert finding_names(consistent_procedure()) == set()
 
-    @pytest.mark.parametrize(("what", "change"), CLEAN.items(), ids=list(CLEAN))
-    def test_has_no_finding_with(self, what: str, change: Change) -> None:
-        assert found(changed(invented(), change)) == set()
+    @pytest.mark.parametrize(("case_name", "change"), HARMLESS_CHANGES.items(), ids=list(HARMLESS_CHANGES))
+    def test_harmless_change_causes_no_finding(self, case_name: str, change: Change) -> None:
+        assert finding_names(with_changes(consistent_procedure(), change)) == set()
 
-    @pytest.mark.parametrize(("stated", "numbers"), SUMS)
-    def test_that_states_a_total_in(self, stated: dict[str, Any], numbers: str | None) -> None:
-        text = changed(invented(), lambda p: p.update(total={"paragraph": "annex 2 §5", **stated}))
-        assert [f.numbers for f in report(text).findings] == ([numbers] if numbers else [])
+    @pytest.mark.parametrize(("stated", "numbers"), TOTAL_CASES)
+    def test_stated_total_is_compared_from_its_starting_moment(
+        self, stated: dict[str, Any], numbers: str | None
+    ) -> None:
+        text = with_changes(consistent_procedure(), lambda p: p.update(total={"paragraph": "annex 2 §5", **stated}))
+        assert [f.numbers for f in lint_procedure(text).findings] == ([numbers] if numbers else [])
 
-    def test_that_states_a_total_in_hours_beside_days_says_that_it_is_compared_with_nothing(self) -> None:
+    def test_total_in_hours_with_actions_in_days_is_reported_as_not_compared(self) -> None:
         total = {"term": {"hours": 160}, "from": {"moment": "receipt"}, "paragraph": "annex 2 §5"}
-        told = report(changed(invented(), lambda p: p.update(total=total)))
-        says = "the total, 160 hours: the actions count otherwise, 11 working days, 1 hour, 20 minutes"
-        assert (told.findings, told.not_compared) == ((), (says,))
-        assert f"  not compared  {says}" in lines(told)
-        assert report(invented()).not_compared == ()
+        lint_report = lint_procedure(with_changes(consistent_procedure(), lambda p: p.update(total=total)))
+        expected = "the total, 160 hours: the actions count otherwise, 11 working days, 1 hour, 20 minutes"
+        assert (lint_report.findings, lint_report.not_compared) == ((), (expected,))
+        assert f"  not compared  {expected}" in format_report(lint_report)
+        assert lint_procedure(consistent_procedure()).not_compared == ()
 
-    @pytest.mark.parametrize(("key", "change"), MADE, ids=[m[0] for m in MADE])
-    def test_has_the_fault_that_is_put_into_it(self, key: str, change: Change) -> None:
-        assert key in found(changed(invented(), change))
+    @pytest.mark.parametrize(("key", "change"), INJECTED_CONTRADICTIONS, ids=[m[0] for m in INJECTED_CONTRADICTIONS])
+    def test_injected_contradiction_is_found(self, key: str, change: Change) -> None:
+        assert key in finding_names(with_changes(consistent_procedure(), change))
 
-    def test_beside_one_that_the_head_signs_is_found_unsigned(self) -> None:
-        text = invented()
-        beside = ProcedureText(text.act, text.procedure, (products()[COUNCIL].procedure,))
-        assert "unsigned-result:issue" in found(beside)
+    def test_unsigned_result_is_found_if_a_sibling_procedure_has_a_signature(self) -> None:
+        text = consistent_procedure()
+        with_sibling = ProcedureText(text.act, text.procedure, (built_in_procedures()[COUNCIL].procedure,))
+        assert "unsigned-result:issue" in finding_names(with_sibling)
 
-    def test_adds_the_term_of_an_outcome_after_which_the_case_goes_on(self) -> None:
+    def test_time_limit_of_a_continuing_outcome_counts_in_the_total(self) -> None:
         # 7 instead of 5 once admitted: 13, beside the 11; the refusal's 2 end the case
         longer = {"for": "check.admitted", "term": {"working_days": 7}}
-        text = changed(invented(), lambda p: action(p, "check")["other_terms"].append(longer))
-        assert keys(text) == {"sum:total=11/13"}
+        text = with_changes(consistent_procedure(), lambda p: action(p, "check")["other_terms"].append(longer))
+        assert finding_keys(text) == {"sum:total=11/13"}
 
-    def test_without_a_total_adds_months_too(self) -> None:
+    def test_sum_for_a_missing_total_includes_months(self) -> None:
         # 5 + 1 + 3 working days, 1 hour and 20 minutes
         month = {"term": {"months": 1}, "also": [{"paragraph": "annex 2 §8.6"}]}
-        text = changed(invented(), lambda p: (action(p, "extract").update(month), p.pop("total")))
-        assert keys(text) == {"no-total:total=1-month-9-working-days-1-hour-20-minutes"}
+        text = with_changes(consistent_procedure(), lambda p: (action(p, "extract").update(month), p.pop("total")))
+        assert finding_keys(text) == {"no-total:total=1-month-9-working-days-1-hour-20-minutes"}
 
-    def test_with_a_section_that_has_more_sub_items_than_the_other_is_found_to_have_fewer_there(self) -> None:
-        text = invented()
+    def test_section_with_more_sub_items_exposes_the_shorter_lists(self) -> None:
+        text = consistent_procedure()
         numbered = Section.model_validate(
             {"procedure": "support", "about": "actions", "paragraph": "annex 2 §8", "items": 7}
         )
         counted = ProcedureText(text.act.model_copy(update={"sections": (numbered,)}), text.procedure)
-        assert keys(counted) == {"fewer-actions:annex 2 §5=6/7", "fewer-actions:annex 2 §6=6/7"}
+        assert finding_keys(counted) == {"fewer-actions:annex 2 §5=6/7", "fewer-actions:annex 2 §6=6/7"}
 
-    def test_with_its_actions_in_two_sections_misses_what_one_of_two_full_lists_leaves_out(self) -> None:
-        text = changed(invented(), lambda p: action(p, "check").update(paragraph="annex 2 §8.3", also=[]))
-        assert keys(text) == {"fewer-actions:annex 2 §5=5/6"}
+    def test_action_missing_from_one_of_two_full_lists_is_found(self) -> None:
+        text = with_changes(
+            consistent_procedure(), lambda p: action(p, "check").update(paragraph="annex 2 §8.3", also=[])
+        )
+        assert finding_keys(text) == {"fewer-actions:annex 2 §5=5/6"}
 
-    def test_with_a_list_that_goes_on_in_another_section_has_no_finding(self) -> None:
-        text = changed(invented(), lambda p: [a.pop("also", None) for a in p["actions"]], _last_three_elsewhere)
-        assert keys(text) == set()
+    def test_list_continued_in_another_section_causes_no_finding(self) -> None:
+        text = with_changes(
+            consistent_procedure(),
+            lambda p: [a.pop("also", None) for a in p["actions"]],
+            _move_last_actions_to_another_section,
+        )
+        assert finding_keys(text) == set()
 
 
-def _last_three_elsewhere(p: dict[str, Any]) -> None:
+def _move_last_actions_to_another_section(p: dict[str, Any]) -> None:
     for number, last in enumerate(p["actions"][3:], 1):
         last["paragraph"] = f"annex 2 §6-1.{number}"
 
@@ -292,7 +308,7 @@ class TestADeclaredContradiction:
     """Of the product's texts: the most important numbers misprinted, where another reading of them is declared."""
 
     @pytest.mark.parametrize(
-        ("code", "which", "days", "key"),
+        ("code", "action_code", "days", "key"),
         [
             # 2 + 1 + 25 + 3 + 1 + 1 + 10 = 43, beside the notice 42
             (KARAGANDA, "sitting", 25, "sum:total=29/43/42"),
@@ -302,15 +318,17 @@ class TestADeclaredContradiction:
             (ATYRAU, "result", 20, "no-total:total=38-working-days-40-minutes"),
         ],
     )
-    def test_does_not_explain_other_numbers(self, code: str, which: str, days: int, key: str) -> None:
+    def test_declaration_does_not_cover_a_different_time_limit(
+        self, code: str, action_code: str, days: int, key: str
+    ) -> None:
         def misprint(p: dict[str, Any]) -> None:
-            action(p, which).update(term={"working_days": days})
-            for place in action(p, which).get("also", ()) if code == KARAGANDA else ():
-                place["term"] = {"working_days": days}
+            action(p, action_code).update(term={"working_days": days})
+            for mention in action(p, action_code).get("also", ()) if code == KARAGANDA else ():
+                mention["term"] = {"working_days": days}
 
-        assert key in {f.key for f in report(changed(products()[code], misprint)).undeclared}
+        assert key in {f.key for f in lint_procedure(with_changes(built_in_procedures()[code], misprint)).undeclared}
 
-    def test_does_not_explain_another_total(self) -> None:
+    def test_declaration_does_not_cover_a_different_total(self) -> None:
         other = {"term": {"working_days": 30}, "from": {"moment": "receipt"}, "paragraph": "§5"}
-        text = changed(products()[KARAGANDA], lambda p: p.update(total=other))
-        assert [f.key for f in report(text).undeclared] == ["sum:total=30/28/27"]
+        text = with_changes(built_in_procedures()[KARAGANDA], lambda p: p.update(total=other))
+        assert [f.key for f in lint_procedure(text).undeclared] == ["sum:total=30/28/27"]

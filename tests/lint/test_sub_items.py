@@ -1,8 +1,8 @@
 """Sub-items are counted as the texts number them."""
 
-from tests.lint.sub_items import Counted, counted
+from tests.lint.sub_items import SubItemCount, count_sub_items
 
-TEXT = """
+SAMPLE_ACT_TEXT = """
 1. Осы қаулы бекітілсін.
 
 2. Мыналар:
@@ -56,14 +56,14 @@ TEXT = """
 """
 
 
-class TestATextOfAnAct:
-    def test_is_counted_part_by_part(self) -> None:
-        assert counted(TEXT) == [
-            Counted(0, 1, 1),
-            Counted(0, 2, 2),
-            Counted(1, 1, 3),  # numbered by the actions themselves; a page's end breaks none in two
-            Counted(1, 2, 2),  # two lists in one paragraph
-            Counted(1, 2, 3),
-            Counted(1, 3, 2),  # nothing numbered: its own paragraphs
-            Counted(1, 4, 4),  # the way through the portal, without what is said after it
+class TestCountSubItems:
+    def test_sub_items_are_counted_per_part_and_paragraph(self) -> None:
+        assert count_sub_items(SAMPLE_ACT_TEXT) == [
+            SubItemCount(0, 1, 1),
+            SubItemCount(0, 2, 2),
+            SubItemCount(1, 1, 3),  # numbered by the actions themselves; a page's end breaks none in two
+            SubItemCount(1, 2, 2),  # two lists in one paragraph
+            SubItemCount(1, 2, 3),
+            SubItemCount(1, 3, 2),  # nothing numbered: its own paragraphs
+            SubItemCount(1, 4, 4),  # the way through the portal, without what is said after it
         ]

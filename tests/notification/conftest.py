@@ -12,107 +12,113 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from services.notification.cabinet import views
-from services.notification.cabinet.shown import render
+from services.notification.cabinet import projections
+from services.notification.cabinet.schemas import render_state
 from services.notification.main import build
 from shared.identity.roles import Grant, Role
-from shared.identity.tokens import issue
-from shared.kernel.follow import cursor
-from shared.kernel.log import Log, Row
+from shared.identity.tokens import issue_token
 from shared.kernel.migrate import migrate
 from shared.kernel.node import Node
-from shared.kernel.vault import Vault
+from shared.kernel.store.event_store import EventRow, EventStore
+from shared.kernel.store.vault import Vault
+from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
 from shared.texts.languages import Language
-from tests.notification.story import PROVIDER, Story, utc
-from tests.support.stores import FixedClock, Place, fresh_place, fresh_vault
+from tests.notification.story import PROVIDER, CaseStory, utc
+from tests.support.stores import FixedClock, ScratchDatabase, create_scratch_database, open_empty_vault
 from tests.support.waiting import eventually
 
-NEWEST = "select tx, position from events where subject is not null order by tx desc, position desc limit 1"
-KEY = Ed25519PrivateKey.generate()
+SELECT_NEWEST_POSITION_SQL = (
+    "select tx, position from events where subject is not null order by tx desc, position desc limit 1"
+)
+SIGNING_KEY = Ed25519PrivateKey.generate()
 SECRET = b"secret of the tests"
 
 
 @dataclass
-class House:
+class NotificationHarness:
     """A node at work, without its sweep and reminders, which a test calls itself; stories are told into its log."""
 
-    log: Log
+    store: EventStore
     vault: Vault
     clock: FixedClock
     node: Node
 
-    async def story(self, account: UUID | None = None) -> Story:
-        return Story(self.log, self.vault, uuid4(), account or uuid4())
+    async def new_story(self, account: UUID | None = None) -> CaseStory:
+        return CaseStory(self.store, self.vault, uuid4(), account or uuid4())
 
-    async def settled(self) -> None:
+    async def wait_until_idle(self) -> None:
         """Every reader has come to the end of the log, and none wrote anything more."""
-        readers = [*(v.name for v in self.node.views), self.node.reactor.name]
+        readers = [*(v.name for v in self.node.projections), self.node.reactor.name]
 
-        async def all_read() -> bool:
-            read = [await cursor(self.log, name) for name in readers]
-            newest = await self.log.pool.fetchrow(NEWEST)  # asked after: what a reader wrote came with its cursor
-            return newest is None or min(read) >= newest.place
+        async def is_idle() -> bool:
+            checkpoints = [await get_or_create_checkpoint(self.store, name) for name in readers]
+            newest = await self.store.pool.fetchrow(
+                SELECT_NEWEST_POSITION_SQL
+            )  # asked after: what a reader wrote came with its cursor
+            return newest is None or min(checkpoints) >= newest.global_position
 
-        await eventually(all_read)
+        await eventually(is_idle)
 
-    async def until_approved(self, story: Story, outcome: str = "granted") -> None:
+    async def advance_to_approval(self, story: CaseStory, outcome: str = "granted") -> None:
         """Admitted on 26 November, and told so; approved on Monday 9 December 10:00; it is 15:00 of that day."""
         self.clock.at = utc(11, 26, 9, 5)
-        await story.registered()
-        await story.admitted()
-        await self.settled()
+        await story.register()
+        await story.admit()
+        await self.wait_until_idle()
         self.clock.at = utc(12, 9, 9)
-        await story.from_admission_to_approval(outcome)
-        await self.settled()
+        await story.play_sitting_and_approval(outcome)
+        await self.wait_until_idle()
 
-    async def row(self, story: Story) -> Row | None:
-        await self.settled()
-        return await self.log.pool.fetchrow("select * from views.cabinet where subject = $1", story.subject)
+    async def cabinet_row(self, story: CaseStory) -> EventRow | None:
+        await self.wait_until_idle()
+        return await self.store.pool.fetchrow("select * from views.cabinet where subject = $1", story.subject)
 
-    async def state(self, story: Story, language: Language = "en", now: datetime | None = None) -> dict[str, Any]:
+    async def cabinet_state(
+        self, story: CaseStory, language: Language = "en", now: datetime | None = None
+    ) -> dict[str, Any]:
         """As the cabinet tells it."""
-        await self.settled()
-        shown = await views.one(self.log, story.application)
-        assert shown is not None
-        told: dict[str, Any] = json.loads(render(shown, language, now or self.clock.at))
-        return told
+        await self.wait_until_idle()
+        row = await projections.find_application(self.store, story.application)
+        assert row is not None
+        state: dict[str, Any] = json.loads(render_state(row, language, now or self.clock.at))
+        return state
 
-    async def own_facts(self, story: Story) -> list[Row]:
-        await self.settled()
-        return await self.log.stream(f"notification:{story.subject}")
+    async def published_events(self, story: CaseStory) -> list[EventRow]:
+        await self.wait_until_idle()
+        return await self.store.read_stream(f"notification:{story.subject}")
 
 
 @pytest.fixture(scope="session")
 async def vault(postgres: EmbeddedPostgres) -> AsyncIterator[Vault]:
-    made = await fresh_vault(postgres)
-    yield made
-    await made.pool.close()
+    new_vault = await open_empty_vault(postgres)
+    yield new_vault
+    await new_vault.pool.close()
 
 
 @pytest.fixture(scope="session")
-async def place(postgres: EmbeddedPostgres) -> Place:
+async def database(postgres: EmbeddedPostgres) -> ScratchDatabase:
     """One database for all these tests: making one takes longer than most of them."""
-    made = await fresh_place(postgres)
-    await migrate(made.owner_dsn, made.name)
-    return made
+    new_database = await create_scratch_database(postgres)
+    await migrate(new_database.owner_dsn, new_database.name)
+    return new_database
 
 
 @pytest.fixture
-async def house(place: Place, vault: Vault) -> AsyncIterator[House]:
-    await _empty(place)
-    log = await Log("notification", place.dsn).open()
+async def harness(database: ScratchDatabase, vault: Vault) -> AsyncIterator[NotificationHarness]:
+    await _truncate_database(database)
+    store = await EventStore("notification", database.dsn).open()
     clock = FixedClock(utc(11, 26, 9, 5))
-    node = build(log, vault, clock)
+    node = build(store, vault, clock)
     del node.loops["sweep"], node.loops["remind"]
     await node.start()
-    yield House(log, vault, clock, node)
+    yield NotificationHarness(store, vault, clock, node)
     await node.stop()
-    await log.close()
+    await store.close()
 
 
-async def _empty(place: Place) -> None:
+async def _truncate_database(database: ScratchDatabase) -> None:
     """As on the first day: no facts, no read models."""
-    connection = await asyncpg.connect(place.owner_dsn)
+    connection = await asyncpg.connect(database.owner_dsn)
     try:
         await connection.execute("truncate events, cursors, held, answers, watermarks, openings, views")
     finally:
@@ -120,14 +126,16 @@ async def _empty(place: Place) -> None:
 
 
 @pytest.fixture
-async def story(house: House) -> Story:
-    told = await house.story()
-    await told.publish_edition()
-    return told
+async def story(harness: NotificationHarness) -> CaseStory:
+    new_story = await harness.new_story()
+    await new_story.publish_edition()
+    return new_story
 
 
-def token(
+def make_token(
     account: UUID, *roles: Role, provider: str | None = PROVIDER, language: Language = "en", seconds: float = 600
 ) -> str:
     grants = tuple(Grant(role=r, provider=None if r == Role.APPLICANT else provider) for r in roles)
-    return issue(KEY, account=account, grants=grants, language=language, lifetime=timedelta(seconds=seconds))
+    return issue_token(
+        SIGNING_KEY, account=account, grants=grants, language=language, lifetime=timedelta(seconds=seconds)
+    )

@@ -15,56 +15,56 @@ import uvicorn
 from httpx import AsyncClient
 from websockets.asyncio.client import ClientConnection, connect
 
-from services.notification.cabinet import live, views
+from services.notification.cabinet import live, projections
 from services.notification.cabinet.dispatch import Dispatcher
-from services.notification.cabinet.shown import State, render
-from services.notification.cabinet.views import CabinetRow
+from services.notification.cabinet.projections import CabinetRow
+from services.notification.cabinet.schemas import State, render_state
 from services.notification.main import cabinet_app
 from shared.identity.roles import Role
-from shared.kernel.log import Log, Place
-from shared.kernel.rebuilding import rebuild
+from shared.kernel.projections.rebuild import rebuild_read_model
+from shared.kernel.store.event_store import EventStore, GlobalPosition
 from shared.texts.languages import Language
-from shared.web.live import LiveSettings
-from tests.notification.conftest import KEY, SECRET, House, token
-from tests.notification.story import Story
-from tests.support.sockets import closed, frame
+from shared.web.live_socket import LiveSettings
+from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
+from tests.notification.story import CaseStory
+from tests.support.sockets import receive_frame, wait_for_close
 from tests.support.waiting import eventually
 
 ALIYA = UUID(int=101)
-QUIET = LiveSettings(heartbeat_seconds=600, send_seconds=30)
-BUSY = LiveSettings(heartbeat_seconds=0.05, send_seconds=30)
-IMPATIENT = LiveSettings(heartbeat_seconds=600, send_seconds=0.3, close_seconds=60)
+NO_HEARTBEAT_SETTINGS = LiveSettings(heartbeat_seconds=600, send_seconds=30)
+FAST_HEARTBEAT_SETTINGS = LiveSettings(heartbeat_seconds=0.05, send_seconds=30)
+SHORT_SEND_TIMEOUT_SETTINGS = LiveSettings(heartbeat_seconds=600, send_seconds=0.3, close_seconds=60)
 
 
 @dataclass
-class Server:
+class CabinetServer:
     """The cabinet served on a port; its dispatcher can be looked at."""
 
     port: int
     dispatcher: Dispatcher
 
     @asynccontextmanager
-    async def greeted(self, **hello: str) -> AsyncIterator[ClientConnection]:
+    async def open_socket(self, **hello: str) -> AsyncIterator[ClientConnection]:
         address = f"ws://127.0.0.1:{self.port}/api/cabinet/v1/live"
         async with connect(address, max_size=None, compression=None) as ws:
-            await ws.send(json.dumps({"token": token(ALIYA, Role.APPLICANT), **hello}))
+            await ws.send(json.dumps({"token": make_token(ALIYA, Role.APPLICANT), **hello}))
             yield ws
 
 
 @asynccontextmanager
-async def serving(house: House, settings: LiveSettings) -> AsyncIterator[Server]:
-    app = cabinet_app(house.node, KEY.public_key(), SECRET)
+async def serve_cabinet(house: NotificationHarness, settings: LiveSettings) -> AsyncIterator[CabinetServer]:
+    app = cabinet_app(house.node, SIGNING_KEY.public_key(), SECRET)
     app.state.sockets = settings
     listener = socket.create_server(("127.0.0.1", 0))
     server = uvicorn.Server(uvicorn.Config(app, log_config=None, lifespan="off", timeout_graceful_shutdown=5))
     running = asyncio.create_task(server.serve([listener]))
 
-    async def started() -> bool:
+    async def has_started() -> bool:
         return server.started
 
-    await eventually(started)
+    await eventually(has_started)
     try:
-        yield Server(listener.getsockname()[1], app.state.live.dispatcher)
+        yield CabinetServer(listener.getsockname()[1], app.state.live.dispatcher)
     finally:
         server.should_exit = True
         await running
@@ -72,233 +72,249 @@ async def serving(house: House, settings: LiveSettings) -> AsyncIterator[Server]
 
 
 @pytest.fixture
-async def server(house: House) -> AsyncIterator[Server]:
-    async with serving(house, QUIET) as served:
+async def server(harness: NotificationHarness) -> AsyncIterator[CabinetServer]:
+    async with serve_cabinet(harness, NO_HEARTBEAT_SETTINGS) as served:
         yield served
 
 
-async def until(ws: ClientConnection, version: int) -> dict[str, Any]:
-    found = await frame(ws)
-    while found["version"] < version:
-        found = await frame(ws)
-    return found
+async def read_until_version(ws: ClientConnection, version: int) -> dict[str, Any]:
+    message = await receive_frame(ws)
+    while message["version"] < version:
+        message = await receive_frame(ws)
+    return message
 
 
-class TestWhenAnApplicationIsRegistered:
+class TestLiveCabinet:
     @pytest.fixture(autouse=True)
-    async def registered(self, house: House, story: Story) -> None:
+    async def registered_application(self, harness: NotificationHarness, story: CaseStory) -> None:
         story.account = ALIYA
-        await story.registered()
-        await house.settled()
+        await story.register()
+        await harness.wait_until_idle()
 
-    async def test_the_first_frame_is_its_state(self, server: Server, story: Story) -> None:
-        async with server.greeted(language="ru") as ws:
-            first = await frame(ws)
+    async def test_first_frame_is_the_current_state(self, server: CabinetServer, story: CaseStory) -> None:
+        async with server.open_socket(language="ru") as ws:
+            first = await receive_frame(ws)
         assert (first["application"], first["version"]) == (story.subject, 1)
         assert first["state"]["status"]["title"] == "На рассмотрении"
         assert [o["step"] for o in first["state"]["open"]] == ["check"]
         assert State.model_validate(first["state"]).version == 1
 
-    async def test_each_change_comes_as_a_newer_state(self, server: Server, story: Story) -> None:
-        async with server.greeted() as ws:
-            versions = [(await frame(ws))["version"]]
-            await story.admitted()
+    async def test_each_change_is_sent_as_a_newer_state(self, server: CabinetServer, story: CaseStory) -> None:
+        async with server.open_socket() as ws:
+            versions = [(await receive_frame(ws))["version"]]
+            await story.admit()
             while versions[-1] < 3:  # the admission and its notice, in one frame or in two
-                versions.append((await frame(ws))["version"])
+                versions.append((await receive_frame(ws))["version"])
         assert versions in ([1, 2, 3], [1, 3])
 
-    async def test_all_who_watch_it_are_sent_what_was_made_once(
-        self, server: Server, story: Story, monkeypatch: pytest.MonkeyPatch
+    async def test_state_is_rendered_once_for_all_subscribers(
+        self, server: CabinetServer, story: CaseStory, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        made: list[int] = []
+        rendered_versions: list[int] = []
 
-        def counted(shown: CabinetRow, language: Language, now: datetime) -> str:
-            made.append(shown.version)
-            return render(shown, language, now)
+        def counting_render(row: CabinetRow, language: Language, now: datetime) -> str:
+            rendered_versions.append(row.version)
+            return render_state(row, language, now)
 
-        async with server.greeted() as one, server.greeted() as other:
-            assert await frame(one) == await frame(other)
-            monkeypatch.setattr(live, "render", counted)
-            await story.admitted()
-            newest = [await until(ws, version=3) for ws in (one, other)]
+        async with server.open_socket() as first, server.open_socket() as other:
+            assert await receive_frame(first) == await receive_frame(other)
+            monkeypatch.setattr(live, "render_state", counting_render)
+            await story.admit()
+            newest = [await read_until_version(ws, version=3) for ws in (first, other)]
         assert newest[0] == newest[1]
-        assert made.count(3) == 1
+        assert rendered_versions.count(3) == 1
 
-    async def test_who_resumes_gets_only_what_came_since(self, server: Server, house: House, story: Story) -> None:
-        async with server.greeted() as ws:
-            cursor = (await frame(ws))["cursor"]
-        other = await house.story(ALIYA)
-        await other.registered()
-        async with server.greeted(cursor=cursor) as ws:
-            since = await frame(ws)
-            assert (since["application"], since["version"]) == (other.subject, 1)
-            await story.admitted()
-            assert (await frame(ws))["application"] == story.subject
-
-    async def test_the_cursor_outlives_a_rebuild(self, server: Server, house: House, story: Story) -> None:
-        async with server.greeted() as ws:
-            cursor = (await frame(ws))["cursor"]
-        await rebuild(house.node.projectors[0])
-        async with server.greeted(cursor=cursor) as ws:
-            await story.admitted()
-            assert (await frame(ws))["version"] > 1
-
-    async def test_a_rebuild_sends_nothing_twice(self, server: Server, house: House, story: Story) -> None:
-        async with server.greeted() as ws:
-            await frame(ws)
-            await rebuild(house.node.projectors[0])
-            await story.admitted()
-            assert (await frame(ws))["version"] > 1
-
-    async def test_a_cursor_of_elsewhere_gives_every_state(self, server: Server, story: Story) -> None:
-        async with server.greeted(cursor="ffffffff.9.9") as ws:
-            assert (await frame(ws))["application"] == story.subject
-
-    async def test_everybody_gets_only_their_own(self, server: Server, house: House, story: Story) -> None:
-        stranger = await house.story()
-        async with server.greeted() as ws:
-            await frame(ws)
-            await stranger.registered()
-            await house.settled()
-            await story.admitted()
-            assert (await frame(ws))["application"] == story.subject
-
-    async def test_many_sockets_are_served_by_one_reader(self, server: Server, story: Story) -> None:
-        async with server.greeted() as one, server.greeted() as two, server.greeted() as three:
-            for ws in (one, two, three):
-                await frame(ws)
-            await story.admitted()
-            assert {(await frame(ws))["application"] for ws in (one, two, three)} == {story.subject}
-
-    async def test_an_error_of_the_reader_is_outlived(
-        self, server: Server, story: Story, monkeypatch: pytest.MonkeyPatch
+    async def test_resuming_client_gets_only_later_changes(
+        self, server: CabinetServer, harness: NotificationHarness, story: CaseStory
     ) -> None:
-        read, failed = views.changed, 0
+        async with server.open_socket() as ws:
+            cursor = (await receive_frame(ws))["cursor"]
+        other = await harness.new_story(ALIYA)
+        await other.register()
+        async with server.open_socket(cursor=cursor) as ws:
+            since = await receive_frame(ws)
+            assert (since["application"], since["version"]) == (other.subject, 1)
+            await story.admit()
+            assert (await receive_frame(ws))["application"] == story.subject
 
-        async def fails_once(log: Log, after: Place, now: datetime) -> tuple[list[CabinetRow], Place]:
+    async def test_cursor_stays_valid_after_a_rebuild(
+        self, server: CabinetServer, harness: NotificationHarness, story: CaseStory
+    ) -> None:
+        async with server.open_socket() as ws:
+            cursor = (await receive_frame(ws))["cursor"]
+        await rebuild_read_model(harness.node.projectors[0])
+        async with server.open_socket(cursor=cursor) as ws:
+            await story.admit()
+            assert (await receive_frame(ws))["version"] > 1
+
+    async def test_a_rebuild_sends_nothing_twice(
+        self, server: CabinetServer, harness: NotificationHarness, story: CaseStory
+    ) -> None:
+        async with server.open_socket() as ws:
+            await receive_frame(ws)
+            await rebuild_read_model(harness.node.projectors[0])
+            await story.admit()
+            assert (await receive_frame(ws))["version"] > 1
+
+    async def test_cursor_from_another_store_gives_all_states(self, server: CabinetServer, story: CaseStory) -> None:
+        async with server.open_socket(cursor="ffffffff.9.9") as ws:
+            assert (await receive_frame(ws))["application"] == story.subject
+
+    async def test_applicant_receives_only_their_own_applications(
+        self, server: CabinetServer, harness: NotificationHarness, story: CaseStory
+    ) -> None:
+        stranger = await harness.new_story()
+        async with server.open_socket() as ws:
+            await receive_frame(ws)
+            await stranger.register()
+            await harness.wait_until_idle()
+            await story.admit()
+            assert (await receive_frame(ws))["application"] == story.subject
+
+    async def test_change_reaches_every_open_socket(self, server: CabinetServer, story: CaseStory) -> None:
+        async with server.open_socket() as one, server.open_socket() as two, server.open_socket() as three:
+            for ws in (one, two, three):
+                await receive_frame(ws)
+            await story.admit()
+            assert {(await receive_frame(ws))["application"] for ws in (one, two, three)} == {story.subject}
+
+    async def test_dispatcher_survives_a_read_error(
+        self, server: CabinetServer, story: CaseStory, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        real_fetch, failed = projections.fetch_changes, 0
+
+        async def fail_once(
+            store: EventStore, after: GlobalPosition, now: datetime
+        ) -> tuple[list[CabinetRow], GlobalPosition]:
             nonlocal failed
             failed += 1
             if failed == 1:
                 raise ValueError
-            return await read(log, after, now)
+            return await real_fetch(store, after, now)
 
-        async with server.greeted() as ws:
-            await frame(ws)
-            monkeypatch.setattr(views, "changed", fails_once)
-            await story.admitted()
-            assert (await frame(ws))["version"] > 1
+        async with server.open_socket() as ws:
+            await receive_frame(ws)
+            monkeypatch.setattr(projections, "fetch_changes", fail_once)
+            await story.admit()
+            assert (await receive_frame(ws))["version"] > 1
         assert failed > 1
 
-    async def test_a_reader_that_was_stopped_starts_again_and_misses_nothing(
-        self, server: Server, story: Story
+    async def test_stopped_dispatcher_restarts_without_missing_changes(
+        self, server: CabinetServer, story: CaseStory
     ) -> None:
-        async with server.greeted() as ws:
-            await frame(ws)
+        async with server.open_socket() as ws:
+            await receive_frame(ws)
             assert server.dispatcher._task
             server.dispatcher._task.cancel()
-            await story.admitted()
-            async with server.greeted() as another:
-                await frame(another)
-                assert (await frame(ws))["version"] > 1
+            await story.admit()
+            async with server.open_socket() as another:
+                await receive_frame(another)
+                assert (await receive_frame(ws))["version"] > 1
 
-    async def test_an_official_of_the_provider_may_watch_it(self, server: Server, house: House, story: Story) -> None:
-        executor = uuid4()
-        async with server.greeted(token=token(executor, Role.EXECUTOR), application=story.subject) as ws:
-            assert (await frame(ws))["application"] == story.subject
-        noted = await house.log.pool.fetchrow("select account, subject, route from openings")
-        assert tuple(noted or ()) == (executor, story.subject, "WEBSOCKET /live")
-
-    async def test_an_official_of_another_provider_may_not(self, server: Server, story: Story) -> None:
-        stranger = token(uuid4(), Role.EXECUTOR, provider="elsewhere")
-        async with server.greeted(token=stranger, application=story.subject) as ws:
-            assert await closed(ws) == (4403, "not-your-provider")
-
-    async def test_of_somebody_elses_an_applicant_hears_what_the_address_says_too(
-        self, server: Server, story: Story
+    async def test_providers_official_can_subscribe_and_the_access_is_logged(
+        self, server: CabinetServer, harness: NotificationHarness, story: CaseStory
     ) -> None:
-        async with server.greeted(token=token(uuid4(), Role.APPLICANT), application=story.subject) as ws:
-            assert await closed(ws) == (4404, "not-found")
-
-    async def test_an_application_that_isnt_there_cant_be_watched(self, server: Server) -> None:
-        async with server.greeted(application=str(uuid4())) as ws:
-            assert await closed(ws) == (4404, "not-found")
-
-    async def test_the_socket_closes_when_the_token_expires(self, server: Server) -> None:
-        async with server.greeted(token=token(ALIYA, Role.APPLICANT, seconds=2)) as ws:
-            assert await closed(ws) == (4401, "token-expired")
-
-    async def test_a_new_token_lets_it_go_on(self, server: Server, story: Story) -> None:
-        async with server.greeted(token=token(ALIYA, Role.APPLICANT, seconds=2)) as ws:
-            await frame(ws)
-            await ws.send(json.dumps({"token": token(ALIYA, Role.APPLICANT)}))
-            await asyncio.sleep(2.5)
-            await story.admitted()
-            assert (await frame(ws))["version"] > 1
-
-    async def test_the_new_token_of_somebody_else_ends_it(self, server: Server) -> None:
-        async with server.greeted() as ws:
-            await ws.send(json.dumps({"token": token(uuid4(), Role.APPLICANT)}))
-            assert await closed(ws) == (4401, "token-invalid")
-
-    async def test_an_official_who_lost_the_role_watches_no_longer(self, server: Server, story: Story) -> None:
         executor = uuid4()
-        async with server.greeted(token=token(executor, Role.EXECUTOR), application=story.subject) as ws:
-            await frame(ws)
-            await ws.send(json.dumps({"token": token(executor, Role.EXECUTOR, provider="elsewhere")}))
-            assert await closed(ws) == (4403, "not-your-provider")
+        async with server.open_socket(token=make_token(executor, Role.EXECUTOR), application=story.subject) as ws:
+            assert (await receive_frame(ws))["application"] == story.subject
+        logged = await harness.store.pool.fetchrow("select account, subject, route from openings")
+        assert tuple(logged or ()) == (executor, story.subject, "WEBSOCKET /live")
 
-    async def test_a_later_message_without_a_token_means_nothing(self, server: Server, story: Story) -> None:
-        async with server.greeted() as ws:
+    async def test_official_of_another_provider_cannot_subscribe(self, server: CabinetServer, story: CaseStory) -> None:
+        stranger = make_token(uuid4(), Role.EXECUTOR, provider="elsewhere")
+        async with server.open_socket(token=stranger, application=story.subject) as ws:
+            assert await wait_for_close(ws) == (4403, "not-your-provider")
+
+    async def test_subscribing_to_another_persons_application_gives_not_found(
+        self, server: CabinetServer, story: CaseStory
+    ) -> None:
+        async with server.open_socket(token=make_token(uuid4(), Role.APPLICANT), application=story.subject) as ws:
+            assert await wait_for_close(ws) == (4404, "not-found")
+
+    async def test_subscribing_to_an_unknown_application_gives_not_found(self, server: CabinetServer) -> None:
+        async with server.open_socket(application=str(uuid4())) as ws:
+            assert await wait_for_close(ws) == (4404, "not-found")
+
+    async def test_the_socket_closes_when_the_token_expires(self, server: CabinetServer) -> None:
+        async with server.open_socket(token=make_token(ALIYA, Role.APPLICANT, seconds=2)) as ws:
+            assert await wait_for_close(ws) == (4401, "token-expired")
+
+    async def test_renewed_token_keeps_the_socket_open(self, server: CabinetServer, story: CaseStory) -> None:
+        async with server.open_socket(token=make_token(ALIYA, Role.APPLICANT, seconds=2)) as ws:
+            await receive_frame(ws)
+            await ws.send(json.dumps({"token": make_token(ALIYA, Role.APPLICANT)}))
+            await asyncio.sleep(2.5)
+            await story.admit()
+            assert (await receive_frame(ws))["version"] > 1
+
+    async def test_renewed_token_of_another_account_closes_the_socket(self, server: CabinetServer) -> None:
+        async with server.open_socket() as ws:
+            await ws.send(json.dumps({"token": make_token(uuid4(), Role.APPLICANT)}))
+            assert await wait_for_close(ws) == (4401, "token-invalid")
+
+    async def test_socket_closes_when_the_renewed_token_lacks_the_role(
+        self, server: CabinetServer, story: CaseStory
+    ) -> None:
+        executor = uuid4()
+        async with server.open_socket(token=make_token(executor, Role.EXECUTOR), application=story.subject) as ws:
+            await receive_frame(ws)
+            await ws.send(json.dumps({"token": make_token(executor, Role.EXECUTOR, provider="elsewhere")}))
+            assert await wait_for_close(ws) == (4403, "not-your-provider")
+
+    async def test_later_message_without_a_token_is_ignored(self, server: CabinetServer, story: CaseStory) -> None:
+        async with server.open_socket() as ws:
             for message in ("ping", "{}", b"\xff"):
                 await ws.send(message)
-            await frame(ws)
-            await story.admitted()
-            assert (await frame(ws))["version"] > 1
+            await receive_frame(ws)
+            await story.admit()
+            assert (await receive_frame(ws))["version"] > 1
 
-    async def test_a_token_that_is_none_is_refused(self, server: Server) -> None:
-        async with server.greeted(token="x") as ws:
-            assert await closed(ws) == (4401, "token-invalid")
+    async def test_invalid_token_closes_the_socket(self, server: CabinetServer) -> None:
+        async with server.open_socket(token="x") as ws:
+            assert await wait_for_close(ws) == (4401, "token-invalid")
 
     @pytest.mark.parametrize("first", ["", "{}", "[1]", '{"token": "x", "more": 1}', b"\xff", "😀"])
-    async def test_a_first_message_that_is_none_is_refused(self, server: Server, first: str | bytes) -> None:
+    async def test_malformed_first_message_closes_the_socket(self, server: CabinetServer, first: str | bytes) -> None:
         async with connect(f"ws://127.0.0.1:{server.port}/api/cabinet/v1/live") as ws:
             await ws.send(first)
-            assert (await closed(ws))[0] == 4400
+            assert (await wait_for_close(ws))[0] == 4400
 
-    async def test_who_comes_without_a_socket_is_asked_for_one(self, server: Server) -> None:
+    async def test_plain_http_request_gets_upgrade_required(self, server: CabinetServer) -> None:
         async with AsyncClient() as http:
-            answer = await http.get(f"http://127.0.0.1:{server.port}/api/cabinet/v1/live")
-        assert (answer.status_code, answer.headers["upgrade"]) == (426, "websocket")
+            response = await http.get(f"http://127.0.0.1:{server.port}/api/cabinet/v1/live")
+        assert (response.status_code, response.headers["upgrade"]) == (426, "websocket")
 
-    async def test_when_nothing_happens_it_is_pinged_with_its_cursor(self, house: House) -> None:
-        async with serving(house, BUSY) as busy, busy.greeted() as ws:
-            last = await frame(ws)
-            ping = await frame(ws)
+    async def test_idle_socket_gets_a_ping_with_its_cursor(self, harness: NotificationHarness) -> None:
+        async with serve_cabinet(harness, FAST_HEARTBEAT_SETTINGS) as busy, busy.open_socket() as ws:
+            last = await receive_frame(ws)
+            ping = await receive_frame(ws)
         assert set(ping) == {"ping", "cursor"}
         assert ping["cursor"] == last["cursor"]
 
-    async def test_a_slow_reader_is_cut_off_with_its_cursor(self, house: House) -> None:
-        fat = """('{"fat":"' || repeat('x', 30000000) || '",' || substr(state, 2))"""
-        await house.log.pool.execute(f"update views.cabinet set state = {fat}")
-        async with serving(house, IMPATIENT) as impatient:
-            async with impatient.greeted() as ws:
-                first = await frame(ws)
+    async def test_slow_client_is_disconnected_with_a_resume_cursor(self, harness: NotificationHarness) -> None:
+        huge_state_sql = """('{"fat":"' || repeat('x', 30000000) || '",' || substr(state, 2))"""
+        await harness.store.pool.execute(f"update views.cabinet set state = {huge_state_sql}")
+        async with serve_cabinet(harness, SHORT_SEND_TIMEOUT_SETTINGS) as impatient:
+            async with impatient.open_socket() as ws:
+                first = await receive_frame(ws)
                 ws.transport.pause_reading()
                 for version in range(2, 5):
-                    await changed(house, version)
+                    await bump_version(harness, version)
 
-                async def cut_off() -> bool:
-                    return impatient.dispatcher.watched == 0
+                async def is_disconnected() -> bool:
+                    return impatient.dispatcher.subscriber_count == 0
 
-                await eventually(cut_off)
+                await eventually(is_disconnected)
                 ws.transport.resume_reading()
-                code, cursor = await closed(ws)
+                code, cursor = await wait_for_close(ws)
             assert (code, cursor.split(".")[0]) == (4408, first["cursor"].split(".")[0])
-            async with impatient.greeted(cursor=cursor) as ws:
-                assert (await frame(ws))["version"] == 4
+            async with impatient.open_socket(cursor=cursor) as ws:
+                assert (await receive_frame(ws))["version"] == 4
 
 
-async def changed(house: House, version: int) -> None:
-    await house.log.pool.execute("update views.cabinet set version = $1, tx = tx + 1, position = position + 1", version)
-    house.log.ring()
+async def bump_version(house: NotificationHarness, version: int) -> None:
+    await house.store.pool.execute(
+        "update views.cabinet set version = $1, tx = tx + 1, position = position + 1", version
+    )
+    house.store.notify_commit()
     await asyncio.sleep(0.1)

@@ -5,70 +5,74 @@ from uuid import UUID
 import pytest
 
 from services.notification.main import notification_app
-from services.notification.queues import live, mine
+from services.notification.queues import live, my_work
 from shared.identity.roles import Role
-from shared.web.live import LiveSettings
-from tests.notification.conftest import KEY, SECRET, token
-from tests.support.sockets import closed, frame, watching
+from shared.web.live_socket import LiveSettings
+from tests.notification.conftest import SECRET, SIGNING_KEY, make_token
+from tests.support.sockets import open_live_socket, receive_frame, wait_for_close
 from tests.support.waiting import eventually
 
 ERLAN = UUID(int=93)
-PATH = "/api/notification/v1/work/live"
+SOCKET_PATH = "/api/notification/v1/work/live"
 
 
 @pytest.fixture
-def app(house, monkeypatch):
-    monkeypatch.setattr(live, "APART", 0.01)
-    made = notification_app(house.node, KEY.public_key(), SECRET)
-    made.state.sockets = LiveSettings(heartbeat_seconds=0.2)
-    return made
+def app(harness, monkeypatch):
+    monkeypatch.setattr(live, "MIN_UPDATE_INTERVAL_SECONDS", 0.01)
+    app_under_test = notification_app(harness.node, SIGNING_KEY.public_key(), SECRET)
+    app_under_test.state.sockets = LiveSettings(heartbeat_seconds=0.2)
+    return app_under_test
 
 
-async def test_it_comes_at_once_and_again_when_something_new_waits(app, story):
-    async with watching(app, PATH, token=token(ERLAN, Role.EXECUTOR), language="ru") as socket:
-        assert (await frame(socket))["counts"]["all"] == 0
-        await story.registered()
-        page = await frame(socket)
+async def test_queue_is_sent_on_connect_and_again_for_a_new_task(app, story):
+    async with open_live_socket(app, SOCKET_PATH, token=make_token(ERLAN, Role.EXECUTOR), language="ru") as socket:
+        assert (await receive_frame(socket))["counts"]["all"] == 0
+        await story.register()
+        page = await receive_frame(socket)
         while "ping" in page:
-            page = await frame(socket)
+            page = await receive_frame(socket)
     assert (page["counts"]["all"], page["items"][0]["title"]) == (1, "Проверка документов")
 
 
-async def test_what_comes_while_it_is_counted_is_neither_counted_nor_listed(app, story, house, monkeypatch):
-    count_work = mine.count_work
+async def test_counts_and_items_come_from_the_same_snapshot(app, story, harness, monkeypatch):
+    real_count_tasks = my_work.count_tasks
 
-    async def overtaken(*asked):
-        counted = await count_work(*asked)
-        monkeypatch.setattr(mine, "count_work", count_work)
-        await story.registered()
-        await eventually(lambda: house.node.log.pool.fetchval("select exists(select from views.queue)"))
-        return counted
+    async def count_then_add_task(*args):
+        counts = await real_count_tasks(*args)
+        monkeypatch.setattr(my_work, "count_tasks", real_count_tasks)
+        await story.register()
+        await eventually(lambda: harness.node.store.pool.fetchval("select exists(select from views.queue)"))
+        return counts
 
-    monkeypatch.setattr(mine, "count_work", overtaken)
-    async with watching(app, PATH, token=token(ERLAN, Role.EXECUTOR)) as socket:
-        page = await frame(socket)
+    monkeypatch.setattr(my_work, "count_tasks", count_then_add_task)
+    async with open_live_socket(app, SOCKET_PATH, token=make_token(ERLAN, Role.EXECUTOR)) as socket:
+        page = await receive_frame(socket)
     assert (page["counts"]["all"], page["items"]) == (0, [])
 
 
-async def test_where_nothing_changes_there_is_a_sign_of_life(app):
-    async with watching(app, PATH, token=token(ERLAN, Role.EXECUTOR)) as socket:
-        assert [list(await frame(socket)) for _ in range(3)] == [["items", "next", "counts"], ["ping"], ["ping"]]
+async def test_idle_queue_socket_gets_pings(app):
+    async with open_live_socket(app, SOCKET_PATH, token=make_token(ERLAN, Role.EXECUTOR)) as socket:
+        assert [list(await receive_frame(socket)) for _ in range(3)] == [
+            ["items", "next", "counts"],
+            ["ping"],
+            ["ping"],
+        ]
 
 
-async def test_there_is_one_too_while_only_the_work_of_others_changes(app, monkeypatch):
-    async def always(*_):
+async def test_socket_gets_pings_while_only_other_queues_change(app, monkeypatch):
+    async def always_notified(*_):
         return True
 
-    monkeypatch.setattr("shared.web.live.rung", always)
-    async with watching(app, PATH, token=token(ERLAN, Role.EXECUTOR)) as socket:
-        assert [list(await frame(socket)) for _ in range(2)] == [["items", "next", "counts"], ["ping"]]
+    monkeypatch.setattr("shared.web.live_socket.wait_for_wakeup", always_notified)
+    async with open_live_socket(app, SOCKET_PATH, token=make_token(ERLAN, Role.EXECUTOR)) as socket:
+        assert [list(await receive_frame(socket)) for _ in range(2)] == [["items", "next", "counts"], ["ping"]]
 
 
-async def test_who_has_no_queue_is_refused(app):
-    async with watching(app, PATH, token=token(ERLAN, Role.APPLICANT)) as socket:
-        assert await closed(socket) == (4403, "wrong-role")
+async def test_role_without_a_queue_is_refused(app):
+    async with open_live_socket(app, SOCKET_PATH, token=make_token(ERLAN, Role.APPLICANT)) as socket:
+        assert await wait_for_close(socket) == (4403, "wrong-role")
 
 
-async def test_without_a_first_message_of_this_form_nothing_is_told(app):
-    async with watching(app, PATH, application="x") as socket:
-        assert await closed(socket) == (4400, "first message: {token, language?}")
+async def test_malformed_first_message_closes_the_queue_socket(app):
+    async with open_live_socket(app, SOCKET_PATH, application="x") as socket:
+        assert await wait_for_close(socket) == (4400, "first message: {token, language?}")

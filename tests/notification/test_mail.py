@@ -9,265 +9,273 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from services.notification.mail.deliver import mail_once
+from services.notification.mail.deliver import send_pending_mail
 from services.notification.mail.domain import Delivery
-from services.notification.mail.rules import rules
-from services.notification.mail.smtp import NoServer
-from services.notification.mail.views import MAIL
-from services.notification.main import MAILED
+from services.notification.mail.projections import MAIL
+from services.notification.mail.rules import load_mail_rules
+from services.notification.mail.smtp import MailServerUnavailable
+from services.notification.main import MAIL_SOURCES
 from services.notification.settings import MailSettings
 from shared.contracts.intake import ContactGiven
-from shared.environment import Unset
-from shared.kernel.rebuilding import rebuild
-from shared.kernel.views import Projector
+from shared.environment import ConfigurationError
+from shared.kernel.projections.projection import Projector
+from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.texts.languages import Language
-from tests.notification.conftest import House
-from tests.notification.post_office import PostOffice
-from tests.notification.story import Story, utc
+from tests.notification.conftest import NotificationHarness
+from tests.notification.fake_smtp import FakeSmtpServer
+from tests.notification.story import CaseStory, utc
 
-AT = datetime(2030, 1, 7, 4, tzinfo=UTC)
+FIRST_ATTEMPT_AT = datetime(2030, 1, 7, 4, tzinfo=UTC)
 
 
 @pytest.fixture
-async def office() -> AsyncIterator[PostOffice]:
-    async with PostOffice().open() as opened:
+async def smtp() -> AsyncIterator[FakeSmtpServer]:
+    async with FakeSmtpServer().open() as opened:
         yield opened
 
 
-async def mailed(
-    house: House,
-    office: PostOffice,
+async def run_mail_round(
+    house: NotificationHarness,
+    smtp: FakeSmtpServer,
     after: timedelta = timedelta(),
     not_before: dict[UUID, datetime] | None = None,
 ) -> int:
     """One round of the loop, so long after now; how many attempts it made."""
-    await house.settled()
-    await rebuild(Projector(MAIL, house.log, house.vault))
-    settings = MailSettings(host="127.0.0.1", port=office.port, sender="cabinet@reglament.example")
-    return await mail_once(house.node, settings, MAILED, datetime.now(UTC) + after, not_before)
+    await house.wait_until_idle()
+    await rebuild_read_model(Projector(MAIL, house.store, house.vault))
+    settings = MailSettings(host="127.0.0.1", port=smtp.port, sender="cabinet@reglament.example")
+    return await send_pending_mail(house.node, settings, MAIL_SOURCES, datetime.now(UTC) + after, not_before)
 
 
-async def told(house: House, story: Story) -> list[str]:
+async def delivery_events(house: NotificationHarness, story: CaseStory) -> list[str]:
     """What came of deliveries, as everybody is told it."""
-    names = [row.type for row in await house.own_facts(story)]
+    names = [row.type for row in await house.published_events(story)]
     return [name for name in names if name in ("NoticeDelivered", "NoticeNotDelivered")]
 
 
-async def gives_contact(
-    story: Story, email: str, language: Language = "kk", hour: int = 6, by: UUID | None = None
+async def give_contact(
+    story: CaseStory, email: str, language: Language = "kk", hour: int = 6, by: UUID | None = None
 ) -> None:
     """In the applicant's own account; `by` somebody else for them."""
-    given = ContactGiven(happened_at=utc(11, 25, hour, 30), email=story.personal(email), language=language)
-    row = story._row("intake", str(story.account), 1, given, await story.keys())
-    await story.come(row._replace(meta=json.dumps({"account": str(by or story.account)})))
+    contact_given = ContactGiven(happened_at=utc(11, 25, hour, 30), email=story.personal(email), language=language)
+    row = story._build_row("intake", str(story.account), 1, contact_given, await story.keys())
+    await story.deliver(row._replace(meta=json.dumps({"account": str(by or story.account)})))
 
 
-class TestWhenAnApplicationIsRegistered:
+class TestApplicantEmail:
     @pytest.fixture(autouse=True)
-    async def registered(self, story: Story) -> None:
-        await story.registered()
+    async def registered_application(self, story: CaseStory) -> None:
+        await story.register()
 
-    async def test_the_applicant_has_one_mail_with_the_number(
-        self, house: House, story: Story, office: PostOffice
+    async def test_registration_sends_one_email_with_the_application_number(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
     ) -> None:
-        assert await mailed(house, office) == 1
-        [mail] = office.taken
+        assert await run_mail_round(harness, smtp) == 1
+        [mail] = smtp.accepted
         *_, provider, service, kind, number = mail.get_content().strip().splitlines()
         assert provider.startswith("Местный исполнительный орган")
         assert service.endswith("«Дорожная карта бизнеса-2020»")
         assert (kind, number) == ("Грант на новую бизнес-идею", "KRG/2019/000001")
         assert mail["Message-ID"].endswith("@reglament.example>")
-        assert await told(house, story) == ["NoticeDelivered"]
+        assert await delivery_events(harness, story) == ["NoticeDelivered"]
 
-    async def test_the_mail_says_where_the_application_is(
-        self, house: House, story: Story, office: PostOffice, monkeypatch: pytest.MonkeyPatch
+    async def test_email_links_to_the_application(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         monkeypatch.setenv("ADDRESS", "https://grants.example.kz")
-        await mailed(house, office)
-        assert office.taken[0].get_content().endswith(f"\nhttps://grants.example.kz/cases/{story.application}\n")
+        await run_mail_round(harness, smtp)
+        assert smtp.accepted[0].get_content().endswith(f"\nhttps://grants.example.kz/cases/{story.application}\n")
 
-    async def test_the_mail_opens_what_the_applicant_was_given(
-        self, house: House, story: Story, office: PostOffice, monkeypatch: pytest.MonkeyPatch
+    async def test_email_links_to_the_applicants_documents(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         monkeypatch.setenv("ADDRESS", "https://grants.example.kz")
-        await story.refused()
-        await mailed(house, office)
+        await story.refuse()
+        await run_mail_round(harness, smtp)
         assert (
             "\nмотивированный отказ: https://grants.example.kz/papers/7K3Q-DM0X-RT9AB\n"
-            in office.taken[0].get_content()
+            in smtp.accepted[0].get_content()
         )
 
-    async def test_it_isnt_mailed_again(self, house: House, story: Story, office: PostOffice) -> None:
-        await mailed(house, office)
-        assert await mailed(house, office, timedelta(days=1)) == 0
-        assert len(office.taken) == 1
-
-    async def test_a_server_that_is_busy_is_tried_again_with_the_same_message_id(
-        self, house: House, story: Story, office: PostOffice
+    async def test_delivered_email_is_not_sent_again(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
     ) -> None:
-        office.answers = ["451 busy"]
-        assert await mailed(house, office) == 1
-        assert await mailed(house, office) == 0  # not before a quarter of an hour
-        assert await mailed(house, office, timedelta(minutes=16)) == 1
-        assert len({mail["Message-ID"] for mail in office.taken}) == 1
-        assert await told(house, story) == ["NoticeDelivered"]
+        await run_mail_round(harness, smtp)
+        assert await run_mail_round(harness, smtp, timedelta(days=1)) == 0
+        assert len(smtp.accepted) == 1
+
+    async def test_busy_server_is_retried_after_a_delay(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
+    ) -> None:
+        smtp.recipient_replies = ["451 busy"]
+        assert await run_mail_round(harness, smtp) == 1
+        assert await run_mail_round(harness, smtp) == 0  # not before a quarter of an hour
+        assert await run_mail_round(harness, smtp, timedelta(minutes=16)) == 1
+        assert len({mail["Message-ID"] for mail in smtp.accepted}) == 1
+        assert await delivery_events(harness, story) == ["NoticeDelivered"]
 
     @pytest.mark.parametrize(
-        "answer", ["550 nobody of that name", "550 5.1.1 <a@b.kz>: User unknown in relay recipient table"]
+        "reply", ["550 nobody of that name", "550 5.1.1 <a@b.kz>: User unknown in relay recipient table"]
     )
-    async def test_an_address_that_there_isnt_is_given_up_at_once(
-        self, house: House, story: Story, office: PostOffice, answer: str
+    async def test_unknown_recipient_is_given_up_at_once(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer, reply: str
     ) -> None:
-        office.answers = [answer]
-        await mailed(house, office)
-        assert await mailed(house, office, timedelta(days=1)) == 0
-        assert await told(house, story) == ["NoticeNotDelivered"]
+        smtp.recipient_replies = [reply]
+        await run_mail_round(harness, smtp)
+        assert await run_mail_round(harness, smtp, timedelta(days=1)) == 0
+        assert await delivery_events(harness, story) == ["NoticeNotDelivered"]
 
-    @pytest.mark.parametrize("answer", ["554 5.7.1 relay access denied", "550 relay not permitted"])
-    async def test_a_server_that_doesnt_pass_mail_on_for_us_is_tried_again_though_it_says_never(
-        self, house: House, story: Story, office: PostOffice, answer: str
+    @pytest.mark.parametrize("reply", ["554 5.7.1 relay access denied", "550 relay not permitted"])
+    async def test_relay_denied_is_retried_despite_a_permanent_code(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer, reply: str
     ) -> None:
-        office.answers = [answer]
-        await mailed(house, office)
-        assert await mailed(house, office, timedelta(minutes=16)) == 1
-        assert await told(house, story) == ["NoticeDelivered"]
+        smtp.recipient_replies = [reply]
+        await run_mail_round(harness, smtp)
+        assert await run_mail_round(harness, smtp, timedelta(minutes=16)) == 1
+        assert await delivery_events(harness, story) == ["NoticeDelivered"]
 
-    async def test_a_name_in_letters_that_the_server_doesnt_take_is_given_up_at_once(
-        self, house: House, story: Story, office: PostOffice
+    async def test_unsupported_non_ascii_address_is_given_up_at_once(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
     ) -> None:
-        await gives_contact(story, "әсел@example.kz")
-        await mailed(house, office)
-        assert await told(house, story) == ["NoticeNotDelivered"]
+        await give_contact(story, "әсел@example.kz")
+        await run_mail_round(harness, smtp)
+        assert await delivery_events(harness, story) == ["NoticeNotDelivered"]
 
-    async def test_notices_follow_the_address_and_the_language_that_the_applicant_gives(
-        self, house: House, story: Story, office: PostOffice
+    async def test_email_uses_the_address_and_language_from_the_applicants_account(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
     ) -> None:
-        await gives_contact(story, "new@example.kz", "en")
-        await mailed(house, office)
-        [mail] = office.taken
+        await give_contact(story, "new@example.kz", "en")
+        await run_mail_round(harness, smtp)
+        [mail] = smtp.accepted
         assert (mail["To"], mail["Content-Language"]) == ("new@example.kz", "en")
 
-    async def test_an_applicants_notices_dont_go_to_the_office_that_the_operator_names(
-        self, house: House, story: Story, office: PostOffice
+    async def test_applicant_email_ignores_an_address_set_by_the_operator(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
     ) -> None:
-        await gives_contact(story, "office@example.kz", by=uuid4())
-        await mailed(house, office)
-        assert "office@example.kz" not in {mail["To"] for mail in office.taken}
+        await give_contact(story, "office@example.kz", by=uuid4())
+        await run_mail_round(harness, smtp)
+        assert "office@example.kz" not in {mail["To"] for mail in smtp.accepted}
 
-    async def test_the_counter_has_the_last_word_where_it_comes_last(
-        self, house: House, story: Story, office: PostOffice
+    async def test_later_correction_at_the_counter_overrides_the_account_address(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
     ) -> None:
-        await gives_contact(story, "new@example.kz", "en", hour=4)
-        await story.corrected("applicant.email", "newer@example.kz")
-        await mailed(house, office)
-        assert {(mail["To"], mail["Content-Language"]) for mail in office.taken} == {("newer@example.kz", "en")}
+        await give_contact(story, "new@example.kz", "en", hour=4)
+        await story.correct_registration("applicant.email", "newer@example.kz")
+        await run_mail_round(harness, smtp)
+        assert {(mail["To"], mail["Content-Language"]) for mail in smtp.accepted} == {("newer@example.kz", "en")}
 
-    async def test_a_server_that_doesnt_take_us_is_tried_again_though_it_says_never(
-        self, house: House, story: Story, office: PostOffice
+    async def test_rejected_sender_is_retried_despite_a_permanent_code(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
     ) -> None:
-        office.senders = ["530 log in first"]
-        await mailed(house, office)
-        assert await mailed(house, office, timedelta(minutes=16)) == 1
-        assert len(office.taken) == 1
-        assert await told(house, story) == ["NoticeDelivered"]
+        smtp.sender_replies = ["530 log in first"]
+        await run_mail_round(harness, smtp)
+        assert await run_mail_round(harness, smtp, timedelta(minutes=16)) == 1
+        assert len(smtp.accepted) == 1
+        assert await delivery_events(harness, story) == ["NoticeDelivered"]
 
-    async def test_what_was_taken_isnt_sent_again_though_the_server_hangs_up_rudely(
-        self, house: House, story: Story, office: PostOffice
+    async def test_accepted_email_is_not_resent_if_quit_fails(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
     ) -> None:
-        office.goodbye = "421 closing"
-        assert await mailed(house, office) == 1
-        assert await mailed(house, office, timedelta(days=1)) == 0
-        assert await told(house, story) == ["NoticeDelivered"]
+        smtp.quit_reply = "421 closing"
+        assert await run_mail_round(harness, smtp) == 1
+        assert await run_mail_round(harness, smtp, timedelta(days=1)) == 0
+        assert await delivery_events(harness, story) == ["NoticeDelivered"]
 
-    async def test_while_the_server_is_away_no_attempt_is_counted(
-        self, house: House, story: Story, office: PostOffice
+    async def test_unreachable_server_does_not_use_up_attempts(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
     ) -> None:
         """Six attempts would be the last; ten rounds without a server are none."""
-        away = PostOffice(port=1)
+        unreachable = FakeSmtpServer(port=1)
         for hours in range(10):
-            with pytest.raises(NoServer):
-                await mailed(house, away, timedelta(hours=12 * hours))
-        assert await mailed(house, office, timedelta(hours=121)) == 1
-        assert await told(house, story) == ["NoticeDelivered"]
+            with pytest.raises(MailServerUnavailable):
+                await run_mail_round(harness, unreachable, timedelta(hours=12 * hours))
+        assert await run_mail_round(harness, smtp, timedelta(hours=121)) == 1
+        assert await delivery_events(harness, story) == ["NoticeDelivered"]
 
-    async def test_what_isnt_due_is_looked_at_again_only_then(
-        self, house: House, story: Story, office: PostOffice
+    async def test_failed_email_is_skipped_until_its_retry_is_due(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
     ) -> None:
-        office.answers = ["451 busy"]
+        smtp.recipient_replies = ["451 busy"]
         not_before: dict[UUID, datetime] = {}
-        await mailed(house, office, not_before=not_before)
-        assert await mailed(house, office, not_before=not_before) == 0
-        [put_off] = not_before.values()
-        assert timedelta(minutes=14) < put_off - datetime.now(UTC) <= timedelta(minutes=15)
-        assert await mailed(house, office, timedelta(minutes=16), not_before=not_before) == 1
+        await run_mail_round(harness, smtp, not_before=not_before)
+        assert await run_mail_round(harness, smtp, not_before=not_before) == 0
+        [retry_at] = not_before.values()
+        assert timedelta(minutes=14) < retry_at - datetime.now(UTC) <= timedelta(minutes=15)
+        assert await run_mail_round(harness, smtp, timedelta(minutes=16), not_before=not_before) == 1
         assert not not_before
 
-    async def test_two_rounds_at_once_mail_it_once(self, house: House, story: Story, office: PostOffice) -> None:
-        await mailed(house, PostOffice(port=office.port, answers=[]), timedelta(days=-8))  # the view is built
-        await asyncio.gather(mailed(house, office), mailed(house, office))
-        assert len(office.taken) == 1
+    async def test_concurrent_rounds_send_an_email_once(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
+    ) -> None:
+        await run_mail_round(
+            harness, FakeSmtpServer(port=smtp.port, recipient_replies=[]), timedelta(days=-8)
+        )  # the view is built
+        await asyncio.gather(run_mail_round(harness, smtp), run_mail_round(harness, smtp))
+        assert len(smtp.accepted) == 1
 
-    async def test_what_is_older_than_a_week_isnt_mailed(self, house: House, story: Story, office: PostOffice) -> None:
-        assert await mailed(house, office, timedelta(days=8)) == 0
+    async def test_message_older_than_a_week_is_not_emailed(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
+    ) -> None:
+        assert await run_mail_round(harness, smtp, timedelta(days=8)) == 0
 
 
-class TestADelivery:
+class TestDeliveryAggregate:
     """By itself: pauses of 15, 30, 60, 240 and 720 minutes."""
 
-    def begun(self) -> Delivery:
-        return Delivery(UUID(int=1), UUID(int=2), None, AT)
+    def new_delivery(self) -> Delivery:
+        return Delivery(UUID(int=1), UUID(int=2), None, FIRST_ATTEMPT_AT)
 
-    def test_that_a_crash_left_without_outcome_is_attempted_again_and_counted(self) -> None:
-        delivery = self.begun()
-        assert not delivery.attempt(AT + timedelta(minutes=14, seconds=59), rules())
-        assert delivery.attempt(AT + timedelta(minutes=15), rules())
+    def test_attempt_without_an_outcome_is_counted_and_retried(self) -> None:
+        delivery = self.new_delivery()
+        assert not delivery.attempt(FIRST_ATTEMPT_AT + timedelta(minutes=14, seconds=59), load_mail_rules())
+        assert delivery.attempt(FIRST_ATTEMPT_AT + timedelta(minutes=15), load_mail_rules())
         assert delivery.attempts == 2
 
-    def test_is_given_up_after_the_sixth_attempt(self) -> None:
-        delivery, at = self.begun(), AT
+    def test_delivery_is_given_up_after_the_sixth_attempt(self) -> None:
+        delivery, at = self.new_delivery(), FIRST_ATTEMPT_AT
         for minutes in (15, 30, 60, 240, 720):
-            delivery.fail("refused-451", at, rules(), for_good=False)
+            delivery.fail("refused-451", at, load_mail_rules(), permanent=False)
             assert not delivery.over
             at += timedelta(minutes=minutes)
-            assert delivery.attempt(at, rules())
-        delivery.fail("refused-451", at, rules(), for_good=False)
+            assert delivery.attempt(at, load_mail_rules())
+        delivery.fail("refused-451", at, load_mail_rules(), permanent=False)
         assert delivery.over
         assert delivery.reason == "refused-451"
 
-    def test_whose_sixth_attempt_a_crash_left_without_outcome_is_given_up_after_another_pause(self) -> None:
-        delivery, at = self.begun(), AT
+    def test_last_attempt_without_an_outcome_is_given_up_after_one_more_delay(self) -> None:
+        delivery, at = self.new_delivery(), FIRST_ATTEMPT_AT
         for minutes in (15, 30, 60, 240, 720):
             at += timedelta(minutes=minutes)
-            assert delivery.attempt(at, rules())
-        assert not delivery.attempt(at + timedelta(minutes=719), rules())
+            assert delivery.attempt(at, load_mail_rules())
+        assert not delivery.attempt(at + timedelta(minutes=719), load_mail_rules())
         assert not delivery.over
-        assert not delivery.attempt(at + timedelta(minutes=720), rules())
+        assert not delivery.attempt(at + timedelta(minutes=720), load_mail_rules())
         assert (delivery.outcome, delivery.reason, delivery.attempts) == ("given-up", "no-outcome", 6)
 
-    def test_that_succeeded_fails_no_more(self) -> None:
-        delivery = self.begun()
-        delivery.deliver(AT)
-        delivery.fail("late", AT, rules(), for_good=True)
+    def test_delivered_email_ignores_a_later_failure(self) -> None:
+        delivery = self.new_delivery()
+        delivery.deliver(FIRST_ATTEMPT_AT)
+        delivery.fail("late", FIRST_ATTEMPT_AT, load_mail_rules(), permanent=True)
         assert delivery.reason is None
 
 
 class TestSettings:
-    def test_a_port_that_is_no_number_is_named(self) -> None:
-        with pytest.raises(Unset, match="SMTP_PORT: "):
-            MailSettings.of({"SMTP_HOST": "mail", "SMTP_PORT": "abc"})
+    def test_invalid_port_error_names_the_variable(self) -> None:
+        with pytest.raises(ConfigurationError, match="SMTP_PORT: "):
+            MailSettings.from_environment({"SMTP_HOST": "mail", "SMTP_PORT": "abc"})
 
-    def test_a_password_isnt_sent_in_clear(self) -> None:
-        with pytest.raises(Unset, match="SMTP_STARTTLS=1"):
-            MailSettings.of({"SMTP_HOST": "mail", "SMTP_USER": "cabinet", "SMTP_PASSWORD": "open sesame"})
+    def test_smtp_login_requires_encryption(self) -> None:
+        with pytest.raises(ConfigurationError, match="SMTP_STARTTLS=1"):
+            MailSettings.from_environment({"SMTP_HOST": "mail", "SMTP_USER": "cabinet", "SMTP_PASSWORD": "open sesame"})
 
-    def test_without_a_server_nothing_is_mailed(self) -> None:
-        assert MailSettings.of({"SMTP_HOST": "", "SMTP_PORT": "25"}) is None
+    def test_empty_smtp_host_disables_email(self) -> None:
+        assert MailSettings.from_environment({"SMTP_HOST": "", "SMTP_PORT": "25"}) is None
 
-    def test_the_password_may_stand_in_a_file_among_the_secrets(self, tmp_path: Path) -> None:
+    def test_smtp_password_can_come_from_the_secrets_folder(self, tmp_path: Path) -> None:
         (tmp_path / "smtp-password").write_text("open sesame\n")
-        settings = MailSettings.of({"SMTP_HOST": "mail", "SMTP_STARTTLS": "1", "SECRETS": str(tmp_path)})
+        settings = MailSettings.from_environment({"SMTP_HOST": "mail", "SMTP_STARTTLS": "1", "SECRETS": str(tmp_path)})
         assert settings == MailSettings(host="mail", starttls=True, password="open sesame")
 
-    def test_an_interface_that_wasnt_given_the_password_does_without(self, tmp_path: Path) -> None:
-        settings = MailSettings.of({"SMTP_HOST": "mail", "SECRETS": str(tmp_path)})
+    def test_missing_password_file_is_not_an_error(self, tmp_path: Path) -> None:
+        settings = MailSettings.from_environment({"SMTP_HOST": "mail", "SECRETS": str(tmp_path)})
         assert settings == MailSettings(host="mail")

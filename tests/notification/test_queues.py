@@ -8,45 +8,55 @@ import httpx
 import pytest
 
 from services.notification.main import notification_app
-from services.notification.notice.handlers import tell_applicant
-from services.notification.queues.sweep import sweep_once
-from services.notification.queues.views import role_of
+from services.notification.notice.handlers import notify_applicant
+from services.notification.queues.projections import queue_role
+from services.notification.queues.sweep import escalate_overdue
 from shared.contracts.intake import Absence, AbsencesRecorded, ContactGiven, ExecutorAssigned
 from shared.identity.roles import Role
-from shared.kernel.work import SYSTEM
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.procedure.format import Step
-from shared.web.commands import Acting
-from tests.notification.conftest import KEY, SECRET, House, token
-from tests.notification.story import ASEL, BOLAT, ON_PAPER, PRESS, PROVIDER, Story, clerk, sources_come, utc
+from shared.web.commands import ActorContext
+from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
+from tests.notification.story import (
+    ASEL,
+    BOLAT,
+    DOCUMENT_ISSUER,
+    ON_PAPER,
+    PROVIDER,
+    CaseStory,
+    advance_watermarks,
+    official_caller,
+    utc,
+)
 
 EXECUTOR = UUID(int=92)
 
 
 @pytest.fixture
-async def officials(house: House) -> AsyncIterator[httpx.AsyncClient]:
-    app = notification_app(house.node, KEY.public_key(), SECRET)
+async def api_client(harness: NotificationHarness) -> AsyncIterator[httpx.AsyncClient]:
+    app = notification_app(harness.node, SIGNING_KEY.public_key(), SECRET)
     async with httpx.AsyncClient(
         transport=httpx.ASGITransport(app), base_url="http://test/api/notification/v1"
     ) as client:
         yield client
 
 
-def bearer(account: UUID, *roles: Role, **more: str) -> dict[str, str]:
-    return {"Authorization": f"Bearer {token(account, *roles, **more)}", "Accept-Language": "en"}  # type: ignore[arg-type]
+def auth_headers(account: UUID, *roles: Role, **token_options: str) -> dict[str, str]:
+    return {"Authorization": f"Bearer {make_token(account, *roles, **token_options)}", "Accept-Language": "en"}  # type: ignore[arg-type]
 
 
-class TestWhenTwoChecksAreOpen:
+class TestExecutorQueue:
     @pytest.fixture(autouse=True)
-    async def two(self, house: House, story: Story) -> Story:
-        self.later = await house.story()
-        await story.registered()
-        await self.later.registered(shift=timedelta(days=1))
-        await house.settled()
+    async def two_open_checks(self, harness: NotificationHarness, story: CaseStory) -> CaseStory:
+        self.later = await harness.new_story()
+        await story.register()
+        await self.later.register(shift=timedelta(days=1))
+        await harness.wait_until_idle()
         return story
 
-    async def test_the_one_due_first_comes_first(self, officials: httpx.AsyncClient, story: Story) -> None:
-        answer = await officials.get("/queues/executor", headers=bearer(EXECUTOR, Role.EXECUTOR))
-        items = answer.json()["items"]
+    async def test_queue_is_ordered_by_deadline(self, api_client: httpx.AsyncClient, story: CaseStory) -> None:
+        response = await api_client.get("/queues/executor", headers=auth_headers(EXECUTOR, Role.EXECUTOR))
+        items = response.json()["items"]
         assert [i["application"] for i in items] == [story.subject, self.later.subject]
         # registered Monday and Tuesday 10:10, 2 working days each
         assert [i["due"] for i in items] == ["2019-11-27T18:30:00+06:00", "2019-11-28T18:30:00+06:00"]
@@ -54,86 +64,98 @@ class TestWhenTwoChecksAreOpen:
         assert (items[0]["title"], items[0]["paragraph"]) == ("Checking the documents", "§5.2")
         assert (items[0]["about"], items[0]["procedure"]["short"]) == ("Пекарня", "Grant for a new business idea")
 
-    async def test_overdue_is_told_by_legal_time(self, officials: httpx.AsyncClient, house: House) -> None:
-        house.clock.at = utc(11, 27, 12, 31)
-        answer = await officials.get("/queues/executor", headers=bearer(EXECUTOR, Role.EXECUTOR))
-        assert [i["overdue"] for i in answer.json()["items"]] == [True, False]
-
-    async def test_the_operator_learns_which_term_ends_next(
-        self, officials: httpx.AsyncClient, house: House, story: Story
+    async def test_overdue_flag_uses_legal_time(
+        self, api_client: httpx.AsyncClient, harness: NotificationHarness
     ) -> None:
-        headers = bearer(uuid4(), Role.OPERATOR)
-        first = (await officials.get("/terms/next", headers=headers)).json()
-        assert (first["application"], first["title"]) == (story.subject, "Checking the documents")
-        house.clock.at = utc(11, 27, 12, 31)
-        assert (await officials.get("/terms/next", headers=headers)).json()["due"] == "2019-11-28T18:30:00+06:00"
-        house.clock.at = utc(11, 28, 12, 31)
-        assert (await officials.get("/terms/next", headers=headers)).json() is None
+        harness.clock.at = utc(11, 27, 12, 31)
+        response = await api_client.get("/queues/executor", headers=auth_headers(EXECUTOR, Role.EXECUTOR))
+        assert [i["overdue"] for i in response.json()["items"]] == [True, False]
 
-    async def test_pages_follow_one_another(self, officials: httpx.AsyncClient, story: Story) -> None:
-        headers = bearer(EXECUTOR, Role.EXECUTOR)
-        first = (await officials.get("/queues/executor?limit=1", headers=headers)).json()
-        second = (await officials.get("/queues/executor", params={"cursor": first["next"]}, headers=headers)).json()
+    async def test_operator_can_read_the_next_deadline(
+        self, api_client: httpx.AsyncClient, harness: NotificationHarness, story: CaseStory
+    ) -> None:
+        headers = auth_headers(uuid4(), Role.OPERATOR)
+        first = (await api_client.get("/terms/next", headers=headers)).json()
+        assert (first["application"], first["title"]) == (story.subject, "Checking the documents")
+        harness.clock.at = utc(11, 27, 12, 31)
+        assert (await api_client.get("/terms/next", headers=headers)).json()["due"] == "2019-11-28T18:30:00+06:00"
+        harness.clock.at = utc(11, 28, 12, 31)
+        assert (await api_client.get("/terms/next", headers=headers)).json() is None
+
+    async def test_queue_is_paginated(self, api_client: httpx.AsyncClient, story: CaseStory) -> None:
+        headers = auth_headers(EXECUTOR, Role.EXECUTOR)
+        first = (await api_client.get("/queues/executor?limit=1", headers=headers)).json()
+        second = (await api_client.get("/queues/executor", params={"cursor": first["next"]}, headers=headers)).json()
         assert [i["application"] for i in first["items"]] == [story.subject]
         assert [i["application"] for i in second["items"]] == [self.later.subject]
         assert second["next"] is None
 
-    async def test_another_provider_sees_nothing(self, officials: httpx.AsyncClient) -> None:
-        answer = await officials.get("/queues/executor", headers=bearer(EXECUTOR, Role.EXECUTOR, provider="elsewhere"))
-        assert answer.json()["items"] == []
+    async def test_another_providers_queue_is_empty(self, api_client: httpx.AsyncClient) -> None:
+        response = await api_client.get(
+            "/queues/executor", headers=auth_headers(EXECUTOR, Role.EXECUTOR, provider="elsewhere")
+        )
+        assert response.json()["items"] == []
 
-    async def test_a_role_that_one_doesnt_hold_is_refused(self, officials: httpx.AsyncClient) -> None:
-        answer = await officials.get("/queues/head", headers=bearer(EXECUTOR, Role.EXECUTOR))
-        assert (answer.status_code, answer.json()["code"]) == (403, "wrong-role")
+    async def test_queue_of_a_role_the_caller_lacks_is_forbidden(self, api_client: httpx.AsyncClient) -> None:
+        response = await api_client.get("/queues/head", headers=auth_headers(EXECUTOR, Role.EXECUTOR))
+        assert (response.status_code, response.json()["code"]) == (403, "wrong-role")
 
     @pytest.mark.parametrize("cursor", ["x", "WyJ4Il0", "%00", "W10"])
-    async def test_a_cursor_of_another_kind_is_refused(self, officials: httpx.AsyncClient, cursor: str) -> None:
-        answer = await officials.get(f"/queues/executor?cursor={cursor}", headers=bearer(EXECUTOR, Role.EXECUTOR))
-        assert (answer.status_code, answer.json()["code"]) == (400, "bad-cursor")
+    async def test_malformed_cursor_is_rejected(self, api_client: httpx.AsyncClient, cursor: str) -> None:
+        response = await api_client.get(
+            f"/queues/executor?cursor={cursor}", headers=auth_headers(EXECUTOR, Role.EXECUTOR)
+        )
+        assert (response.status_code, response.json()["code"]) == (400, "bad-cursor")
 
 
-class TestWhenTheCheckWasEscalated:
+class TestEscalatedTask:
     @pytest.fixture(autouse=True)
-    async def escalated(self, house: House, story: Story) -> None:
-        await story.registered()
-        await house.settled()
-        house.clock.at = utc(11, 27, 12, 36)  # due at 12:30, 5 minutes of grace
-        await sources_come(house.log)
+    async def overdue_check(self, harness: NotificationHarness, story: CaseStory) -> None:
+        await story.register()
+        await harness.wait_until_idle()
+        harness.clock.at = utc(11, 27, 12, 36)  # due at 12:30, 5 minutes of grace
+        await advance_watermarks(harness.store)
 
-    async def seen(self, officials: httpx.AsyncClient, role: Role, provider: str = PROVIDER) -> list[tuple[str, str]]:
-        answer = await officials.get(f"/queues/{role}", headers=bearer(uuid4(), role, provider=provider))
-        return [(i["step"], i["role"]) for i in answer.json()["items"]]
+    async def list_queue(
+        self, officials: httpx.AsyncClient, role: Role, provider: str = PROVIDER
+    ) -> list[tuple[str, str]]:
+        response = await officials.get(f"/queues/{role}", headers=auth_headers(uuid4(), role, provider=provider))
+        return [(i["step"], i["role"]) for i in response.json()["items"]]
 
-    async def test_the_head_has_it_in_the_queue_too(self, officials: httpx.AsyncClient, house: House) -> None:
-        assert await self.seen(officials, Role.HEAD) == []
-        await sweep_once(house.node)
-        await house.settled()
-        assert await self.seen(officials, Role.HEAD) == [("check", "executor")]
-        assert await self.seen(officials, Role.EXECUTOR) == [("check", "executor")]
-
-    async def test_others_and_heads_of_other_providers_have_not(
-        self, officials: httpx.AsyncClient, house: House
+    async def test_escalated_task_also_appears_in_the_heads_queue(
+        self, api_client: httpx.AsyncClient, harness: NotificationHarness
     ) -> None:
-        await sweep_once(house.node)
-        await house.settled()
-        assert await self.seen(officials, Role.SECRETARY) == []
-        assert await self.seen(officials, Role.HEAD, "elsewhere") == []
+        assert await self.list_queue(api_client, Role.HEAD) == []
+        await escalate_overdue(harness.node)
+        await harness.wait_until_idle()
+        assert await self.list_queue(api_client, Role.HEAD) == [("check", "executor")]
+        assert await self.list_queue(api_client, Role.EXECUTOR) == [("check", "executor")]
 
-
-class TestWhenAConveningOnceInTimeIsOpenAgain:
-    async def test_it_comes_last_and_is_not_overdue(
-        self, officials: httpx.AsyncClient, house: House, story: Story
+    async def test_escalated_task_is_hidden_from_other_roles_and_providers(
+        self, api_client: httpx.AsyncClient, harness: NotificationHarness
     ) -> None:
-        other = await house.story()
-        await other.registered(shift=timedelta(days=1))
-        await story.registered()
-        await story.admitted()
-        await house.settled()
-        await story.scheduled()
-        await story.unscheduled(utc(11, 28, 4))
-        await house.settled()
-        house.clock.at = utc(11, 28, 12)
-        items = (await officials.get("/queues/executor", headers=bearer(EXECUTOR, Role.EXECUTOR))).json()["items"]
+        await escalate_overdue(harness.node)
+        await harness.wait_until_idle()
+        assert await self.list_queue(api_client, Role.SECRETARY) == []
+        assert await self.list_queue(api_client, Role.HEAD, "elsewhere") == []
+
+
+class TestReopenedTask:
+    async def test_reopened_task_that_was_done_on_time_is_last_and_not_overdue(
+        self, api_client: httpx.AsyncClient, harness: NotificationHarness, story: CaseStory
+    ) -> None:
+        other = await harness.new_story()
+        await other.register(shift=timedelta(days=1))
+        await story.register()
+        await story.admit()
+        await harness.wait_until_idle()
+        await story.schedule()
+        await story.unschedule(utc(11, 28, 4))
+        await harness.wait_until_idle()
+        harness.clock.at = utc(11, 28, 12)
+        items = (await api_client.get("/queues/executor", headers=auth_headers(EXECUTOR, Role.EXECUTOR))).json()[
+            "items"
+        ]
         # the check is due on Thursday, the convening was on Wednesday
         assert [(i["step"], i["due"], i["overdue"]) for i in items] == [
             ("check", "2019-11-28T18:30:00+06:00", False),
@@ -141,11 +163,11 @@ class TestWhenAConveningOnceInTimeIsOpenAgain:
         ]
 
 
-class TestWhoseTurnAPartIs:
-    def test_who_examines_the_institutes_head_names_first(self) -> None:
+class TestQueueRole:
+    def test_examination_goes_to_the_institutes_head_until_experts_are_named(self) -> None:
         step = Step.model_validate({"kind": "examine", "role": "institute-expert", "after": ["send"]})
-        assert role_of(step, "", "paper") == Role.INSTITUTE_HEAD
-        assert role_of(step, str(ASEL), "paper") == Role.INSTITUTE_EXPERT
+        assert queue_role(step, "", "paper") == Role.INSTITUTE_HEAD
+        assert queue_role(step, str(ASEL), "paper") == Role.INSTITUTE_EXPERT
 
     @pytest.mark.parametrize(
         ("part", "channel", "role"),
@@ -159,160 +181,170 @@ class TestWhoseTurnAPartIs:
             ("", "paper", Role.SECRETARY),
         ],
     )
-    def test_it_is_the_partys_role_or_the_steps(self, part: str, channel: str, role: Role) -> None:
+    def test_task_goes_to_the_contract_partys_role_or_else_the_steps_role(
+        self, part: str, channel: str, role: Role
+    ) -> None:
         step = Step.model_validate({"kind": "sign-contract", "role": "secretary", "after": ["notify"]})
-        assert role_of(step, part, channel) == role
+        assert queue_role(step, part, channel) == role
 
 
-class TestWhenTheProtocolIsToBeSigned:
+class TestProtocolSigningTasks:
     async def test_a_member_sees_their_own_signature_only(
-        self, officials: httpx.AsyncClient, house: House, story: Story
+        self, api_client: httpx.AsyncClient, harness: NotificationHarness, story: CaseStory
     ) -> None:
-        await story.registered()
-        await story.admitted()
-        await house.settled()
-        for tell in (story.scheduled, story.held, story.decided, story.drawn):
-            await tell()
-        await story.signed(BOLAT, 5)
-        await house.settled()
+        await story.register()
+        await story.admit()
+        await harness.wait_until_idle()
+        for add_event in (story.schedule, story.hold_sitting, story.decide, story.draw_protocol):
+            await add_event()
+        await story.sign_protocol(BOLAT, 5)
+        await harness.wait_until_idle()
 
-        async def parts(account: UUID) -> list[str]:
-            answer = await officials.get("/queues/member", headers=bearer(account, Role.MEMBER))
-            return [i["part"] for i in answer.json()["items"]]
+        async def list_parts(account: UUID) -> list[str]:
+            response = await api_client.get("/queues/member", headers=auth_headers(account, Role.MEMBER))
+            return [i["part"] for i in response.json()["items"]]
 
-        assert await parts(ASEL) == [str(ASEL)]
-        assert await parts(BOLAT) == []
-        assert await parts(uuid4()) == []
+        assert await list_parts(ASEL) == [str(ASEL)]
+        assert await list_parts(BOLAT) == []
+        assert await list_parts(uuid4()) == []
 
 
-class TestWhenTheContractIsToBeSigned:
-    async def test_each_party_has_it_in_its_queue(
-        self, officials: httpx.AsyncClient, house: House, story: Story
+class TestContractSigningTasks:
+    async def test_each_contract_party_has_a_signing_task(
+        self, api_client: httpx.AsyncClient, harness: NotificationHarness, story: CaseStory
     ) -> None:
-        await house.until_approved(story)
-        clerk = bearer(UUID(int=93), Role.CHANCELLERY)
-        given = await officials.post(
+        await harness.advance_to_approval(story)
+        clerk = auth_headers(UUID(int=93), Role.CHANCELLERY)
+        response = await api_client.post(
             f"/applications/{story.subject}/notices",
             json={"channel": "paper"},
             headers={**clerk, "Idempotency-Key": str(uuid4())},
         )
-        assert given.status_code == 201
-        await house.settled()
-        seen = {
+        assert response.status_code == 201
+        await harness.wait_until_idle()
+        parts_by_role = {
             role: [
                 i["part"]
-                for i in (await officials.get(f"/queues/{role}", headers=bearer(uuid4(), role))).json()["items"]
+                for i in (await api_client.get(f"/queues/{role}", headers=auth_headers(uuid4(), role))).json()["items"]
             ]
             for role in (Role.HEAD, Role.FINANCIAL_AGENCY, Role.CHANCELLERY)
         }
         # a paper applicant's signature is recorded by the chancellery
-        assert seen == {
+        assert parts_by_role == {
             Role.HEAD: ["provider"],
             Role.FINANCIAL_AGENCY: ["financial-agency"],
             Role.CHANCELLERY: ["applicant"],
         }
 
 
-class TestWhenAnOfficialOpensAnApplication:
+class TestOfficialReadsApplication:
     @pytest.fixture(autouse=True)
-    async def registered(self, house: House, story: Story) -> None:
-        await story.registered()
-        await house.settled()
+    async def registered_application(self, harness: NotificationHarness, story: CaseStory) -> None:
+        await story.register()
+        await harness.wait_until_idle()
 
-    async def test_the_opening_is_recorded(self, officials: httpx.AsyncClient, house: House, story: Story) -> None:
-        answer = await officials.get(f"/applications/{story.subject}", headers=bearer(EXECUTOR, Role.EXECUTOR))
-        assert (answer.status_code, answer.headers["ETag"]) == (200, '"1"')
-        noted = await house.log.pool.fetch("select account, subject from openings")
-        assert [tuple(r) for r in noted] == [(EXECUTOR, story.subject)]
-
-    async def test_it_says_who_the_executor_is(self, officials: httpx.AsyncClient, house: House, story: Story) -> None:
-        headers = bearer(EXECUTOR, Role.HEAD)
-        assert (await officials.get(f"/applications/{story.subject}", headers=headers)).json()["executor"] is None
-        await story.tell("intake", ExecutorAssigned(happened_at=utc(11, 25, 5), executor=EXECUTOR))
-        await house.settled()
-        answer = await officials.get(f"/applications/{story.subject}", headers=headers)
-        assert answer.json()["executor"] == {"account": str(EXECUTOR), "name": "–"}
-
-    async def test_one_of_another_provider_may_not(
-        self, officials: httpx.AsyncClient, house: House, story: Story
+    async def test_reading_an_application_is_recorded_in_the_access_log(
+        self, api_client: httpx.AsyncClient, harness: NotificationHarness, story: CaseStory
     ) -> None:
-        headers = bearer(EXECUTOR, Role.EXECUTOR, provider="elsewhere")
-        answer = await officials.get(f"/applications/{story.subject}", headers=headers)
-        assert (answer.status_code, answer.json()["code"]) == (403, "not-your-provider")
-        assert await house.log.pool.fetchval("select count(*) from openings") == 0
+        response = await api_client.get(f"/applications/{story.subject}", headers=auth_headers(EXECUTOR, Role.EXECUTOR))
+        assert (response.status_code, response.headers["ETag"]) == (200, '"1"')
+        logged = await harness.store.pool.fetch("select account, subject from openings")
+        assert [tuple(r) for r in logged] == [(EXECUTOR, story.subject)]
+
+    async def test_application_shows_its_executor(
+        self, api_client: httpx.AsyncClient, harness: NotificationHarness, story: CaseStory
+    ) -> None:
+        headers = auth_headers(EXECUTOR, Role.HEAD)
+        assert (await api_client.get(f"/applications/{story.subject}", headers=headers)).json()["executor"] is None
+        await story.add_event("intake", ExecutorAssigned(happened_at=utc(11, 25, 5), executor=EXECUTOR))
+        await harness.wait_until_idle()
+        response = await api_client.get(f"/applications/{story.subject}", headers=headers)
+        assert response.json()["executor"] == {"account": str(EXECUTOR), "name": "–"}
+
+    async def test_official_of_another_provider_cannot_read_the_application(
+        self, api_client: httpx.AsyncClient, harness: NotificationHarness, story: CaseStory
+    ) -> None:
+        headers = auth_headers(EXECUTOR, Role.EXECUTOR, provider="elsewhere")
+        response = await api_client.get(f"/applications/{story.subject}", headers=headers)
+        assert (response.status_code, response.json()["code"]) == (403, "not-your-provider")
+        assert await harness.store.pool.fetchval("select count(*) from openings") == 0
 
     @pytest.mark.parametrize("role", [Role.MEMBER, Role.CHAIR])
-    async def test_members_read_it_through_the_commission_only(
-        self, officials: httpx.AsyncClient, story: Story, role: Role
+    async def test_members_of_a_body_cannot_read_applications_here(
+        self, api_client: httpx.AsyncClient, story: CaseStory, role: Role
     ) -> None:
-        answer = await officials.get(f"/applications/{story.subject}", headers=bearer(uuid4(), role))
-        assert (answer.status_code, answer.json()["code"]) == (403, "wrong-role")
+        response = await api_client.get(f"/applications/{story.subject}", headers=auth_headers(uuid4(), role))
+        assert (response.status_code, response.json()["code"]) == (403, "wrong-role")
 
-    async def test_the_financial_agency_may_not_before_there_is_a_contract(
-        self, officials: httpx.AsyncClient, story: Story
+    async def test_financial_agency_cannot_read_the_application_before_the_contract(
+        self, api_client: httpx.AsyncClient, story: CaseStory
     ) -> None:
-        headers = bearer(uuid4(), Role.FINANCIAL_AGENCY)
-        answer = await officials.get(f"/applications/{story.subject}", headers=headers)
-        assert (answer.status_code, answer.json()["code"]) == (403, "not-your-provider")
+        headers = auth_headers(uuid4(), Role.FINANCIAL_AGENCY)
+        response = await api_client.get(f"/applications/{story.subject}", headers=headers)
+        assert (response.status_code, response.json()["code"]) == (403, "not-your-provider")
 
 
-class TestWhenTheContractCanBeSigned:
-    async def test_the_financial_agency_may_open_it(
-        self, officials: httpx.AsyncClient, house: House, story: Story
+class TestContractOpenForSigning:
+    async def test_financial_agency_can_read_the_application_once_signing_opens(
+        self, api_client: httpx.AsyncClient, harness: NotificationHarness, story: CaseStory
     ) -> None:
-        await house.until_approved(story)
-        await house.node.perform(
-            lambda work: tell_applicant(work, Acting(clerk()), story.application, ON_PAPER, PRESS), SYSTEM
+        await harness.advance_to_approval(story)
+        await harness.node.execute(
+            lambda work: notify_applicant(
+                work, ActorContext(official_caller()), story.application, ON_PAPER, DOCUMENT_ISSUER
+            ),
+            SYSTEM_ACTOR,
         )
-        headers = bearer(uuid4(), Role.FINANCIAL_AGENCY)
-        await house.settled()
-        assert (await officials.get(f"/applications/{story.subject}", headers=headers)).status_code == 200
+        headers = auth_headers(uuid4(), Role.FINANCIAL_AGENCY)
+        await harness.wait_until_idle()
+        assert (await api_client.get(f"/applications/{story.subject}", headers=headers)).status_code == 200
         for party in ("provider", "financial-agency", "applicant"):
-            await story.contract_signed(party, 12)
-        await house.settled()
-        assert (await house.state(story))["open"] == []
-        assert (await officials.get(f"/applications/{story.subject}", headers=headers)).status_code == 200
+            await story.sign_contract(party, 12)
+        await harness.wait_until_idle()
+        assert (await harness.cabinet_state(story))["open"] == []
+        assert (await api_client.get(f"/applications/{story.subject}", headers=headers)).status_code == 200
 
     @pytest.mark.parametrize("at", ["0001-01-01T00:00:00+06:00", "9999-12-31T23:59:59-06:00", "2019-12-09T15:00:00"])
-    async def test_a_telling_at_an_instant_that_is_none_is_refused(
-        self, officials: httpx.AsyncClient, story: Story, at: str
+    async def test_notice_with_an_invalid_timestamp_is_rejected(
+        self, api_client: httpx.AsyncClient, story: CaseStory, at: str
     ) -> None:
-        answer = await officials.post(
+        response = await api_client.post(
             f"/applications/{story.subject}/notices",
             json={"channel": "paper", "at": at},
-            headers={**bearer(UUID(int=93), Role.CHANCELLERY), "Idempotency-Key": str(uuid4())},
+            headers={**auth_headers(UUID(int=93), Role.CHANCELLERY), "Idempotency-Key": str(uuid4())},
         )
-        assert answer.status_code == 422
+        assert response.status_code == 422
 
 
-class TestWhenTheHeadHasNamedAnExecutor:
-    NAMED, OTHER = UUID(int=93), UUID(int=94)
+class TestAssignedTask:
+    ASSIGNEE = UUID(int=93)
+    COLLEAGUE = UUID(int=94)
 
     @pytest.fixture(autouse=True)
-    async def assigned(self, house: House, story: Story) -> None:
-        await story.registered()
-        await story.tell("intake", ExecutorAssigned(happened_at=utc(11, 25, 5), executor=self.NAMED))
-        await house.settled()
+    async def assigned_check(self, harness: NotificationHarness, story: CaseStory) -> None:
+        await story.register()
+        await story.add_event("intake", ExecutorAssigned(happened_at=utc(11, 25, 5), executor=self.ASSIGNEE))
+        await harness.wait_until_idle()
 
-    async def seen_by(self, officials: httpx.AsyncClient, account: UUID) -> list[str]:
-        answer = await officials.get("/queues/executor", headers=bearer(account, Role.EXECUTOR))
-        return [i["step"] for i in answer.json()["items"]]
+    async def list_steps(self, officials: httpx.AsyncClient, account: UUID) -> list[str]:
+        response = await officials.get("/queues/executor", headers=auth_headers(account, Role.EXECUTOR))
+        return [i["step"] for i in response.json()["items"]]
 
-    async def test_it_stands_in_that_ones_queue_alone(self, officials: httpx.AsyncClient) -> None:
-        assert await self.seen_by(officials, self.NAMED) == ["check"]
-        assert await self.seen_by(officials, self.OTHER) == []
+    async def test_assigned_task_is_only_in_the_assignees_queue(self, api_client: httpx.AsyncClient) -> None:
+        assert await self.list_steps(api_client, self.ASSIGNEE) == ["check"]
+        assert await self.list_steps(api_client, self.COLLEAGUE) == []
 
-    async def test_it_stands_in_the_deputys_on_the_days_away(
-        self, officials: httpx.AsyncClient, house: House, story: Story
+    async def test_assigned_task_is_in_the_deputys_queue_during_the_absence(
+        self, api_client: httpx.AsyncClient, harness: NotificationHarness, story: CaseStory
     ) -> None:
-        given = ContactGiven(happened_at=utc(11, 25, 5), email=story.personal("asel@example.kz"), language="kk")
-        await story.come(story._row("intake", str(self.NAMED), 2, given, await story.keys()))
-        absence = Absence(deputy=self.OTHER, since=date(2019, 11, 26), until=date(2019, 11, 28))
-        told = AbsencesRecorded(happened_at=utc(11, 25, 6), provider=PROVIDER, absences=(absence,))
-        await story.come(story._row("intake", str(self.NAMED), 1, told, await story.keys()))
-        await house.settled()
-        seen = []
+        contact_given = ContactGiven(happened_at=utc(11, 25, 5), email=story.personal("asel@example.kz"), language="kk")
+        await story.deliver(story._build_row("intake", str(self.ASSIGNEE), 2, contact_given, await story.keys()))
+        absence = Absence(deputy=self.COLLEAGUE, since=date(2019, 11, 26), until=date(2019, 11, 28))
+        absences = AbsencesRecorded(happened_at=utc(11, 25, 6), provider=PROVIDER, absences=(absence,))
+        await story.deliver(story._build_row("intake", str(self.ASSIGNEE), 1, absences, await story.keys()))
+        await harness.wait_until_idle()
+        steps_by_day = []
         for day in (25, 26, 27, 28):
-            house.clock.at = utc(11, day, 6)
-            seen.append(await self.seen_by(officials, self.OTHER))
-        assert seen == [[], ["check"], ["check"], []]
+            harness.clock.at = utc(11, day, 6)
+            steps_by_day.append(await self.list_steps(api_client, self.COLLEAGUE))
+        assert steps_by_day == [[], ["check"], ["check"], []]

@@ -4,66 +4,69 @@ from datetime import datetime, timedelta
 from typing import cast
 from uuid import UUID
 
-from services.notification.deadline.reminders import remind_at, to_remind
+from services.notification.deadline.reminders import find_due_reminders, reminder_time
 from shared.case.case import Case
-from shared.case.facts import Fact
+from shared.case.events import CaseEvent
 from shared.contracts.intake import ApplicationRegistered
 from shared.contracts.notification import ActionDueSoon
-from shared.procedure.editions import load_all
-from tests.procedure.invented import Told
+from shared.procedure.editions import load_all_editions
+from tests.procedure.builders import EventBuilder
 
 WEEK = timedelta(days=7)
 
 
-def sent(*more: ActionDueSoon) -> Case:
+def case_in_expertise(*reminders: ActionDueSoon) -> Case:
     """Shymkent, innovation projects: the materials are with the institute, whose term is 60 working days (§5.5)."""
-    told = Told()
-    before: list[Fact] = []
+    builder = EventBuilder()
+    before: list[CaseEvent] = []
     for step, outcome in (("register", "done"), ("assign", "done"), ("check", "admitted"), ("send", "done")):
-        before = [told.step("intake", step, outcome, before)]
-    facts = [*told.facts, *(Fact(UUID(int=90), "notification", 1, fact.name(), fact) for fact in more)]
-    published = load_all()["shymkent-2019/innovation-projects"]
+        before = [builder.complete_step("intake", step, outcome, before)]
+    events = [
+        *builder.events,
+        *(CaseEvent(UUID(int=90), "notification", 1, event.name(), event) for event in reminders),
+    ]
+    published = load_all_editions()["shymkent-2019/innovation-projects"]
     registration = cast("ApplicationRegistered", None)  # a deadline asks nothing of it
-    return Case("notification", str(UUID(int=1)), facts, registration, published)
+    return Case("notification", str(UUID(int=1)), events, registration, published)
 
 
-def due(case: Case) -> datetime:
-    [opened] = case.progress.open
-    limit = case.deadline(opened)
+def open_step_deadline(case: Case) -> datetime:
+    [opened] = case.progress.open_steps
+    limit = case.calculate_deadline(opened)
     assert limit
     return limit.at
 
 
-class TestWhenTheExpertiseIsOpen:
-    def test_nobody_is_reminded_earlier_than_a_week_before(self) -> None:
-        case = sent()
-        assert list(to_remind(case, due(case) - WEEK - timedelta(seconds=1))) == []
+class TestLongTimeLimit:
+    def test_no_reminder_earlier_than_a_week_before_the_deadline(self) -> None:
+        case = case_in_expertise()
+        assert list(find_due_reminders(case, open_step_deadline(case) - WEEK - timedelta(seconds=1))) == []
 
-    def test_from_then_on_the_experts_are(self) -> None:
-        case = sent()
-        [fact] = to_remind(case, due(case) - WEEK)
-        assert (fact.action, fact.open_step, fact.to, fact.due) == (
+    def test_experts_are_reminded_a_week_before_the_deadline(self) -> None:
+        case = case_in_expertise()
+        [event] = find_due_reminders(case, open_step_deadline(case) - WEEK)
+        assert (event.action, event.open_step, event.to, event.due) == (
             "expertise",
             "examine",
             "institute-expert",
-            due(case),
+            open_step_deadline(case),
         )
 
-    def test_once(self) -> None:
-        case = sent()
-        case = sent(*to_remind(case, due(case) - WEEK))
-        assert list(to_remind(case, due(case) - timedelta(days=1))) == []
+    def test_reminder_is_sent_only_once(self) -> None:
+        case = case_in_expertise()
+        case = case_in_expertise(*find_due_reminders(case, open_step_deadline(case) - WEEK))
+        assert list(find_due_reminders(case, open_step_deadline(case) - timedelta(days=1))) == []
 
-    def test_what_is_overdue_is_escalated_and_not_announced(self) -> None:
-        case = sent()
-        assert list(to_remind(case, due(case) + timedelta(seconds=1))) == []
+    def test_no_reminder_after_the_deadline(self) -> None:
+        case = case_in_expertise()
+        assert list(find_due_reminders(case, open_step_deadline(case) + timedelta(seconds=1))) == []
 
 
-class TestWhenTheTermIsShort:
-    def test_nobody_is_reminded(self) -> None:
-        told = Told()
-        told.step("intake", "register")
-        published = load_all()["karaganda-2019/new-business-ideas"]
-        case = Case("notification", str(UUID(int=1)), told.facts, cast("ApplicationRegistered", None), published)
-        [opened] = case.progress.open
-        assert remind_at(case, opened) is None
+class TestShortTimeLimit:
+    def test_short_time_limit_has_no_reminder(self) -> None:
+        builder = EventBuilder()
+        builder.complete_step("intake", "register")
+        published = load_all_editions()["karaganda-2019/new-business-ideas"]
+        case = Case("notification", str(UUID(int=1)), builder.events, cast("ApplicationRegistered", None), published)
+        [opened] = case.progress.open_steps
+        assert reminder_time(case, opened) is None

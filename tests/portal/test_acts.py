@@ -3,8 +3,8 @@
 import pytest
 from starlette.responses import JSONResponse
 
-from tests.portal.test_operator import WELL
-from tests.portal.test_pages import browser, interface, token
+from tests.portal.test_operator import HEALTHY_SYSTEM_RESPONSES
+from tests.portal.test_pages import fake_token, portal_browser, stub_api
 
 NAMES = dict.fromkeys(("kk", "ru", "en"), "Абай")
 PROCEDURE = {
@@ -24,13 +24,13 @@ ACT = {
     "archive": True,
     "undecided": [{"pointer": "/file/ideas.yaml/7", "what": "ideas.yaml, строка 7: взято из другого акта"}],
 }
-WRONG = {"title": "В акте есть ошибки", "detail": "Ошибок: 1.", "fix": "Исправьте.", "code": "wrong-act"}
+INVALID_ACT_PROBLEM = {"title": "В акте есть ошибки", "detail": "Ошибок: 1.", "fix": "Исправьте.", "code": "wrong-act"}
 RUSSIAN = {"Accept-Language": "ru"}
 
 
-def operator(**answers):
-    to, asked = interface(**answers)
-    return browser(to, session=token(role="operator")), asked
+def operator_browser(**answers):
+    api, requests = stub_api(**answers)
+    return portal_browser(api, session=fake_token(role="operator")), requests
 
 
 @pytest.fixture
@@ -38,52 +38,52 @@ def archive():
     return {"file": ("abai.zip", b"PK", "application/zip")}
 
 
-async def test_what_is_wrong_with_an_act_is_told_with_file_and_line(archive):
+async def test_errors_in_an_act_are_shown_with_file_and_line(archive):
     errors = [{"pointer": "/file/ideas.yaml/7", "what": "ideas.yaml, строка 7: такого слова нет"}]
-    refused = JSONResponse(WRONG | {"errors": errors}, 422, media_type="application/problem+json")
-    visitor, _ = operator(checks=refused, acts=[ACT])
-    answer = await visitor.post("/acts", data={"check": "yes"}, files=archive, headers=RUSSIAN)
-    assert answer.status_code == 422
-    assert "<h2>В акте есть ошибки</h2>" in answer.text
-    assert "<li>ideas.yaml, строка 7: такого слова нет</li>" in answer.text
+    refused = JSONResponse(INVALID_ACT_PROBLEM | {"errors": errors}, 422, media_type="application/problem+json")
+    visitor, _ = operator_browser(checks=refused, acts=[ACT])
+    response = await visitor.post("/acts", data={"check": "yes"}, files=archive, headers=RUSSIAN)
+    assert response.status_code == 422
+    assert "<h2>В акте есть ошибки</h2>" in response.text
+    assert "<li>ideas.yaml, строка 7: такого слова нет</li>" in response.text
 
 
-async def test_an_act_is_only_checked_where_that_button_was_pressed(archive):
-    found = {"act": "abai-2027", "procedures": ["ideas"], "undecided": []}
-    visitor, asked = operator(checks=found, acts=[ACT])
-    answer = await visitor.post("/acts", data={"key": "k", "check": "yes"}, files=archive, headers=RUSSIAN)
-    assert "Ошибок нет, можно публиковать: abai-2027" in answer.text
-    assert [path for method, path, _ in asked if method == "POST"] == ["/api/intake/v1/acts/checks"]
+async def test_check_button_validates_an_act_without_publishing_it(archive):
+    check_result = {"act": "abai-2027", "procedures": ["ideas"], "undecided": []}
+    visitor, requests = operator_browser(checks=check_result, acts=[ACT])
+    response = await visitor.post("/acts", data={"key": "k", "check": "yes"}, files=archive, headers=RUSSIAN)
+    assert "Ошибок нет, можно публиковать: abai-2027" in response.text
+    assert [path for method, path, _ in requests if method == "POST"] == ["/api/intake/v1/acts/checks"]
 
 
-async def test_an_act_that_was_published_is_shown_with_what_is_still_to_be_decided(archive):
-    visitor, _ = operator(acts=JSONResponse({"act": "abai-2027", "after": ""}))
-    answer = await visitor.post("/acts", data={"key": "k"}, files=archive, headers=RUSSIAN)
-    assert answer.headers["location"].startswith("/acts/abai-2027?done=")
+async def test_published_act_page_lists_its_open_decisions(archive):
+    visitor, _ = operator_browser(acts=JSONResponse({"act": "abai-2027", "after": ""}))
+    response = await visitor.post("/acts", data={"key": "k"}, files=archive, headers=RUSSIAN)
+    assert response.headers["location"].startswith("/acts/abai-2027?done=")
     announce = {"name": "announce-call", "title": "Объявить", "item": None, "blocked": None}
-    visitor, _ = operator(acts=[ACT], commands=[announce])
+    visitor, _ = operator_browser(acts=[ACT], commands=[announce])
     text = (await visitor.get("/acts/abai-2027", headers=RUSSIAN)).text
     assert "Осталось решить: 1" in text
     assert 'href="/services/abai-2027/ideas/announce-call"' in text
     assert (await visitor.get("/acts/abai-2028")).status_code == 404
 
 
-def today(answer):
-    return JSONResponse(answer, headers={"Reglament-Now": "2027-01-20T10:00:00+05:00"})
+def response_with_legal_time(body):
+    return JSONResponse(body, headers={"Reglament-Now": "2027-01-20T10:00:00+05:00"})
 
 
-async def test_an_act_that_begins_next_month_is_set_up_now():
+async def test_system_page_lists_an_act_that_is_not_yet_in_force():
     ahead = ACT | {"figures": [], "procedures": [PROCEDURE | {"in_force": False}]}
-    visitor, _ = operator(**WELL | {"acts": today([ahead])})
+    visitor, _ = operator_browser(**HEALTHY_SYSTEM_RESPONSES | {"acts": response_with_legal_time([ahead])})
     text = (await visitor.get("/system", headers=RUSSIAN)).text
     assert ("Приём заявок не объявлен" in text, "вступит в силу: 1 февраля 2027" in text) == (True, True)
     assert "Выбрать регламент" not in text
 
 
-async def test_services_that_have_ended_are_folded_away_and_those_to_come_are_not():
+async def test_catalogue_collapses_expired_services_but_not_upcoming_ones():
     ahead = PROCEDURE | {"provider": "abai", "in_force": False}
-    over = ahead | {"code": "old-2019/ideas", "interval": {"since": "2019-08-10", "until": "2020-08-08"}}
-    visitor, _ = operator(procedures=today([over, ahead]))
-    shown, folded = (await visitor.get("/services", headers=RUSSIAN)).text.split("<details>")
-    assert ("/services/abai-2027/ideas" in shown, "/services/old-2019/ideas" in shown) == (True, False)
+    expired = ahead | {"code": "old-2019/ideas", "interval": {"since": "2019-08-10", "until": "2020-08-08"}}
+    visitor, _ = operator_browser(procedures=response_with_legal_time([expired, ahead]))
+    visible, folded = (await visitor.get("/services", headers=RUSSIAN)).text.split("<details>")
+    assert ("/services/abai-2027/ideas" in visible, "/services/old-2019/ideas" in visible) == (True, False)
     assert "/services/old-2019/ideas" in folded

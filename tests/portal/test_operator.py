@@ -5,18 +5,18 @@ import re
 import httpx
 import pytest
 
-from services.portal.operator.bodies import incomplete
-from services.portal.operator.causes import by_cause
-from services.portal.operator.people import vacant
-from services.portal.operator.trace import line_from
-from services.portal.seal import Seal
-from tests.portal.test_pages import browser, interface, token
+from services.portal.form_signing import FormSigner
+from services.portal.operator.bodies import find_incomplete_bodies
+from services.portal.operator.causes import group_by_cause
+from services.portal.operator.people import find_vacant_posts
+from services.portal.operator.trace import build_causal_chain
+from tests.portal.test_pages import fake_token, portal_browser, stub_api
 
 ACCOUNT = "0f8fad5b-d9cb-469f-a165-70867728950e"
 TRACE = "4bf92f3577b34da6a3ce929d0e0e4736"
 
 
-def fact(name, second, cause=None, service="intake", trace="a", rests_on=()):
+def event_json(name, second, cause=None, service="intake", trace="a", rests_on=()):
     return {
         "id": name,
         "recorded_at": f"2026-12-01T10:00:{second:02}+00:00",
@@ -27,65 +27,68 @@ def fact(name, second, cause=None, service="intake", trace="a", rests_on=()):
     }
 
 
-def told(line):
+def outline(line):
     """Names, with what stands beside each."""
-    return [(f["id"], [told(other) for other in f["beside"]]) if f["beside"] else f["id"] for f in line]
+    return [(f["id"], [outline(other) for other in f["beside"]]) if f["beside"] else f["id"] for f in line]
 
 
-def lines(*facts):
-    below = by_cause({f["id"]: f for f in facts})
-    return [line_from(f, below) for f in below[None]]
+def build_chains(*events):
+    children = group_by_cause({f["id"]: f for f in events})
+    return [build_causal_chain(f, children) for f in children[None]]
 
 
-def test_the_longest_line_goes_on_and_the_rest_stands_beside_it():
-    registered, admitted = fact("registered", 0), fact("admitted", 10, cause="registered")
-    told_of, decided = fact("told", 11, cause="admitted"), fact("decided", 20, rests_on=["admitted"])
-    signed = fact("signed", 30, cause="decided")
-    assert [told(line) for line in lines(registered, admitted, told_of, decided, signed)] == [
+def test_trace_follows_the_longest_chain_and_nests_the_others():
+    registered, admitted = event_json("registered", 0), event_json("admitted", 10, cause="registered")
+    notified, decided = event_json("told", 11, cause="admitted"), event_json("decided", 20, rests_on=["admitted"])
+    signed = event_json("signed", 30, cause="decided")
+    assert [outline(line) for line in build_chains(registered, admitted, notified, decided, signed)] == [
         ["registered", ("admitted", [["told"]]), "decided", "signed"]
     ]
 
 
-def test_what_follows_by_itself_says_after_how_long_and_from_where():
-    admitted, notified = fact("admitted", 10), fact("told", 12, cause="admitted", service="notification")
-    voted = fact("voted", 50, cause="admitted", trace="b")
-    [[_, after]] = lines(admitted, notified)
+def test_automatic_event_shows_its_delay_and_source_service():
+    admitted, notified = event_json("admitted", 10), event_json("told", 12, cause="admitted", service="notification")
+    voted = event_json("voted", 50, cause="admitted", trace="b")
+    [[_, after]] = build_chains(admitted, notified)
     assert (after["took"], after["came_from"]) == (2.0, "intake")
-    [[_, later]] = lines(admitted, voted)
+    [[_, later]] = build_chains(admitted, voted)
     assert (later["took"], later["came_from"]) == (None, None)
 
 
-def test_a_fact_whose_cause_isnt_here_begins_a_line():
-    assert [told(line) for line in lines(fact("drawn", 5, cause="elsewhere"), fact("signed", 6, cause="drawn"))] == [
-        ["drawn", "signed"]
-    ]
+def test_event_with_an_unknown_cause_starts_a_chain():
+    assert [
+        outline(line)
+        for line in build_chains(event_json("drawn", 5, cause="elsewhere"), event_json("signed", 6, cause="drawn"))
+    ] == [["drawn", "signed"]]
 
 
-def test_roles_that_nobody_holds_lead_to_the_form_that_gives_them():
+def test_vacant_role_links_to_the_form_that_grants_it():
     posts = [
         {"role": "head", "role_name": "басшы", "provider": "town", "place": "Әкімдік", "people": 0},
         {"role": "executor", "role_name": "орындаушы", "provider": "town", "place": "Әкімдік", "people": 2},
     ]
-    assert vacant(posts) == [("Әкімдік", {"басшы": '{"provider": "town", "role": "head"}'})]
+    assert find_vacant_posts(posts) == [("Әкімдік", {"басшы": '{"provider": "town", "role": "head"}'})]
 
 
-def test_a_body_sits_once_somebody_leads_it_keeps_its_protocol_and_votes():
-    whole = {"chair": "a", "secretary": "b", "members": ["a"]}
-    bodies = [{"today": whole}, {"today": {**whole, "secretary": None}}, {"today": {**whole, "members": []}}]
-    assert incomplete(bodies) == bodies[1:]
+def test_body_is_incomplete_without_a_secretary_or_members():
+    complete = {"chair": "a", "secretary": "b", "members": ["a"]}
+    bodies = [{"today": complete}, {"today": {**complete, "secretary": None}}, {"today": {**complete, "members": []}}]
+    assert find_incomplete_bodies(bodies) == bodies[1:]
 
 
-async def test_who_is_looked_up_stands_in_no_address():
-    to, asked = interface(searches={"items": [{"account": ACCOUNT}]})
-    answer = await browser(to, session=token(role="operator")).post("/people", data={"who": "900101300017"})
-    assert answer.headers["location"] == f"/people/{ACCOUNT}"
-    assert [(method, path) for method, path, _ in asked if "accounts" in path] == [
+async def test_person_search_text_never_appears_in_a_url():
+    api, requests = stub_api(searches={"items": [{"account": ACCOUNT}]})
+    response = await portal_browser(api, session=fake_token(role="operator")).post(
+        "/people", data={"who": "900101300017"}
+    )
+    assert response.headers["location"] == f"/people/{ACCOUNT}"
+    assert [(method, path) for method, path, _ in requests if "accounts" in path] == [
         ("POST", "/api/intake/v1/accounts/searches")
     ]
 
 
 @pytest.mark.parametrize(
-    ("of", "place"),
+    ("search_text", "location"),
     [
         (" krg/2026/000001 ", f"/traces/{ACCOUNT}"),
         (TRACE, f"/traces/{ACCOUNT}?trace={TRACE}"),
@@ -93,35 +96,35 @@ async def test_who_is_looked_up_stands_in_no_address():
         (ACCOUNT, f"/traces/{ACCOUNT}"),
     ],
 )
-async def test_a_trace_is_found_by_a_number_or_by_what_a_log_line_names(of, place):
-    to, _ = interface(applications={"items": [{"id": ACCOUNT}]}, facts=[{"subject": ACCOUNT}])
-    answer = await browser(to, session=token(role="operator")).get("/traces", params={"of": of})
-    assert answer.headers["location"] == place
+async def test_trace_is_found_by_case_number_trace_id_or_correlation_id(search_text, location):
+    api, _ = stub_api(applications={"items": [{"id": ACCOUNT}]}, facts=[{"subject": ACCOUNT}])
+    response = await portal_browser(api, session=fake_token(role="operator")).get("/traces", params={"of": search_text})
+    assert response.headers["location"] == location
 
 
-async def test_a_trace_that_left_nothing_leads_to_the_operators_own_viewer():
-    to, _ = interface(facts=[])
-    visitor = browser(to, session=token(role="operator"))
+async def test_trace_without_events_links_to_the_trace_viewer():
+    api, _ = stub_api(facts=[])
+    visitor = portal_browser(api, session=fake_token(role="operator"))
     visitor._transport.app.state.trace_viewer = "https://traces.example.kz/trace/{trace}"
-    answer = await visitor.get("/traces", params={"of": TRACE}, headers={"Accept-Language": "ru"})
-    assert answer.status_code == 404
-    assert "Ничего не записано" in answer.text
-    assert f'href="https://traces.example.kz/trace/{TRACE}"' in answer.text
+    response = await visitor.get("/traces", params={"of": TRACE}, headers={"Accept-Language": "ru"})
+    assert response.status_code == 404
+    assert "Ничего не записано" in response.text
+    assert f'href="https://traces.example.kz/trace/{TRACE}"' in response.text
 
 
-async def test_a_one_time_code_stands_in_the_answer_and_in_no_address():
+async def test_one_time_code_is_shown_in_the_page_not_in_a_url():
     command = {"title": "Код", "name": "give-password-code", "method": "POST", "href": "/codes", "zone": None}
     command |= {"media_type": "application/json", "form": {}, "says": [{"value": "Ерлан Сағатов"}], "item": None}
-    to, _ = interface(codes={"code": "7K3QD-M0XRT-9AB", "days": 7}, commands=[{**command, "blocked": None}])
-    visitor = browser(to, session=token(role="operator"))
-    typed = {"command": Seal(b"secret").sealed("a1", command), "key": "k"}
-    answer = await visitor.post(f"/people/{ACCOUNT}/give-password-code", data=typed)
-    assert answer.status_code == 200
-    assert "7K3QD-M0XRT-9AB" in answer.text
-    assert "Ерлан Сағатов" in answer.text
+    api, _ = stub_api(codes={"code": "7K3QD-M0XRT-9AB", "days": 7}, commands=[{**command, "blocked": None}])
+    visitor = portal_browser(api, session=fake_token(role="operator"))
+    form = {"command": FormSigner(b"secret").sign("a1", command), "key": "k"}
+    response = await visitor.post(f"/people/{ACCOUNT}/give-password-code", data=form)
+    assert response.status_code == 200
+    assert "7K3QD-M0XRT-9AB" in response.text
+    assert "Ерлан Сағатов" in response.text
 
 
-WELL = {
+HEALTHY_SYSTEM_RESPONSES = {
     "ready": {"ready": True},
     "parked": [],
     "late": {"late": []},
@@ -132,18 +135,20 @@ WELL = {
 }
 
 
-async def test_a_service_that_is_gone_is_told_on_the_systems_page():
-    async def gone(request):
+async def test_system_page_shows_an_unreachable_service():
+    async def refuse_commission(request):
         if "/commission/" in request.url.path:
             raise httpx.ConnectError("connection refused")
 
-    to, _ = interface(**WELL)
-    to.event_hooks["request"] = [gone]
-    answer = await browser(to, session=token(role="operator")).get("/system", headers={"Accept-Language": "ru"})
-    assert (answer.status_code, answer.text.count("Не работает<")) == (200, 1)
+    api, _ = stub_api(**HEALTHY_SYSTEM_RESPONSES)
+    api.event_hooks["request"] = [refuse_commission]
+    response = await portal_browser(api, session=fake_token(role="operator")).get(
+        "/system", headers={"Accept-Language": "ru"}
+    )
+    assert (response.status_code, response.text.count("Не работает<")) == (200, 1)
 
 
-PARKED = {
+DEAD_LETTER = {
     "reader": "cabinet",
     "subject": ACCOUNT,
     "fact": "admitted",
@@ -152,57 +157,62 @@ PARKED = {
 }
 
 
-async def test_what_is_parked_is_taken_up_again_by_its_button():
+async def test_dead_letter_is_retried_by_its_button():
     async def only_in_notification(request):
         if request.url.path == "/api/notification/v1/parked":
             request.url = request.url.copy_with(path="/held")
 
-    to, asked = interface(**WELL, held=[PARKED], retry={})
-    to.event_hooks["request"] = [only_in_notification]
-    operator = browser(to, session=token(role="operator"))
+    api, requests = stub_api(**HEALTHY_SYSTEM_RESPONSES, held=[DEAD_LETTER], retry={})
+    api.event_hooks["request"] = [only_in_notification]
+    operator = portal_browser(api, session=fake_token(role="operator"))
     form = (await operator.get("/system")).text.split('<form method="post">')[1].partition("</form>")[0]
-    answer = await operator.post("/system", data=dict(re.findall(r'name="(\w+)" value="([^"]+)"', form)))
-    assert answer.headers["location"] == "/system"
-    assert [path for method, path, _ in asked if method == "POST"] == [
+    response = await operator.post("/system", data=dict(re.findall(r'name="(\w+)" value="([^"]+)"', form)))
+    assert response.headers["location"] == "/system"
+    assert [path for method, path, _ in requests if method == "POST"] == [
         f"/api/notification/v1/parked/cabinet/{ACCOUNT}/retry"
     ]
 
 
 @pytest.mark.parametrize(
-    ("error", "mark", "says"),
+    ("error", "mark", "message"),
     [("KeyError", "failed", "failed to process it (KeyError)"), (None, "waits", "waits for other events")],
 )
-async def test_a_trace_marks_the_fact_that_failed_or_waits(error, mark, says):
-    known = {"stream": "intake:1", "type": "", "readers": []}
-    facts = [fact("registered", 0) | known, fact("admitted", 10, cause="registered") | known]
-    to, _ = interface(parked=[PARKED | {"error": error}], **{ACCOUNT: facts})
-    operator = browser(to, session=token(role="operator"))
+async def test_trace_marks_a_failed_or_deferred_event(error, mark, message):
+    common_fields = {"stream": "intake:1", "type": "", "readers": []}
+    events = [
+        event_json("registered", 0) | common_fields,
+        event_json("admitted", 10, cause="registered") | common_fields,
+    ]
+    api, _ = stub_api(parked=[DEAD_LETTER | {"error": error}], **{ACCOUNT: events})
+    operator = portal_browser(api, session=fake_token(role="operator"))
     text = (await operator.get(f"/traces/{ACCOUNT}", headers={"Accept-Language": "en"})).text
     assert re.findall(r'<li class="(\w+)"', text) == ["done", mark]
-    assert (says in text, "Stuck: 1" in text) == (True, True)
+    assert (message in text, "Stuck: 1" in text) == (True, True)
 
 
-async def test_however_much_stands_still_the_page_stays_small():
+async def test_system_page_stays_small_with_many_stuck_items():
     late = [{"kind": "gap", "name": str(n), "since": None} for n in range(200)]
-    to, _ = interface(**WELL | {"late": {"late": late}})
-    answer = await browser(to, session=token(role="operator")).get("/system", headers={"Accept-Language": "en"})
-    assert "And 988 more" in answer.text  # 200 at each of five services, 12 shown
-    assert len(answer.content) < 50_000
+    api, _ = stub_api(**HEALTHY_SYSTEM_RESPONSES | {"late": {"late": late}})
+    response = await portal_browser(api, session=fake_token(role="operator")).get(
+        "/system", headers={"Accept-Language": "en"}
+    )
+    assert "And 988 more" in response.text  # 200 at each of five services, 12 shown
+    assert len(response.content) < 50_000
 
 
-async def test_every_opening_can_be_reached_with_the_application_that_it_was_of():
-    one = {"account": "clerk", "name": "Дана", "subject": "case", "what": "a scan"}
-    opened = [one | {"at": f"2026-03-02T0{n // 60}:{n % 60:02}:30Z"} for n in range(101)]
+async def test_access_log_is_paginated_and_names_the_application():
+    access = {"account": "clerk", "name": "Дана", "subject": "case", "what": "a scan"}
+    opened = [access | {"at": f"2026-03-02T0{n // 60}:{n % 60:02}:30Z"} for n in range(101)]
     person = {"name": "Роза", "applications": [], "named_in": [{"id": "case", "number": "ABA/2026/000001"}]}
-    to, _ = interface(openings={"items": opened}, **{ACCOUNT: person})
-    auditor, at = browser(to, session=token(role="auditor")), f"/people/{ACCOUNT}/openings"
-    assert 'href="?by=clerk"' in (await auditor.get(at)).text
-    assert "from=100" in (await auditor.get(f"{at}?by=clerk")).text
-    last = (await auditor.get(f"{at}?by=clerk&from=100")).text
+    api, _ = stub_api(openings={"items": opened}, **{ACCOUNT: person})
+    auditor, path = portal_browser(api, session=fake_token(role="auditor")), f"/people/{ACCOUNT}/openings"
+    assert 'href="?by=clerk"' in (await auditor.get(path)).text
+    assert "from=100" in (await auditor.get(f"{path}?by=clerk")).text
+    last = (await auditor.get(f"{path}?by=clerk&from=100")).text
     assert (last.count("a scan, ABA/2026/000001"), "05:00" in last) == (1, True)
 
 
-async def test_nothing_that_an_auditor_looks_for_is_sent_in_an_address():
-    to, _ = interface()
-    text = (await browser(to, session=token(role="auditor")).get("/audit")).text
+async def test_audit_search_forms_use_post():
+    api, _ = stub_api()
+    text = (await portal_browser(api, session=fake_token(role="auditor")).get("/audit")).text
     assert text.count("<form") == text.count('method="post"') == 3  # an application, a person, to log out

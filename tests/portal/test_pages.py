@@ -11,105 +11,107 @@ from starlette.responses import JSONResponse
 from starlette.routing import Route
 
 from services.portal import main
-from services.portal.login import WITHIN
-from services.portal.seal import Forged, Seal
+from services.portal.form_signing import ForgedForm, FormSigner
+from services.portal.login import LOCAL_PATH_PATTERN
 
-CASE = "0f8fad5b-d9cb-469f-a165-70867728950e"
+CASE_ID = "0f8fad5b-d9cb-469f-a165-70867728950e"
 
 
-def nobody(request):
+def refuse_connection(request):
     raise httpx.ConnectError("connection refused", request=request)
 
 
-def token(account="a1", role="head", seconds=900):
+def fake_token(account="a1", role="head", seconds=900):
     claims = {"sub": account, "exp": time.time() + seconds, "grants": [{"role": role}]}
     return f"x.{base64.urlsafe_b64encode(json.dumps(claims).encode()).decode().rstrip('=')}.x"
 
 
-def interface(**answers):
+def stub_api(**responses):
     """`answers`: by the last part of the path; a number is a problem's status, a response is itself."""
 
-    async def answer(request):
-        asked.append((request.method, request.url.path, dict(request.headers)))
-        found = answers.get(request.url.path.rsplit("/", 1)[1], 404)
-        if isinstance(found, JSONResponse):
-            return found
-        if isinstance(found, int):
+    async def endpoint(request):
+        requests.append((request.method, request.url.path, dict(request.headers)))
+        configured = responses.get(request.url.path.rsplit("/", 1)[1], 404)
+        if isinstance(configured, JSONResponse):
+            return configured
+        if isinstance(configured, int):
             media = "application/problem+json"
-            return JSONResponse({"title": "Не вышло", "code": "x"}, found, media_type=media)
-        return JSONResponse(found)
+            return JSONResponse({"title": "Не вышло", "code": "x"}, configured, media_type=media)
+        return JSONResponse(configured)
 
-    asked = []
-    app = Starlette(routes=[Route("/{path:path}", answer, methods=["GET", "POST"])])
-    return httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://interface"), asked
+    requests = []
+    app = Starlette(routes=[Route("/{path:path}", endpoint, methods=["GET", "POST"])])
+    return httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://interface"), requests
 
 
-def browser(to, **cookies):
-    transport = httpx.ASGITransport(main.app(to, b"secret"))
+def portal_browser(api, **cookies):
+    transport = httpx.ASGITransport(main.create_portal_app(api, b"secret"))
     return httpx.AsyncClient(transport=transport, base_url="https://portal", cookies=cookies)
 
 
 @pytest.mark.parametrize(
-    ("language", "said"),
+    ("language", "expected"),
     [("kk", "Жүйе жауап бермеді"), ("ru", "Система не ответила"), ("en", "The system didn&#39;t answer")],
 )
-async def test_without_an_interface_a_page_says_so(language, said):
-    answer = await browser(httpx.AsyncClient(transport=httpx.MockTransport(nobody), base_url="http://interface")).get(
-        "/services", headers={"Accept-Language": language}
-    )
-    assert answer.status_code == 503
-    assert said in answer.text
+async def test_page_reports_an_unreachable_api(language, expected):
+    response = await portal_browser(
+        httpx.AsyncClient(transport=httpx.MockTransport(refuse_connection), base_url="http://interface")
+    ).get("/services", headers={"Accept-Language": language})
+    assert response.status_code == 503
+    assert expected in response.text
 
 
-async def test_an_address_that_doesnt_exist_gets_a_page():
-    answer = await browser(interface()[0]).get("/nothing/here", headers={"Accept-Language": "ru"})
-    assert answer.status_code == 404
-    assert "Такой страницы нет" in answer.text
+async def test_unknown_url_gets_a_not_found_page():
+    response = await portal_browser(stub_api()[0]).get("/nothing/here", headers={"Accept-Language": "ru"})
+    assert response.status_code == 404
+    assert "Такой страницы нет" in response.text
 
 
 @pytest.mark.parametrize(
-    "place", ["/login", "/cabinet", "/password", "/password/code", "/account", "/system", f"/cases/{CASE}/refuse"]
+    "path", ["/login", "/cabinet", "/password", "/password/code", "/account", "/system", f"/cases/{CASE_ID}/refuse"]
 )
-async def test_a_form_without_its_fields_gets_a_page_that_says_no(place):
-    to, _ = interface(sessions=422, claims=422, passwords=422, codes=422, me=401, retry=404)
-    answer = await browser(to, session=token()).post(place, data={})
-    assert 400 <= answer.status_code < 500
-    assert "<h1>" in answer.text
+async def test_empty_form_submission_gets_an_error_page(path):
+    api, _ = stub_api(sessions=422, claims=422, passwords=422, codes=422, me=401, retry=404)
+    response = await portal_browser(api, session=fake_token()).post(path, data={})
+    assert 400 <= response.status_code < 500
+    assert "<h1>" in response.text
 
 
 @pytest.mark.parametrize(
     "headers", [{"Sec-Fetch-Site": "cross-site"}, {"Sec-Fetch-Site": "same-site"}, {"Origin": "https://elsewhere"}]
 )
-async def test_a_form_of_another_site_isnt_taken(headers):
-    to, asked = interface(sessions=401)
-    answer = await browser(to).post("/login", data={"number": "1", "password": "2"}, headers=headers)
-    assert answer.status_code == 403
-    assert not [path for method, path, _ in asked if method == "POST"]
+async def test_cross_site_form_is_rejected(headers):
+    api, requests = stub_api(sessions=401)
+    response = await portal_browser(api).post("/login", data={"number": "1", "password": "2"}, headers=headers)
+    assert response.status_code == 403
+    assert not [path for method, path, _ in requests if method == "POST"]
 
 
-async def test_a_token_that_runs_out_is_renewed_before_the_page_is_made():
-    new = {"token": token(), "renewal": "second"}
-    to, asked = interface(renewals=new, work=queue(), waiting={"items": []}, sittings={"items": []})
-    answer = await browser(to, session=token(seconds=30), renewal="first").get("/")
-    assert answer.status_code == 200
-    assert answer.cookies["renewal"] == "second"
-    assert {h["authorization"] for _, path, h in asked if path.endswith("/work")} == {f"Bearer {new['token']}"}
+async def test_expiring_token_is_refreshed_before_the_page_is_built():
+    new = {"token": fake_token(), "renewal": "second"}
+    api, requests = stub_api(renewals=new, work=queue_page(), waiting={"items": []}, sittings={"items": []})
+    response = await portal_browser(api, session=fake_token(seconds=30), renewal="first").get("/")
+    assert response.status_code == 200
+    assert response.cookies["renewal"] == "second"
+    assert {h["authorization"] for _, path, h in requests if path.endswith("/work")} == {f"Bearer {new['token']}"}
 
 
-async def test_cookies_are_for_no_script_and_for_encrypted_connections():
-    to, _ = interface(sessions={"token": token(), "renewal": "r"}, me={"name": "Асель"})
-    answer = await browser(to).post("/login", data={"number": "1", "password": "2"})
-    kept = [c for c in answer.headers.get_list("set-cookie") if c.startswith(("session", "renewal", "name"))]
-    assert len(kept) == 3
-    assert all("HttpOnly" in c and "Secure" in c and "SameSite=lax" in c for c in kept)
+async def test_session_cookies_are_httponly_secure_and_samesite():
+    api, _ = stub_api(sessions={"token": fake_token(), "renewal": "r"}, me={"name": "Асель"})
+    response = await portal_browser(api).post("/login", data={"number": "1", "password": "2"})
+    cookies = [c for c in response.headers.get_list("set-cookie") if c.startswith(("session", "renewal", "name"))]
+    assert len(cookies) == 3
+    assert all("HttpOnly" in c and "Secure" in c and "SameSite=lax" in c for c in cookies)
 
 
-async def test_a_session_that_ended_brings_the_log_in_and_what_was_typed():
-    to, _ = interface(renewals=401)
-    typed = {"command": "x.{}", "key": "k", "reasons": "Жоба <b>шарттарға</b> сәйкес"}
-    answer = await browser(to, session=token(seconds=-5), renewal="old").post(f"/cases/{CASE}/refuse", data=typed)
-    assert answer.status_code == 401
-    assert 'name="kept.reasons" value="Жоба &lt;b&gt;шарттарға&lt;/b&gt; сәйкес"' in answer.text
+async def test_expired_session_shows_login_and_keeps_the_form_input():
+    api, _ = stub_api(renewals=401)
+    form = {"command": "x.{}", "key": "k", "reasons": "Жоба <b>шарттарға</b> сәйкес"}
+    response = await portal_browser(api, session=fake_token(seconds=-5), renewal="old").post(
+        f"/cases/{CASE_ID}/refuse", data=form
+    )
+    assert response.status_code == 401
+    assert 'name="kept.reasons" value="Жоба &lt;b&gt;шарттарға&lt;/b&gt; сәйкес"' in response.text
 
 
 COMMAND = {
@@ -124,78 +126,84 @@ COMMAND = {
 }
 
 
-async def test_a_form_sent_again_with_other_content_can_be_sent_as_another_command():
+async def test_command_form_gets_a_new_idempotency_key_after_key_reuse():
     refused = JSONResponse(
         {"title": "Idempotency-Key", "code": "key-reused"}, 422, media_type="application/problem+json"
     )
-    to, _ = interface(refusal=refused, x={"number": "1", "title": "x"})
-    typed = {"command": Seal(b"secret").sealed("a1", COMMAND), "key": "used", "reasons": "Басқа мәтін"}
-    answer = await browser(to, session=token()).post("/sittings/" + CASE + "/refuse", data=typed)
-    assert answer.status_code == 422
-    assert "Бұл пішін бұрын басқа мазмұнмен жіберілген" in answer.text
-    assert "Басқа мәтін" in answer.text
-    assert "Idempotency-Key" not in answer.text
-    assert 'name="key" value="used"' not in answer.text
+    api, _ = stub_api(refusal=refused, x={"number": "1", "title": "x"})
+    form = {"command": FormSigner(b"secret").sign("a1", COMMAND), "key": "used", "reasons": "Басқа мәтін"}
+    response = await portal_browser(api, session=fake_token()).post("/sittings/" + CASE_ID + "/refuse", data=form)
+    assert response.status_code == 422
+    assert "Бұл пішін бұрын басқа мазмұнмен жіберілген" in response.text
+    assert "Басқа мәтін" in response.text
+    assert "Idempotency-Key" not in response.text
+    assert 'name="key" value="used"' not in response.text
 
 
-async def test_a_password_sent_again_with_other_content_can_be_sent_as_another_command():
+async def test_password_form_gets_a_new_idempotency_key_after_key_reuse():
     refused = JSONResponse(
         {"title": "Idempotency-Key", "code": "key-reused"}, 422, media_type="application/problem+json"
     )
-    answer = await browser(interface(passwords=refused)[0]).post("/password", data={"key": "used", "number": "1"})
-    assert "Бұл пішін бұрын басқа мазмұнмен жіберілген" in answer.text
-    assert 'name="key" value="used"' not in answer.text
+    response = await portal_browser(stub_api(passwords=refused)[0]).post(
+        "/password", data={"key": "used", "number": "1"}
+    )
+    assert "Бұл пішін бұрын басқа мазмұнмен жіберілген" in response.text
+    assert 'name="key" value="used"' not in response.text
 
 
-async def test_a_text_that_is_too_long_to_be_read_gets_a_page_that_says_so():
-    typed = {"reasons": (None, "ұ" * 600_000)}
-    answer = await browser(interface()[0], session=token()).post(f"/cases/{CASE}/refuse", files=typed)
-    assert answer.status_code == 400
-    assert "Пішін оқылмады" in answer.text
+async def test_oversized_form_field_gets_an_error_page():
+    form = {"reasons": (None, "ұ" * 600_000)}
+    response = await portal_browser(stub_api()[0], session=fake_token()).post(f"/cases/{CASE_ID}/refuse", files=form)
+    assert response.status_code == 400
+    assert "Пішін оқылмады" in response.text
 
 
-@pytest.mark.parametrize("place", ["/login", "/cabinet", "/password", "/papers", "/account", "/demonstration"])
-async def test_who_asks_for_the_head_of_a_page_sends_nothing(place):
-    to, asked = interface(
+@pytest.mark.parametrize("path", ["/login", "/cabinet", "/password", "/papers", "/account", "/demonstration"])
+async def test_head_request_sends_no_command(path):
+    api, requests = stub_api(
         me={}, sessions=[], people=[], clock={"now": "2019-12-12T06:00:00Z"}, next=None, cases=[], plays=[]
     )
-    answer = await browser(to, session=token()).head(place)
-    assert answer.status_code == 200
-    assert {method for method, *_ in asked} <= {"GET"}
+    response = await portal_browser(api, session=fake_token()).head(path)
+    assert response.status_code == 200
+    assert {method for method, *_ in requests} <= {"GET"}
 
 
-async def test_a_form_of_the_account_that_asks_for_nothing_changes_nothing():
-    to, asked = interface(me={}, sessions=[])
-    await browser(to, session=token()).post("/account", data={})
-    assert {method for method, *_ in asked} == {"GET"}
+async def test_empty_account_form_changes_nothing():
+    api, requests = stub_api(me={}, sessions=[])
+    await portal_browser(api, session=fake_token()).post("/account", data={})
+    assert {method for method, *_ in requests} == {"GET"}
 
 
-async def test_a_wrong_line_of_the_log_in_is_named():
-    wrong = {"title": "x", "errors": [{"pointer": "/number", "what": "12 цифр керек"}]}
-    to, _ = interface(sessions=JSONResponse(wrong, 422, media_type="application/problem+json"))
-    answer = await browser(to).post("/login", data={"number": "1", "password": "2"})
-    assert '<a href="#number">ЖСН немесе БСН: 12 цифр керек.</a>' in answer.text
+async def test_login_error_names_the_invalid_field():
+    api_problem = {"title": "x", "errors": [{"pointer": "/number", "what": "12 цифр керек"}]}
+    api, _ = stub_api(sessions=JSONResponse(api_problem, 422, media_type="application/problem+json"))
+    response = await portal_browser(api).post("/login", data={"number": "1", "password": "2"})
+    assert '<a href="#number">ЖСН немесе БСН: 12 цифр керек.</a>' in response.text
 
 
-@pytest.mark.parametrize("place", ["/services/%0A/b", f"/cases/{CASE}/documents/%0A"])
-async def test_an_address_that_cant_be_asked_for_doesnt_exist(place):
-    answer = await browser(interface()[0]).get(place)
-    assert answer.status_code == 404
-    assert "Мұндай бет жоқ" in answer.text
+@pytest.mark.parametrize("path", ["/services/%0A/b", f"/cases/{CASE_ID}/documents/%0A"])
+async def test_url_with_a_control_character_is_not_found(path):
+    response = await portal_browser(stub_api()[0]).get(path)
+    assert response.status_code == 404
+    assert "Мұндай бет жоқ" in response.text
 
 
-async def test_a_browser_may_call_itself_what_it_likes():
-    answer = await browser(interface(procedures=[])[0]).get("/services", headers={"User-Agent": "Шолғыш".encode()})
-    assert answer.status_code == 200
+async def test_non_ascii_user_agent_is_accepted():
+    response = await portal_browser(stub_api(procedures=[])[0]).get(
+        "/services", headers={"User-Agent": "Шолғыш".encode()}
+    )
+    assert response.status_code == 200
 
 
-@pytest.mark.parametrize("kept", ["a.WzFd.c", "қазақ", "x"])
-async def test_what_is_no_session_of_ours_leads_to_the_log_in(kept):
-    answer = await browser(interface(me=401)[0]).get("/account", headers={"Cookie": f"session={kept}".encode()})
-    assert answer.headers["location"] == "/login?to=%2Faccount"
+@pytest.mark.parametrize("cookie", ["a.WzFd.c", "қазақ", "x"])
+async def test_invalid_session_cookie_redirects_to_login(cookie):
+    response = await portal_browser(stub_api(me=401)[0]).get(
+        "/account", headers={"Cookie": f"session={cookie}".encode()}
+    )
+    assert response.headers["location"] == "/login?to=%2Faccount"
 
 
-async def test_a_member_reads_whose_turn_it_is():
+async def test_case_page_shows_a_member_the_current_step_and_its_actor():
     now = {
         "title": "Хаттама",
         "who": "хатшы",
@@ -212,29 +220,32 @@ async def test_a_member_reads_whose_turn_it_is():
         "applicant": {"name": "А"},
         "way": [now],
     }
-    to, _ = interface(commands=[], **{CASE: {**case, "open": [{"step": "draw", "role": "secretary", "due": None}]}})
-    answer = await browser(to, session=token(role="member")).get(f"/cases/{CASE}")
-    assert "<p>Хаттама: хатшы</p>" in answer.text
+    api, _ = stub_api(commands=[], **{CASE_ID: {**case, "open": [{"step": "draw", "role": "secretary", "due": None}]}})
+    response = await portal_browser(api, session=fake_token(role="member")).get(f"/cases/{CASE_ID}")
+    assert "<p>Хаттама: хатшы</p>" in response.text
 
 
-async def test_an_expert_reads_what_the_others_found_but_not_the_own_words_again():
-    said = {"points": {"novelty": 4, "sense": 3}, "recommended": False}
-    opinions = [{**said, "expert": "a2", "words": "Нарық шағын."}, {**said, "expert": "a1", "words": "Өз пікірім."}]
+async def test_expert_sees_other_experts_opinions_but_not_their_own():
+    common_fields = {"points": {"novelty": 4, "sense": 3}, "recommended": False}
+    opinions = [
+        {**common_fields, "expert": "a2", "words": "Нарық шағын."},
+        {**common_fields, "expert": "a1", "words": "Өз пікірім."},
+    ]
     case = {"number": "1", "service": "Грант", "project": {"title": "Наубайхана"}, "applicant": {"name": "А"}}
-    to, _ = interface(commands=[], **{CASE: {**case, "opinions": opinions}})
-    answer = await browser(to, session=token(role="institute-expert")).get(f"/cases/{CASE}")
-    assert "<b>Қолдауды ұсынбайды, балл: 7.</b> Нарық шағын." in answer.text
-    assert "Өз пікірім." not in answer.text
+    api, _ = stub_api(commands=[], **{CASE_ID: {**case, "opinions": opinions}})
+    response = await portal_browser(api, session=fake_token(role="institute-expert")).get(f"/cases/{CASE_ID}")
+    assert "<b>Қолдауды ұсынбайды, балл: 7.</b> Нарық шағын." in response.text
+    assert "Өз пікірім." not in response.text
 
 
-async def test_a_language_that_isnt_ours_leaves_the_one_that_the_browser_asks_for():
-    answer = await browser(interface()[0]).get("/nothing?lang=xx", headers={"Accept-Language": "ru"})
-    assert "Такой страницы нет" in answer.text
+async def test_unsupported_lang_parameter_falls_back_to_accept_language():
+    response = await portal_browser(stub_api()[0]).get("/nothing?lang=xx", headers={"Accept-Language": "ru"})
+    assert "Такой страницы нет" in response.text
 
 
-async def test_a_scan_sent_again_under_another_name_is_a_request_of_its_own():
+async def test_each_scan_upload_gets_its_own_idempotency_key():
     """A key that was used for other content is refused."""
-    to, asked = interface(documents={"id": "d1", "after": ""}, register={"id": "a", "after": ""})
+    api, requests = stub_api(documents={"id": "d1", "after": ""}, register={"id": "a", "after": ""})
     papers = {"format": "documents", "upload": "/documents", "items": {"oneOf": [{"const": "plan", "title": "План"}]}}
     command = {
         "name": "register",
@@ -245,21 +256,23 @@ async def test_a_scan_sent_again_under_another_name_is_a_request_of_its_own():
         "zone": None,
         "form": {"required": ["documents"], "properties": {"documents": papers}},
     }
-    typed = {"command": Seal(b"secret").sealed("a1", command), "key": "k"}
+    form = {"command": FormSigner(b"secret").sign("a1", command), "key": "k"}
     for name in ("plan.pdf", "plan-2.pdf"):
         scan = {"documents.plan.scan": (name, b"%PDF-1.4", "application/pdf")}
-        answer = await browser(to, session=token()).post("/services/act/one/register", data=typed, files=scan)
-        assert answer.status_code == 303
-    assert len({h["idempotency-key"] for _, path, h in asked if path == "/documents"}) == 2
+        response = await portal_browser(api, session=fake_token()).post(
+            "/services/act/one/register", data=form, files=scan
+        )
+        assert response.status_code == 303
+    assert len({h["idempotency-key"] for _, path, h in requests if path == "/documents"}) == 2
 
 
-async def test_another_language_shows_the_same_page_and_tells_nothing_again():
-    answer = await browser(interface()[0]).get("/login?to=/account&done=x&lang=ru")
-    assert 'href="?to=%2Faccount&amp;lang=kk"' in answer.text
+async def test_language_link_keeps_the_query_but_drops_the_flash_message():
+    response = await portal_browser(stub_api()[0]).get("/login?to=/account&done=x&lang=ru")
+    assert 'href="?to=%2Faccount&amp;lang=kk"' in response.text
 
 
 @pytest.mark.parametrize(
-    ("address", "within"),
+    ("address", "is_local"),
     [
         ("/", True),
         ("/cases/1?after=x%3Ay", True),
@@ -269,30 +282,30 @@ async def test_another_language_shows_the_same_page_and_tells_nothing_again():
         ("/a b", False),
     ],
 )
-def test_a_log_in_leads_to_a_page_of_this_site_only(address, within):
-    assert bool(WITHIN.fullmatch(address)) == within
+def test_login_redirects_only_to_this_site(address, is_local):
+    assert bool(LOCAL_PATH_PATTERN.fullmatch(address)) == is_local
 
 
 @pytest.mark.parametrize("change", [lambda s: s + "A", lambda s: s[1:], lambda s: "", lambda s: s.replace(".", ".ж")])
-def test_a_command_that_was_changed_is_forged(change):
-    seal = Seal(b"secret")
-    with pytest.raises(Forged):
-        seal.opened("a1", change(seal.sealed("a1", {"vote": "yes"})))
+def test_tampered_command_signature_is_rejected(change):
+    seal = FormSigner(b"secret")
+    with pytest.raises(ForgedForm):
+        seal.verify("a1", change(seal.sign("a1", {"vote": "yes"})))
 
 
-def test_a_command_is_sealed_for_one_account():
-    seal = Seal(b"secret")
-    sealed = seal.sealed("a1", {"vote": "yes"})
-    assert seal.opened("a1", sealed) == {"vote": "yes"}
-    with pytest.raises(Forged):
-        seal.opened("a2", sealed)
+def test_signed_command_is_valid_for_one_account_only():
+    seal = FormSigner(b"secret")
+    sealed = seal.sign("a1", {"vote": "yes"})
+    assert seal.verify("a1", sealed) == {"vote": "yes"}
+    with pytest.raises(ForgedForm):
+        seal.verify("a2", sealed)
 
 
-def row(application, kind="vote", part=None, due=None, **more):
-    return {"application": application, "kind": kind, "part": part, "due": due, **more}
+def task_row(application, kind="vote", part=None, due=None, **extra_fields):
+    return {"application": application, "kind": kind, "part": part, "due": due, **extra_fields}
 
 
-MORE = {
+TASK_DEFAULTS = {
     "title": "Тексеру",
     "about": "Наубайхана",
     "number": "1",
@@ -302,7 +315,7 @@ MORE = {
 }
 
 
-def queue(*rows, next=None, **counts):
+def queue_page(*rows, next=None, **counts):
     return {
         "items": list(rows),
         "next": next,
@@ -310,22 +323,24 @@ def queue(*rows, next=None, **counts):
     }
 
 
-async def test_what_waits_at_sittings_stands_among_the_rest_by_its_urgency_and_a_contract_once():
+async def test_sitting_tasks_are_merged_by_deadline_and_a_contract_is_listed_once():
     day = {n: f"2019-12-{n}T18:30:00+06:00" for n in (10, 11, 12)}
-    at_sitting = row("b", due=day[11]) | MORE | {"sitting": CASE}
-    contract = row("c", kind="sign-contract", due=day[10]) | MORE
+    at_sitting = task_row("b", due=day[11]) | TASK_DEFAULTS | {"sitting": CASE_ID}
+    contract = task_row("c", kind="sign-contract", due=day[10]) | TASK_DEFAULTS
     waiting = {"items": [at_sitting, contract]}
-    to, _ = interface(work=queue(contract, row("a", due=day[12]) | MORE), waiting=waiting, sittings={"items": []})
-    text = (await browser(to, session=token()).get("/", headers={"Accept-Language": "ru"})).text
-    assert text.index("/cases/c") < text.index(f"/sittings/{CASE}") < text.index("/cases/a")
+    api, _ = stub_api(
+        work=queue_page(contract, task_row("a", due=day[12]) | TASK_DEFAULTS), waiting=waiting, sittings={"items": []}
+    )
+    text = (await portal_browser(api, session=fake_token()).get("/", headers={"Accept-Language": "ru"})).text
+    assert text.index("/cases/c") < text.index(f"/sittings/{CASE_ID}") < text.index("/cases/a")
     assert text.count("data-kind") == 3
     assert 'Все <b class="num">3</b>' in text
 
 
-async def test_a_long_list_is_counted_whole_and_read_in_parts():
-    rows = [row(str(n), kind="check", due="2019-12-10T18:30:00+06:00") | MORE for n in range(30)]
-    to, _ = interface(work=queue(*rows, next="abc", all=1000, overdue=7), waiting=403, sittings={"items": []})
-    visitor = browser(to, session=token())
+async def test_long_work_queue_shows_total_counts_and_is_paginated():
+    rows = [task_row(str(n), kind="check", due="2019-12-10T18:30:00+06:00") | TASK_DEFAULTS for n in range(30)]
+    api, _ = stub_api(work=queue_page(*rows, next="abc", all=1000, overdue=7), waiting=403, sittings={"items": []})
+    visitor = portal_browser(api, session=fake_token())
     text = (await visitor.get("/", headers={"Accept-Language": "ru"})).text
     assert 'Все <b class="num">1000+</b>' in text
     assert 'href="?part=overdue">Просрочено <b class="num">7</b>' in text
@@ -334,94 +349,105 @@ async def test_a_long_list_is_counted_whole_and_read_in_parts():
     assert 'href="?part=overdue">К началу<' in rest
 
 
-async def test_whose_work_it_is_is_told_to_others_than_them():
-    held = [row(n, kind="check") | MORE | {"holder": {"account": n, "name": f"Ерлан {n}"}} for n in ("a1", "a2")]
-    to, _ = interface(work=queue(*held), waiting=403, sittings=403)
-    text = (await browser(to, session=token()).get("/", headers={"Accept-Language": "ru"})).text
+async def test_assignee_is_shown_only_on_other_peoples_tasks():
+    tasks = [
+        task_row(n, kind="check") | TASK_DEFAULTS | {"holder": {"account": n, "name": f"Ерлан {n}"}}
+        for n in ("a1", "a2")
+    ]
+    api, _ = stub_api(work=queue_page(*tasks), waiting=403, sittings=403)
+    text = (await portal_browser(api, session=fake_token()).get("/", headers={"Accept-Language": "ru"})).text
     assert "Исполнитель: Ерлан a2" in text
     assert "Ерлан a1" not in text
 
 
-async def test_after_a_log_in_one_comes_to_the_very_page_that_one_wanted():
-    answer = await browser(interface(commands=401)[0]).get(f"/sittings/{CASE}/close-vote?item=1")
-    assert answer.headers["location"].endswith("close-vote%3Fitem%3D1")
+async def test_login_redirect_keeps_the_requested_url_and_query():
+    response = await portal_browser(stub_api(commands=401)[0]).get(f"/sittings/{CASE_ID}/close-vote?item=1")
+    assert response.headers["location"].endswith("close-vote%3Fitem%3D1")
 
 
-@pytest.mark.parametrize(("items", "status"), [([{"id": CASE}], 303), ([], 404)])
+@pytest.mark.parametrize(("items", "status"), [([{"id": CASE_ID}], 303), ([], 404)])
 async def test_a_case_is_found_by_its_number(items, status):
-    to, _ = interface(applications={"items": items})
-    answer = await browser(to, session=token()).get("/cases", params={"number": " krg/2019/000001 "})
-    assert answer.status_code == status
-    assert answer.headers.get("location") == (f"/cases/{CASE}" if items else None)
+    api, _ = stub_api(applications={"items": items})
+    response = await portal_browser(api, session=fake_token()).get("/cases", params={"number": " krg/2019/000001 "})
+    assert response.status_code == status
+    assert response.headers.get("location") == (f"/cases/{CASE_ID}" if items else None)
 
 
-LINE = {"id": CASE, "number": "KRG/2019/000001", "about": "Наубайхана", "service": "Грант", "state_name": "Қаралуда"}
-LINE |= {"doing": "Тексеру", "due": None, "overdue": False, "executor": None, "applicant": "Алия Серікқызы"}
+REGISTER_ROW = {
+    "id": CASE_ID,
+    "number": "KRG/2019/000001",
+    "about": "Наубайхана",
+    "service": "Грант",
+    "state_name": "Қаралуда",
+}
+REGISTER_ROW |= {"doing": "Тексеру", "due": None, "overdue": False, "executor": None, "applicant": "Алия Серікқызы"}
 
 
-async def test_a_name_that_is_searched_for_stands_in_no_address():
-    two = {"items": [LINE, LINE], "next": None}
-    to, asked = interface(searches=two, counts={"all": 2, "overdue": 0, "today": 0}, procedures=[], people=[])
-    visitor = browser(to, session=token(role="executor"))
-    answer = await visitor.post("/cases", data={"sought": " Серікқызы "})
-    assert (answer.status_code, answer.headers["location"]) == (303, "/cases?search=1")
+async def test_application_search_text_never_appears_in_a_url():
+    two = {"items": [REGISTER_ROW, REGISTER_ROW], "next": None}
+    api, requests = stub_api(searches=two, counts={"all": 2, "overdue": 0, "today": 0}, procedures=[], people=[])
+    visitor = portal_browser(api, session=fake_token(role="executor"))
+    response = await visitor.post("/cases", data={"sought": " Серікқызы "})
+    assert (response.status_code, response.headers["location"]) == (303, "/cases?search=1")
     text = (await visitor.get("/cases?search=1")).text
     assert 'value="Серікқызы"' in text
     assert text.count("Алия Серікқызы") == 2
-    assert {(method, path) for method, path, _ in asked if "searches" in path} == {
+    assert {(method, path) for method, path, _ in requests if "searches" in path} == {
         ("POST", "/api/intake/v1/applications/searches")
     }
 
 
-async def test_a_search_that_only_one_application_answers_leads_to_it():
-    to, _ = interface(searches={"items": [LINE], "next": None})
-    answer = await browser(to, session=token()).post("/cases", data={"sought": "KRG/2019/000001"})
-    assert answer.headers["location"] == f"/cases/{CASE}"
+async def test_search_with_one_match_redirects_to_the_application():
+    api, _ = stub_api(searches={"items": [REGISTER_ROW], "next": None})
+    response = await portal_browser(api, session=fake_token()).post("/cases", data={"sought": "KRG/2019/000001"})
+    assert response.headers["location"] == f"/cases/{CASE_ID}"
 
 
-async def test_a_search_that_cant_be_answered_says_what_to_do():
-    told = {"title": "Таких заявок слишком много", "fix": "Добавьте ещё одно слово."}
-    many = JSONResponse(told, 422, media_type="application/problem+json")
-    to, _ = interface(searches=many, counts={"all": 2, "overdue": 0, "today": 0}, procedures=[], people=[])
-    visitor = browser(to, session=token(role="executor"))
+async def test_rejected_search_shows_how_to_fix_it():
+    details = {"title": "Таких заявок слишком много", "fix": "Добавьте ещё одно слово."}
+    many = JSONResponse(details, 422, media_type="application/problem+json")
+    api, _ = stub_api(searches=many, counts={"all": 2, "overdue": 0, "today": 0}, procedures=[], people=[])
+    visitor = portal_browser(api, session=fake_token(role="executor"))
     await visitor.post("/cases", data={"sought": "грант"})
     assert "Добавьте ещё одно слово." in (await visitor.get("/cases?search=1")).text
 
 
-async def test_who_logs_out_leaves_no_search_behind():
-    visitor = browser(interface(end={})[0], session=token(), sought="x")
+async def test_logout_clears_the_search_cookie():
+    visitor = portal_browser(stub_api(end={})[0], session=fake_token(), sought="x")
     assert 'sought=""' in str((await visitor.post("/logout")).headers.get_list("set-cookie"))
 
 
-async def test_the_register_is_narrowed_by_what_its_address_says():
-    listed = {"items": [LINE], "next": "abc"}
+async def test_register_keeps_the_filters_from_its_url():
+    listed = {"items": [REGISTER_ROW], "next": "abc"}
     procedures = [{"code": "act/one", "provider": "krg", "short": {"ru": "Грант"}}]
-    to, _ = interface(
+    api, _ = stub_api(
         applications=listed, counts={"all": 1, "overdue": 1, "today": 0}, procedures=procedures, people=[]
     )
-    asked = "state=running&procedure=act%2Fone&sort=due"
+    query = "state=running&procedure=act%2Fone&sort=due"
     text = (
-        await browser(to, session=token(role="auditor")).get(f"/cases?{asked}", headers={"Accept-Language": "ru"})
+        await portal_browser(api, session=fake_token(role="auditor")).get(
+            f"/cases?{query}", headers={"Accept-Language": "ru"}
+        )
     ).text
     assert '<option value="act/one" selected>Грант</option>' in text
-    assert f'href="?{asked.replace("&", "&amp;")}&amp;term=overdue"' in text
-    assert f'href="?{asked.replace("&", "&amp;")}&amp;from=abc">Следующие<' in text
+    assert f'href="?{query.replace("&", "&amp;")}&amp;term=overdue"' in text
+    assert f'href="?{query.replace("&", "&amp;")}&amp;from=abc">Следующие<' in text
 
 
-async def test_no_link_makes_the_site_say_what_it_didnt_do():
-    visitor = browser(interface(procedures=[])[0], session=token())
-    said, forged = Seal(b"secret").sealed("a1", "Отозвать заявку"), "Сіз ұттыңыз"
-    pages = [(await visitor.get("/services", params={"done": done})).text for done in (said, forged)]
+async def test_unsigned_flash_message_is_not_shown():
+    visitor = portal_browser(stub_api(procedures=[])[0], session=fake_token())
+    genuine, forged = FormSigner(b"secret").sign("a1", "Отозвать заявку"), "Сіз ұттыңыз"
+    pages = [(await visitor.get("/services", params={"done": done})).text for done in (genuine, forged)]
     assert ['role="status"' in page for page in pages] == [True, False]
 
 
-async def test_work_of_which_only_a_refusal_has_a_term_says_until_when_one_may_refuse():
+async def test_task_with_only_a_refusal_deadline_shows_that_deadline():
     refusal = {"outcome": "refused", "title": "отказ", "due": "2019-11-06T18:30:00+06:00", "why": []}
     more = {"title": "Проверка", "about": "Пекарня", "number": "1", "sitting": None, "paragraph": None}
-    waits = row("a", kind="check", due=None, overdue=False) | more | {"by_outcome": [refusal]}
-    later = row("b", kind="check", due="2019-11-07T18:30:00+06:00", overdue=False) | more
-    to, _ = interface(work=queue(later, waits), waiting=403, sittings={"items": []})
-    visitor = browser(to, session=token())
+    waits = task_row("a", kind="check", due=None, overdue=False) | more | {"by_outcome": [refusal]}
+    later = task_row("b", kind="check", due="2019-11-07T18:30:00+06:00", overdue=False) | more
+    api, _ = stub_api(work=queue_page(later, waits), waiting=403, sittings={"items": []})
+    visitor = portal_browser(api, session=fake_token())
     english = (await visitor.get("/", headers={"Accept-Language": "en"})).text
     assert "Отказ by 6 November 2019, 18:30" in english
     text = (await visitor.get("/", headers={"Accept-Language": "ru"})).text
@@ -431,7 +457,7 @@ async def test_work_of_which_only_a_refusal_has_a_term_says_until_when_one_may_r
 
 
 @pytest.fixture
-def signed():
+def signed_case():
     return {
         "number": "KRG/2019/000001",
         "version": 9,
@@ -442,94 +468,100 @@ def signed():
         "messages": [{"title": "Договор вступил в силу", "text": "", "at": "2019-12-12T10:00:00+06:00"}],
         "open": [],
         "way": [],
-        "result": {"event": "ContractSigned", "outcome": "contract", "href": f"/api/commission/v1/contracts/{CASE}x"},
+        "result": {
+            "event": "ContractSigned",
+            "outcome": "contract",
+            "href": f"/api/commission/v1/contracts/{CASE_ID}x",
+        },
     }
 
 
-async def test_the_page_of_a_signed_contract_says_what_it_says(signed):
+async def test_case_page_shows_the_terms_of_the_signed_contract(signed_case):
     says = [{"title": "Сумма", "value": "2500000.00", "format": "money"}]
-    to, _ = interface(**{CASE: signed, f"{CASE}x": {"says": says}, "commands": []})
-    visitor = browser(to, session=token(role="applicant"))
-    text = (await visitor.get(f"/cases/{CASE}", headers={"Accept-Language": "ru"})).text
+    api, _ = stub_api(**{CASE_ID: signed_case, f"{CASE_ID}x": {"says": says}, "commands": []})
+    visitor = portal_browser(api, session=fake_token(role="applicant"))
+    text = (await visitor.get(f"/cases/{CASE_ID}", headers={"Accept-Language": "ru"})).text
     assert "<h2>Договор</h2>" in text
     assert "2\u00a0500\u00a0000\u00a0₸" in text
 
 
 @pytest.mark.parametrize("status", [403, 404])
-async def test_who_may_not_read_the_contract_reads_the_rest_of_the_page(signed, status):
+async def test_case_page_omits_a_contract_that_the_visitor_cannot_read(signed_case, status):
     """404: an official who has applied for something too."""
-    to, _ = interface(**{CASE: signed, f"{CASE}x": status, "commands": []})
-    answer = await browser(to, session=token(role="head")).get(f"/cases/{CASE}", headers={"Accept-Language": "ru"})
-    assert "Пекарня" in answer.text
-    assert "<h2>Договор</h2>" not in answer.text
+    api, _ = stub_api(**{CASE_ID: signed_case, f"{CASE_ID}x": status, "commands": []})
+    response = await portal_browser(api, session=fake_token(role="head")).get(
+        f"/cases/{CASE_ID}", headers={"Accept-Language": "ru"}
+    )
+    assert "Пекарня" in response.text
+    assert "<h2>Договор</h2>" not in response.text
 
 
-@pytest.mark.parametrize(("found", "told"), [("genuine", "Түпнұсқа"), ("changed", "Файл өзгертілген")])
-async def test_anybody_can_ask_whether_a_paper_is_genuine(found, told):
-    to, _ = interface(checks={"found": found})
-    answer = await browser(to).post("/papers", files={"file": ("contract.pdf", b"%PDF", "application/pdf")})
-    assert f"<h2>{told}</h2>" in answer.text
+@pytest.mark.parametrize(("verdict", "expected"), [("genuine", "Түпнұсқа"), ("changed", "Файл өзгертілген")])
+async def test_anyone_can_verify_an_uploaded_document(verdict, expected):
+    api, _ = stub_api(checks={"found": verdict})
+    response = await portal_browser(api).post("/papers", files={"file": ("contract.pdf", b"%PDF", "application/pdf")})
+    assert f"<h2>{expected}</h2>" in response.text
 
 
-async def test_a_paper_is_found_by_its_code_whoever_gave_it_out():
+async def test_document_is_found_by_its_code_in_any_issuing_service():
     paper = {"kind": "notice", "title": "хабарлама", "number": "KRG/2019/000001", "provider": "әкімдік"}
     paper |= {"drawn": "2019-12-19", "signed": [{"name": "Гүлнар Омарова", "at": "19 желтоқсан"}]}
 
-    async def answer(request):
+    async def endpoint(request):
         if "/commission/" in request.url.path:
             return JSONResponse({"title": "x"}, 503)
         given_out = request.url.path == "/api/notification/v1/papers/codes/7K3Q-DM0X-RT9AB"
         return JSONResponse(paper) if given_out else JSONResponse({"title": "x"}, 404)
 
-    to = httpx.AsyncClient(
-        transport=httpx.ASGITransport(Starlette(routes=[Route("/{path:path}", answer)])), base_url="http://interface"
+    api = httpx.AsyncClient(
+        transport=httpx.ASGITransport(Starlette(routes=[Route("/{path:path}", endpoint)])), base_url="http://interface"
     )
-    typed = await browser(to).get("/papers", params={"code": " https://grants.kz/papers/7K3Q-DM0X-RT9AB"})
-    assert typed.headers["location"] == "/papers/7K3Q-DM0X-RT9AB"
-    shown = (await browser(to).get("/papers/7K3Q-DM0X-RT9AB")).text
-    assert "KRG/2019/000001" in shown
-    assert "Гүлнар Омарова" in shown
-    assert (await browser(to).get("/papers/other")).status_code == 503  # the commission may have it
+    redirect = await portal_browser(api).get("/papers", params={"code": " https://grants.kz/papers/7K3Q-DM0X-RT9AB"})
+    assert redirect.headers["location"] == "/papers/7K3Q-DM0X-RT9AB"
+    page = (await portal_browser(api).get("/papers/7K3Q-DM0X-RT9AB")).text
+    assert "KRG/2019/000001" in page
+    assert "Гүлнар Омарова" in page
+    assert (await portal_browser(api).get("/papers/other")).status_code == 503  # the commission may have it
 
 
 @pytest.mark.parametrize("letters", [0, 2])
-async def test_a_list_has_its_letters_to_print_once_there_are_some(letters):
+async def test_beneficiary_list_offers_printing_only_if_it_has_letters(letters):
     people = {"people": 3, "struck": 1, "units": [], "page": 1, "pages": 1, "letters": letters, "lines": []}
-    shown = await browser(interface(people=people, **{CASE: {"number": "SZK/2016/000001"}})[0], session=token()).get(
-        f"/cases/{CASE}/people", headers={"Accept-Language": "en"}
-    )
-    assert ("Print the letters: 2" in shown.text, f"/cases/{CASE}/people/paper" in shown.text) == (bool(letters),) * 2
+    page = await portal_browser(
+        stub_api(people=people, **{CASE_ID: {"number": "SZK/2016/000001"}})[0], session=fake_token()
+    ).get(f"/cases/{CASE_ID}/people", headers={"Accept-Language": "en"})
+    assert ("Print the letters: 2" in page.text, f"/cases/{CASE_ID}/people/paper" in page.text) == (bool(letters),) * 2
 
 
 @pytest.mark.parametrize("code", ["<b>", "KRG/2019/000001", "key"])
-async def test_a_code_that_there_isnt_is_told_as_such(code):
-    unknown = await browser(interface()[0]).get(f"/papers/{code}")
+async def test_unknown_document_code_gets_a_not_found_page(code):
+    unknown = await portal_browser(stub_api()[0]).get(f"/papers/{code}")
     assert unknown.status_code == 404
     assert "Бұл код бойынша құжат табылмады" in unknown.text
     assert "<b>" not in unknown.text
 
 
-async def test_cookies_are_for_encrypted_connections_where_the_installation_is_reached_by_them():
-    transport = httpx.ASGITransport(main.app(interface()[0], b"secret", encrypted=True))
-    answer = await httpx.AsyncClient(transport=transport, base_url="http://portal").get("/login?lang=ru")
-    assert "secure" in answer.headers["set-cookie"].lower()
+async def test_cookies_are_secure_behind_an_https_proxy():
+    transport = httpx.ASGITransport(main.create_portal_app(stub_api()[0], b"secret", encrypted=True))
+    response = await httpx.AsyncClient(transport=transport, base_url="http://portal").get("/login?lang=ru")
+    assert "secure" in response.headers["set-cookie"].lower()
 
 
-async def test_a_new_installation_opens_with_the_page_that_makes_its_first_operator():
-    to, asked = interface(
+async def test_new_installation_starts_with_the_first_operator_page():
+    api, requests = stub_api(
         installation={"operated": False, "staffed": False},
         operator={"id": "a1"},
-        sessions={"token": token(role="operator"), "renewal": "r"},
+        sessions={"token": fake_token(role="operator"), "renewal": "r"},
         me={"name": "Асель"},
     )
-    visitor = browser(to)
+    visitor = portal_browser(api)
     assert (await visitor.get("/")).headers["location"] == "/operator"
-    typed = {"code": "7K3QD-M0XRT-9AB", "number": "1", "name": "Асель", "password": "2", "key": "k"}
-    answer = await visitor.post("/operator", data=typed)
-    assert (answer.status_code, answer.headers["location"]) == (303, "/")
-    assert ("POST", "/api/intake/v1/installation/operator") in [(method, path) for method, path, _ in asked]
+    form = {"code": "7K3QD-M0XRT-9AB", "number": "1", "name": "Асель", "password": "2", "key": "k"}
+    response = await visitor.post("/operator", data=form)
+    assert (response.status_code, response.headers["location"]) == (303, "/")
+    assert ("POST", "/api/intake/v1/installation/operator") in [(method, path) for method, path, _ in requests]
 
 
-async def test_an_installation_where_somebody_works_opens_with_its_services():
-    to, _ = interface(installation={"operated": True, "staffed": True}, procedures=[])
-    assert "<h1" in (await browser(to).get("/")).text
+async def test_staffed_installation_starts_with_the_catalogue():
+    api, _ = stub_api(installation={"operated": True, "staffed": True}, procedures=[])
+    assert "<h1" in (await portal_browser(api).get("/")).text

@@ -5,37 +5,59 @@ from pathlib import Path
 
 import pytest
 
-from services.intake.lint.report import texts
+from services.intake.lint.report import load_procedure_texts
 from shared.procedure.editions import InvalidRegulation, load_act
 
-INVENTED = Path(__file__).parents[1] / "reglament"
-WELL, CARER, HOUSE = "ertis-2025/well.yaml", "ertis-2025/carer.yaml", "mysal-2023/guest-house.yaml"
-DECIDES = "{kind: determine, role: head, after: [inspection]}"
+INVENTED_ACTS_DIR = Path(__file__).parents[1] / "reglament"
+WELL_PERMIT_FILE = "ertis-2025/well.yaml"
+CARER_BENEFIT_FILE = "ertis-2025/carer.yaml"
+GUEST_HOUSE_FILE = "mysal-2023/guest-house.yaml"
+DETERMINE_STEP = "{kind: determine, role: head, after: [inspection]}"
 MISTAKES = [
-    (HOUSE, "[notify.refused]", "[notify.refused, fee.done]", "fee.missed, .* the case cannot continue"),
+    (GUEST_HOUSE_FILE, "[notify.refused]", "[notify.refused, fee.done]", "fee.missed, .* the case cannot continue"),
     (
-        WELL,
+        WELL_PERMIT_FILE,
         "[notify.refused], outcome: refused",
         "[notify.refused], outcome: decision",
         "ends as decision, which isn't",
     ),
-    (WELL, "ends:", "ends:\n  - {after: [inspection.negative], outcome: refused, assumed: true}", "ends as refused"),
-    (WELL, "after: [notify.granted]", "after: [determine.granted]", "the applicant isn't told"),
-    (WELL, "until: [check.refused, determine]", "until: [notify]", "could be withdrawn after the decision"),
-    (WELL, "kind: check, role: executor, after: [register]", "kind: check, role: executor", "never comes before"),
-    (WELL, "actor: ertis-basin", "actor: basin", "unknown party basin; .* ertis-basin"),
-    (WELL, "listed: [ertis-centre", "listed: [centre", "participants.listed.0: unknown party centre"),
-    (WELL, "office: [ertis-centre, provider]", "office: ertis-centre", r"as a list: \[ertis-centre\]"),
-    (WELL, "office: [ertis-centre, provider]", "office: [ertis-centre]", "from home is registered at the provider"),
-    (WELL, "term: {working_days: 2}, from: {first: inspection}", "until: {moment: day}", "only a list of people"),
-    (CARER, "times: 12", "times: 12, within: {months: 1}", "let the form ask for happened_on"),
-    (CARER, "times: 12", 'times: 12, day: "02-30"', "02-30 does not occur in every year"),
-    (CARER, "refusal_grounds:\n", "refusal_grounds: []\n#", "nobody could be refused"),
-    (CARER, "assistance", "extract", "result: write one of: decision, assistance"),
-    (HOUSE, "required: false", "required: true", "fee-receipt is brought later"),
     (
-        WELL,
-        DECIDES,
+        WELL_PERMIT_FILE,
+        "ends:",
+        "ends:\n  - {after: [inspection.negative], outcome: refused, assumed: true}",
+        "ends as refused",
+    ),
+    (WELL_PERMIT_FILE, "after: [notify.granted]", "after: [determine.granted]", "the applicant isn't told"),
+    (WELL_PERMIT_FILE, "until: [check.refused, determine]", "until: [notify]", "could be withdrawn after the decision"),
+    (
+        WELL_PERMIT_FILE,
+        "kind: check, role: executor, after: [register]",
+        "kind: check, role: executor",
+        "never comes before",
+    ),
+    (WELL_PERMIT_FILE, "actor: ertis-basin", "actor: basin", "unknown party basin; .* ertis-basin"),
+    (WELL_PERMIT_FILE, "listed: [ertis-centre", "listed: [centre", "participants.listed.0: unknown party centre"),
+    (WELL_PERMIT_FILE, "office: [ertis-centre, provider]", "office: ertis-centre", r"as a list: \[ertis-centre\]"),
+    (
+        WELL_PERMIT_FILE,
+        "office: [ertis-centre, provider]",
+        "office: [ertis-centre]",
+        "from home is registered at the provider",
+    ),
+    (
+        WELL_PERMIT_FILE,
+        "term: {working_days: 2}, from: {first: inspection}",
+        "until: {moment: day}",
+        "only a list of people",
+    ),
+    (CARER_BENEFIT_FILE, "times: 12", "times: 12, within: {months: 1}", "let the form ask for happened_on"),
+    (CARER_BENEFIT_FILE, "times: 12", 'times: 12, day: "02-30"', "02-30 does not occur in every year"),
+    (CARER_BENEFIT_FILE, "refusal_grounds:\n", "refusal_grounds: []\n#", "nobody could be refused"),
+    (CARER_BENEFIT_FILE, "assistance", "extract", "result: write one of: decision, assistance"),
+    (GUEST_HOUSE_FILE, "required: false", "required: true", "fee-receipt is brought later"),
+    (
+        WELL_PERMIT_FILE,
+        DETERMINE_STEP,
         "{code: visa, kind: determine, role: executor, after: [inspection]}, {kind: determine, role: head, after: [visa]}",
         "determined only once",
     ),
@@ -43,20 +65,22 @@ MISTAKES = [
 ]
 
 
-@pytest.mark.parametrize(("file", "right", "wrong", "said"), MISTAKES, ids=[m[-1] for m in MISTAKES])
-def test_a_mistake_is_told_with_its_line(file: str, right: str, wrong: str, said: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize(("file", "right", "wrong", "message"), MISTAKES, ids=[m[-1] for m in MISTAKES])
+def test_mistake_is_reported_with_its_file_and_line(
+    file: str, right: str, wrong: str, message: str, tmp_path: Path
+) -> None:
     path = tmp_path / file
-    shutil.copytree((INVENTED / file).parent, path.parent)
+    shutil.copytree((INVENTED_ACTS_DIR / file).parent, path.parent)
     path.write_text(path.read_text().replace(right, wrong))
-    with pytest.raises(InvalidRegulation, match=said) as refused:
+    with pytest.raises(InvalidRegulation, match=message) as refused:
         load_act(path.parent)
     assert all(error.line and error.path == path for error in refused.value.errors)
 
 
-def test_an_act_that_an_earlier_release_ran_still_loads_and_lint_tells_its_mistake(tmp_path: Path) -> None:
-    folder = shutil.copytree(INVENTED / "mysal-2023", tmp_path / "act")
+def test_act_accepted_by_earlier_release_still_loads_but_fails_lint(tmp_path: Path) -> None:
+    folder = shutil.copytree(INVENTED_ACTS_DIR / "mysal-2023", tmp_path / "act")
     path = folder / "market-stall.yaml"
     path.write_text(path.read_text().replace("notify.granted", "determine.granted"))
     assert len(load_act(folder)) == 2
     with pytest.raises(InvalidRegulation, match="the applicant isn't told"):
-        texts(folder)
+        load_procedure_texts(folder)

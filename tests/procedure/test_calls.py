@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from pydantic import ValidationError
 
-from shared.procedure.calls import Calls, instant
+from shared.procedure.calls import Calls, local_time_to_instant
 
 ZONE = "Asia/Almaty"  # +06 in 2019
 CALLS = Calls.model_validate(
@@ -20,11 +20,11 @@ CALLS = Calls.model_validate(
 )
 
 
-def at(text: str) -> datetime:
+def parse_instant(text: str) -> datetime:
     return datetime.fromisoformat(text)
 
 
-class TestACall:
+class TestCall:
     @pytest.mark.parametrize(
         ("moment", "open_call"),
         [
@@ -34,21 +34,21 @@ class TestACall:
             ("2019-11-15T12:00:00Z", None),  # 18:00 at +06 is closed
         ],
     )
-    def test_is_open_from_its_first_instant_until_its_close(self, moment: str, open_call: str | None) -> None:
-        found = CALLS.at(at(moment), ZONE)
-        assert (found and found.code) == open_call
+    def test_call_is_open_from_its_first_instant_until_its_close(self, moment: str, open_call: str | None) -> None:
+        call = CALLS.find_open(parse_instant(moment), ZONE)
+        assert (call and call.code) == open_call
 
-    def test_follows_the_one_that_is_over(self) -> None:
-        following = CALLS.after(at("2019-11-15T12:00:00Z"), ZONE)
+    def test_next_call_is_found_after_one_closes(self) -> None:
+        following = CALLS.find_next(parse_instant("2019-11-15T12:00:00Z"), ZONE)
         assert following
         assert following.code == "second"
-        assert instant(following.opens, ZONE) == at("2020-02-03T03:00:00Z")
+        assert local_time_to_instant(following.opens, ZONE) == parse_instant("2020-02-03T03:00:00Z")
 
-    def test_is_followed_by_none_when_it_is_the_last(self) -> None:
-        assert CALLS.after(at("2020-03-01T00:00:00Z"), ZONE) is None
+    def test_there_is_no_next_call_after_the_last(self) -> None:
+        assert CALLS.find_next(parse_instant("2020-03-01T00:00:00Z"), ZONE) is None
 
 
-WRONG: list[tuple[str, list[dict[str, Any]]]] = [
+INVALID_CALLS: list[tuple[str, list[dict[str, Any]]]] = [
     ("must close after it opens", [{"code": "a", "opens": "2019-11-04 09:00:00", "closes": "2019-11-04 09:00:00"}]),
     ("without an offset", [{"code": "a", "opens": "2019-11-04T09:00:00+06:00", "closes": "2019-11-15 18:00:00"}]),
     ("must not overlap", [
@@ -57,8 +57,8 @@ WRONG: list[tuple[str, list[dict[str, Any]]]] = [
 ]  # fmt: skip
 
 
-class TestCallsThat:
-    @pytest.mark.parametrize(("said", "announced"), WRONG, ids=[w[0] for w in WRONG])
-    def test_make_no_sense_are_refused(self, said: str, announced: list[dict[str, Any]]) -> None:
-        with pytest.raises(ValidationError, match=said):
+class TestCallValidation:
+    @pytest.mark.parametrize(("message", "announced"), INVALID_CALLS, ids=[w[0] for w in INVALID_CALLS])
+    def test_invalid_call_periods_are_rejected(self, message: str, announced: list[dict[str, Any]]) -> None:
+        with pytest.raises(ValidationError, match=message):
             Calls.model_validate({"assumed": True, "announced": announced})

@@ -7,18 +7,18 @@ from typing import Any
 import pytest
 import yaml
 
-from shared.procedure.checks import faults
-from shared.procedure.editions import ACTS, InvalidRegulation, load_act
-from shared.procedure.form_checks import of_form
+from shared.procedure.checks import check_procedure
+from shared.procedure.editions import BUILT_IN_ACTS_DIR, InvalidRegulation, load_act
+from shared.procedure.form_checks import check_form
 from shared.procedure.format import Procedure
-from shared.texts.yaml_places import doubled, line_of
-from tests.procedure.invented import action, procedure, written
+from shared.texts.strict_yaml import find_duplicate_keys, find_line
+from tests.procedure.builders import build_action, build_procedure, procedure_data
 
 Change = Callable[[dict[str, Any]], object]
 
-WORDS = {"kk": "Тіркелді", "ru": "Зарегистрирована", "en": "Registered"}
-SAID = {"title": WORDS, "text": WORDS}
-UNSOUND: list[tuple[str, Change, str]] = [
+TRANSLATIONS = {"kk": "Тіркелді", "ru": "Зарегистрирована", "en": "Registered"}
+MESSAGE_TEXT = {"title": TRANSLATIONS, "text": TRANSLATIONS}
+INCONSISTENT_PROCEDURES: list[tuple[str, Change, str]] = [
     (
         "an action that can't be reached",
         lambda p: p["actions"][2]["steps"][0].update(after=["sit"]),
@@ -122,32 +122,36 @@ UNSOUND: list[tuple[str, Change, str]] = [
     ("a way from no portal step", lambda p: p["portal"][1].update(after=["c9.yes"]), "there is no portal step c9"),
     (
         "words for a message that nobody gets",
-        lambda p: p.update(messages={"congratulated": SAID}),
+        lambda p: p.update(messages={"congratulated": MESSAGE_TEXT}),
         "there is no message congratulated",
     ),
     (
         "a value that the message doesn't have",
-        lambda p: p.update(messages={"registered": {**SAID, "text": {**WORDS, "ru": "Заявка {nummer}"}}}),
+        lambda p: p.update(
+            messages={"registered": {**MESSAGE_TEXT, "text": {**TRANSLATIONS, "ru": "Заявка {nummer}"}}}
+        ),
         r"\{nummer\} is not available in this message; write one of \{number\}, \{receipt:instant\}",
     ),
     (
         "an instant that isn't told as one",
-        lambda p: p.update(messages={"registered": {**SAID, "title": dict.fromkeys(WORDS, "{due}")}}),
+        lambda p: p.update(messages={"registered": {**MESSAGE_TEXT, "title": dict.fromkeys(TRANSLATIONS, "{due}")}}),
         r"\{due\} is not available in this message",
     ),
     (
         "a brace that doesn't close",
-        lambda p: p.update(messages={"registered": {**SAID, "title": {**WORDS, "en": "{number"}}}),
+        lambda p: p.update(messages={"registered": {**MESSAGE_TEXT, "title": {**TRANSLATIONS, "en": "{number"}}}),
         "a placeholder is written between two braces",
     ),
     (
         "a value that one language alone tells",
-        lambda p: p.update(messages={"registered": {**SAID, "title": {**WORDS, "kk": "Өтініш {number}"}}}),
+        lambda p: p.update(
+            messages={"registered": {**MESSAGE_TEXT, "title": {**TRANSLATIONS, "kk": "Өтініш {number}"}}}
+        ),
         r"\{number\} appears here or in kk, but not in both",
     ),
     (
         "a message without Russian",
-        lambda p: p.update(messages={"registered": {**SAID, "text": {"kk": "Тіркелді", "en": "Registered"}}}),
+        lambda p: p.update(messages={"registered": {**MESSAGE_TEXT, "text": {"kk": "Тіркелді", "en": "Registered"}}}),
         "messages.registered.text.ru: Field required: add it here",
     ),
     (
@@ -159,122 +163,124 @@ UNSOUND: list[tuple[str, Change, str]] = [
 ]
 
 
-class TestAProcedureWith:
-    @pytest.mark.parametrize(("what", "change", "said"), UNSOUND, ids=[u[0] for u in UNSOUND])
-    def test_is_refused_with_file_line_and_what_to_do(
-        self, what: str, change: Change, said: str, tmp_path: Path
+class TestInconsistentProcedure:
+    @pytest.mark.parametrize(
+        ("description", "change", "message"), INCONSISTENT_PROCEDURES, ids=[u[0] for u in INCONSISTENT_PROCEDURES]
+    )
+    def test_inconsistent_procedure_is_rejected_with_file_line_and_fix(
+        self, description: str, change: Change, message: str, tmp_path: Path
     ) -> None:
-        wrong = written()
-        change(wrong)
-        (tmp_path / "act.yaml").write_text((ACTS / "karaganda-2019/act.yaml").read_text())
-        (tmp_path / "wrong.yaml").write_text(yaml.safe_dump(wrong, sort_keys=False))
-        with pytest.raises(InvalidRegulation, match=said) as refused:
+        data = procedure_data()
+        change(data)
+        (tmp_path / "act.yaml").write_text((BUILT_IN_ACTS_DIR / "karaganda-2019/act.yaml").read_text())
+        (tmp_path / "wrong.yaml").write_text(yaml.safe_dump(data, sort_keys=False))
+        with pytest.raises(InvalidRegulation, match=message) as refused:
             load_act(tmp_path)
         assert {error.path.name for error in refused.value.errors} == {"wrong.yaml"}
         assert all(error.line for error in refused.value.errors)
 
 
-class TestStepsSideBySide:
-    def test_of_two_services_are_refused(self) -> None:
-        said = written("shymkent-2019/innovation-projects")
-        said["actions"][5]["steps"][0].update(after=["check.admitted"])  # convene, beside the sending to the institute
-        (fault,) = [f for f in faults(Procedure.model_validate(said)) if "at the same time" in f.what]
+class TestParallelSteps:
+    def test_parallel_steps_of_two_services_are_rejected(self) -> None:
+        data = procedure_data("shymkent-2019/innovation-projects")
+        data["actions"][5]["steps"][0].update(after=["check.admitted"])  # convene, beside the sending to the institute
+        (fault,) = [f for f in check_procedure(Procedure.model_validate(data)) if "at the same time" in f.message]
         assert fault.loc == ("actions", 2, "steps", 0)
-        assert fault.what.startswith("send, convene are open at the same time")
+        assert fault.message.startswith("send, convene are open at the same time")
 
-    def test_of_one_service_are_taken(self) -> None:
-        said = written("atyrau-2019/grants")
-        said["actions"][6]["steps"][0].update(after=["prepare-result"])  # registered beside the head's signature
-        said["actions"][6]["steps"][1].update(after=["register-result", "sign-result"])
-        assert faults(Procedure.model_validate(said)) == []
+    def test_parallel_steps_of_one_service_are_accepted(self) -> None:
+        data = procedure_data("atyrau-2019/grants")
+        data["actions"][6]["steps"][0].update(after=["prepare-result"])  # registered beside the head's signature
+        data["actions"][6]["steps"][1].update(after=["register-result", "sign-result"])
+        assert check_procedure(Procedure.model_validate(data)) == []
 
 
-class TestAResultThatNobodyPrepares:
-    def test_is_neither_signed_nor_issued(self) -> None:
-        said = written("atyrau-2019/grants")
-        steps = [s for a in said["actions"] for s in a["steps"]]
+class TestUnpreparedResult:
+    def test_result_cannot_be_issued_without_being_prepared(self) -> None:
+        data = procedure_data("atyrau-2019/grants")
+        steps = [s for a in data["actions"] for s in a["steps"]]
         (prepared,) = [s for s in steps if s["kind"] == "prepare-result"]
         prepared.update(kind="approve-protocol", role="chair")
-        found = [f.what for f in faults(Procedure.model_validate(said))]
-        assert "nothing is prepared before issue; let a step of kind prepare-result come before it" in found
+        messages = [f.message for f in check_procedure(Procedure.model_validate(data))]
+        assert "nothing is prepared before issue; let a step of kind prepare-result come before it" in messages
 
 
-class TestAProcedureInWhichNobodyDecides:
-    def test_is_refused_though_its_result_has_outcomes(self) -> None:
+class TestProcedureWithoutDecision:
+    def test_procedure_without_a_deciding_step_is_rejected(self) -> None:
         """A result repeats a decision; it makes none."""
-        said = procedure(
+        undecided = build_procedure(
             [
-                action("register", {"kind": "register", "role": "chancellery"}),
-                action("check", {"kind": "check", "role": "executor", "after": ["register"]}),
-                action("prepare", {"kind": "prepare-result", "role": "executor", "after": ["check.admitted"]}),
-                action("issue", {"kind": "issue", "role": "executor", "after": ["prepare-result"]}),
+                build_action("register", {"kind": "register", "role": "chancellery"}),
+                build_action("check", {"kind": "check", "role": "executor", "after": ["register"]}),
+                build_action("prepare", {"kind": "prepare-result", "role": "executor", "after": ["check.admitted"]}),
+                build_action("issue", {"kind": "issue", "role": "executor", "after": ["prepare-result"]}),
             ],
             ends=["issue"],
         )
-        found = [f.what for f in faults(said)]
-        assert "no step decides; one of them must grant or refuse" in found
+        messages = [f.message for f in check_procedure(undecided)]
+        assert "no step decides; one of them must grant or refuse" in messages
         assert (
             "no body decides before prepare-result; add a decide step, or a notify step for an official's decision"
-            in found
+            in messages
         )
 
 
-class TestAForm:
+class TestFormChecks:
     @pytest.fixture
-    def said(self) -> dict[str, Any]:
-        return written("atyrau-2019/grants")
+    def data(self) -> dict[str, Any]:
+        return procedure_data("atyrau-2019/grants")
 
     @pytest.mark.parametrize("name", ["title", "amount"])
-    def test_without_what_every_application_has_is_refused(self, said: dict[str, Any], name: str) -> None:
-        said["form"]["project"]["required"].remove(name)
-        (fault,) = of_form(Procedure.model_validate(said))
-        assert (fault.loc, name in fault.what) == (("form", "project", "required"), True)
+    def test_form_must_require_title_and_amount(self, data: dict[str, Any], name: str) -> None:
+        data["form"]["project"]["required"].remove(name)
+        (fault,) = check_form(Procedure.model_validate(data))
+        assert (fault.loc, name in fault.message) == (("form", "project", "required"), True)
 
-    def test_that_asks_for_a_number_is_refused_since_all_comes_as_text(self, said: dict[str, Any]) -> None:
-        said["form"]["project"]["properties"]["jobs"] = {"type": "integer"}
-        (fault,) = of_form(Procedure.model_validate(said))
+    def test_form_with_a_non_string_field_is_rejected(self, data: dict[str, Any]) -> None:
+        data["form"]["project"]["properties"]["jobs"] = {"type": "integer"}
+        (fault,) = check_form(Procedure.model_validate(data))
         assert fault.loc == ("form", "project", "properties", "jobs", "type")
 
-    def test_that_nobody_could_fill_in_is_refused(self, said: dict[str, Any]) -> None:
-        said["form"]["project"]["properties"]["amount"]["pattern"] = "("
-        (fault,) = of_form(Procedure.model_validate(said))
+    def test_form_with_an_invalid_pattern_is_rejected(self, data: dict[str, Any]) -> None:
+        data["form"]["project"]["properties"]["amount"]["pattern"] = "("
+        (fault,) = check_form(Procedure.model_validate(data))
         assert fault.loc == ("form", "project", "properties", "amount", "pattern")
 
 
-class TestAResultOfAGrantAlone:
+class TestResultOnlyForGrants:
     """Prepared once the applicant knows of the grant; a refusal ends with its notice."""
 
     @pytest.fixture
-    def said(self) -> dict[str, Any]:
-        said = written("karaganda-2019/new-business-ideas")
+    def data(self) -> dict[str, Any]:
+        data = procedure_data("karaganda-2019/new-business-ideas")
         steps = [
             {"kind": "prepare-result", "role": "executor", "after": ["notify.granted"]},
             {"kind": "issue", "role": "executor", "after": ["prepare-result", "sign-contract"]},
         ]
-        said["actions"][7]["steps"] += steps
-        said["ends"][2]["after"] = ["issue.granted"]
-        return said
+        data["actions"][7]["steps"] += steps
+        data["ends"][2]["after"] = ["issue.granted"]
+        return data
 
-    def test_needs_no_way_on_for_a_refusal_that_never_comes(self, said: dict[str, Any]) -> None:
-        assert faults(Procedure.model_validate(said)) == []
+    def test_impossible_refusal_outcome_needs_no_successor(self, data: dict[str, Any]) -> None:
+        assert check_procedure(Procedure.model_validate(data)) == []
 
-    def test_has_no_end_by_a_refusal(self, said: dict[str, Any]) -> None:
-        said["ends"].append({"after": ["issue.refused"], "outcome": "refused", "assumed": True})
-        assert [f.what for f in faults(Procedure.model_validate(said))] == [
+    def test_end_after_an_impossible_refusal_is_rejected(self, data: dict[str, Any]) -> None:
+        data["ends"].append({"after": ["issue.refused"], "outcome": "refused", "assumed": True})
+        assert [f.message for f in check_procedure(Procedure.model_validate(data))] == [
             "this end can never be reached; name step outcomes that can occur"
         ]
 
 
-class TestTheProductsProcedures:
+class TestBuiltInProcedures:
     @pytest.mark.parametrize("code", ["karaganda-2019/new-business-ideas", "shymkent-2019/infrastructure"])
-    def test_are_sound(self, code: str) -> None:
-        assert faults(Procedure.model_validate(written(code))) == []
+    def test_built_in_procedure_passes_all_checks(self, code: str) -> None:
+        assert check_procedure(Procedure.model_validate(procedure_data(code))) == []
 
 
-YAML = "code: x\nactions:\n  - code: a\n    term: {minutes: 1}\n  - code: b\n    from: 2\n"
+SAMPLE_YAML = "code: x\nactions:\n  - code: a\n    term: {minutes: 1}\n  - code: b\n    from: 2\n"
 
 
-class TestAPlaceInAFile:
+class TestYamlPositions:
     @pytest.mark.parametrize(
         ("loc", "line"),
         [
@@ -284,8 +290,8 @@ class TestAPlaceInAFile:
             (("actions", 1, "actor"), 5),
         ],
     )
-    def test_has_the_line_of_its_key(self, loc: tuple[str | int, ...], line: int) -> None:
-        assert line_of(YAML, loc) == line
+    def test_key_path_maps_to_its_line_number(self, loc: tuple[str | int, ...], line: int) -> None:
+        assert find_line(SAMPLE_YAML, loc) == line
 
-    def test_that_is_there_twice_is_named(self) -> None:
-        assert list(doubled(YAML + "code: y\n")) == [(7, "code")]
+    def test_duplicate_key_is_reported_with_its_line(self) -> None:
+        assert list(find_duplicate_keys(SAMPLE_YAML + "code: y\n")) == [(7, "code")]

@@ -4,32 +4,36 @@ from datetime import date
 
 import pytest
 
-from reglament.demo.worked_case import instant
-from reglament.demo.worked_cases import load
-from services.intake.application import memorial
-from tests.procedure.played import Played
+from reglament.demo.worked_case import parse_local_time
+from reglament.demo.worked_cases import load_worked_case
+from services.intake.application import list_benefit
+from tests.procedure.simulation import SimulatedCase
 
 
 @pytest.mark.parametrize(
-    ("code", "what", "last", "due"),
+    ("code", "benefit_code", "last", "due"),
     [
         ("hardship", None, "determine", "2016-01-12 18:30"),  # 29 to 31 (3), 5 and 6 (5), 8 (6), 11, 12
         ("memorial-days", "new-year", "pay", "2015-12-31 18:30"),  # the last working day before the day
     ],
 )
-def test_what_came_on_28_december_is_due(code: str, what: str | None, last: str, due: str) -> None:
-    published, worked = load(f"sozak-2015/{code}", "granted")
+def test_deadline_of_an_application_received_on_28_december(
+    code: str, benefit_code: str | None, last: str, due: str
+) -> None:
+    published, worked = load_worked_case(f"sozak-2015/{code}", "granted")
     before = worked.acts[: [act.do for act in worked.acts].index(last)]
-    then = {"receipt": None, "at": "2015-12-28 10:00", "what": what}
-    played = Played(published, worked.model_copy(update={"acts": [act.model_copy(update=then) for act in before]}))
-    [opened] = played.case.progress.open
-    limit = played.case.deadline(opened)
+    changes = {"receipt": None, "at": "2015-12-28 10:00", "what": benefit_code}
+    simulated = SimulatedCase(
+        published, worked.model_copy(update={"acts": [act.model_copy(update=changes) for act in before]})
+    )
+    [opened] = simulated.case.progress.open_steps
+    limit = simulated.case.calculate_deadline(opened)
     assert limit
-    assert (opened.step.kind, limit.at) == (last, played.instant(due))
+    assert (opened.step.kind, limit.at) == (last, simulated.parse_instant(due))
 
 
 @pytest.mark.parametrize(
-    ("what", "received", "day"),
+    ("benefit_code", "received", "day"),
     [
         ("war", "2016-05-10 10:00", date(2016, 5, 9)),
         ("new-year", "2016-01-05 10:00", date(2016, 1, 1)),
@@ -37,8 +41,15 @@ def test_what_came_on_28_december_is_due(code: str, what: str | None, last: str,
         ("disabled", "2016-01-05 10:00", date(2016, 10, 10)),
     ],
 )
-def test_a_list_is_for_this_years_day_unless_next_years_is_nearer(what: str, received: str, day: date) -> None:
-    edition = load("sozak-2015/memorial-days", "granted")[0].edition
-    named = memorial.what_of(what, edition.procedure)
-    assert named
-    assert memorial.day_of(named, instant(received, edition.act.zone), edition.days).date() == day
+def test_beneficiary_list_is_for_this_years_date_unless_next_years_is_nearer(
+    benefit_code: str, received: str, day: date
+) -> None:
+    edition = load_worked_case("sozak-2015/memorial-days", "granted")[0].edition
+    benefit = list_benefit.find_benefit(benefit_code, edition.procedure)
+    assert benefit
+    assert (
+        list_benefit.benefit_day_start(
+            benefit, parse_local_time(received, edition.act.zone), edition.provider_calendar
+        ).date()
+        == day
+    )

@@ -3,62 +3,62 @@
 import pytest
 
 from reglament.demo.worked_case import WorkedCase
-from reglament.demo.worked_cases import cases_of, read
-from services.notification.cabinet.timeline import actions
-from shared.procedure.editions import ACTS, Published, load_all
-from tests.procedure.played import Played
+from reglament.demo.worked_cases import find_case_files, read_worked_case
+from services.notification.cabinet.timeline import list_completed_actions
+from shared.procedure.editions import BUILT_IN_ACTS_DIR, PublishedEdition, load_all_editions
+from tests.procedure.simulation import SimulatedCase
 
-EDITIONS = {code: p for code, p in load_all().items() if (ACTS / code.split("/")[0]).is_dir()}
+EDITIONS = {code: p for code, p in load_all_editions().items() if (BUILT_IN_ACTS_DIR / code.split("/")[0]).is_dir()}
 CASES = {
-    (code, name): read(path, EDITIONS[code].edition.procedure)
+    (code, name): read_worked_case(path, EDITIONS[code].edition.procedure)
     for code in sorted(EDITIONS)
-    for name, path in cases_of(code).items()
+    for name, path in find_case_files(code).items()
 }
 
 
-def load(code: str, name: str) -> tuple[Published, WorkedCase]:
+def load_worked_case(code: str, name: str) -> tuple[PublishedEdition, WorkedCase]:
     return EDITIONS[code], CASES[code, name]
 
 
 @pytest.mark.parametrize(("code", "name"), CASES, ids="/".join)
-class TestEveryWorkedCase:
-    def test_ends_as_worked_by_hand(self, code: str, name: str) -> None:
-        published, worked = load(code, name)
-        ended = Played(published, worked).case.progress.ended
+class TestWorkedCases:
+    def test_example_case_ends_with_the_expected_outcome(self, code: str, name: str) -> None:
+        published, worked = load_worked_case(code, name)
+        ended = SimulatedCase(published, worked).case.progress.ended
         assert ended
         assert ended.outcome == worked.expect.outcome
 
-    def test_has_the_actions_with_the_instants_worked_by_hand(self, code: str, name: str) -> None:
-        published, worked = load(code, name)
-        played = Played(published, worked)
-        told = [
+    def test_example_case_has_the_hand_calculated_deadlines(self, code: str, name: str) -> None:
+        published, worked = load_worked_case(code, name)
+        simulated = SimulatedCase(published, worked)
+        actual = [
             (a.action.code, a.started_at, a.due_at, a.completed_at)
-            for a in actions(published.edition.procedure, played.facts, played.case.progress)
+            for a in list_completed_actions(published.edition.procedure, simulated.events, simulated.case.progress)
         ]
-        assert told == [
-            (e.code, *(played.instant(at) for at in (e.started_at, e.due_at, e.completed_at)))
+        assert actual == [
+            (e.code, *(simulated.parse_instant(at) for at in (e.started_at, e.due_at, e.completed_at)))
             for e in worked.expect.actions
         ]
 
 
 @pytest.mark.parametrize("code", sorted(EDITIONS))
-class TestEachProcedure:
-    def test_has_a_case_granted_refused_withdrawn_and_late(self, code: str) -> None:
-        assert {"granted", "refused", "withdrawn", "late"} <= cases_of(code).keys()
+class TestExampleCaseCoverage:
+    def test_procedure_has_granted_refused_withdrawn_and_late_examples(self, code: str) -> None:
+        assert {"granted", "refused", "withdrawn", "late"} <= find_case_files(code).keys()
 
-    def test_has_a_case_by_each_of_its_channels(self, code: str) -> None:
-        assert {load(code, name)[1].channel for name in cases_of(code)} == set(
+    def test_procedure_has_an_example_for_each_channel(self, code: str) -> None:
+        assert {load_worked_case(code, name)[1].channel for name in find_case_files(code)} == set(
             EDITIONS[code].edition.procedure.channels
         )
 
-    def test_has_a_case_for_every_end_that_follows_from_its_data(self, code: str) -> None:
+    def test_procedure_has_an_example_for_every_end(self, code: str) -> None:
         ends = set()
-        for name in cases_of(code):
-            ended = Played(*load(code, name)).case.progress.ended
-            ends |= {(ended.outcome, ended.by.step.step)} if ended and ended.by.step else set()
+        for name in find_case_files(code):
+            ended = SimulatedCase(*load_worked_case(code, name)).case.progress.ended
+            ends |= {(ended.outcome, ended.ending_event.step.step)} if ended and ended.ending_event.step else set()
         assert ends == {(e.outcome, a.step) for e in EDITIONS[code].edition.procedure.ends for a in e.after}
 
-    def test_is_late_in_the_cases_of_that_name_alone(self, code: str) -> None:
-        for name in cases_of(code):
-            late = [a.code for a in load(code, name)[1].expect.actions if a.completed_at > a.due_at]
+    def test_only_examples_named_late_have_late_actions(self, code: str) -> None:
+        for name in find_case_files(code):
+            late = [a.code for a in load_worked_case(code, name)[1].expect.actions if a.completed_at > a.due_at]
             assert bool(late) == name.startswith("late"), (name, late)

@@ -12,31 +12,33 @@ from typer.main import get_command
 
 from reglament.cli import app
 
-COMMAND = Path(sys.executable).with_name("reglament")
-SLOW = {"asyncio", "asyncpg", "click", "cryptography", "holidays", "httpx", "pydantic", "rich", "yaml"}
+CLI_PATH = Path(sys.executable).with_name("reglament")
+SLOW_IMPORTS = {"asyncio", "asyncpg", "click", "cryptography", "holidays", "httpx", "pydantic", "rich", "yaml"}
 
 
-def test_what_only_some_commands_need_is_loaded_by_them_alone() -> None:
+def test_cli_does_not_import_slow_libraries_at_startup() -> None:
     code = "import sys, reglament.cli; print(*sys.modules)"
-    told = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True).stdout
-    assert SLOW & set(told.split()) == set()
+    loaded_modules = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True).stdout
+    assert SLOW_IMPORTS & set(loaded_modules.split()) == set()
 
 
-def commands(group: Any, name: str = "reglament") -> Iterator[tuple[str, Any]]:
-    for below, command in getattr(group, "commands", {}).items():
-        yield f"{name} {below}", command
-        yield from commands(command, f"{name} {below}")
+def walk_commands(group: Any, name: str = "reglament") -> Iterator[tuple[str, Any]]:
+    for child_name, command in getattr(group, "commands", {}).items():
+        yield f"{name} {child_name}", command
+        yield from walk_commands(command, f"{name} {child_name}")
 
 
-def test_every_command_and_whatever_it_takes_is_described() -> None:
-    every = dict(commands(get_command(app)))
-    lacking = [name for name, command in every.items() if not command.help]
-    lacking += [f"{name} {one.name}" for name, command in every.items() for one in command.params if not one.help]
-    assert lacking == []
+def test_every_command_and_parameter_has_help_text() -> None:
+    all_commands = dict(walk_commands(get_command(app)))
+    undocumented = [name for name, command in all_commands.items() if not command.help]
+    undocumented += [
+        f"{name} {param.name}" for name, command in all_commands.items() for param in command.params if not param.help
+    ]
+    assert undocumented == []
 
 
 @pytest.mark.parametrize(
-    ("words", "told"),
+    ("words", "expected"),
     [
         (("account", "add", "Asel", "--role", "clerk@karaganda-region"), ("clerk", "chancellery")),
         (("body", "appoint", "1", "2", "president", "2019-11-01", "Asel"), ("president", "deputy")),
@@ -44,29 +46,31 @@ def test_every_command_and_whatever_it_takes_is_described() -> None:
         (("rebuild", "notifications", "cabinet"), ("notifications", "'notification'")),
     ],
 )
-def test_what_there_isnt_is_refused_with_what_there_is(words: tuple[str, ...], told: tuple[str, ...]) -> None:
-    wide = {**os.environ, "COLUMNS": "300"}
-    refused = subprocess.run([COMMAND, *words], env=wide, stdin=subprocess.DEVNULL, capture_output=True, text=True)
-    assert refused.returncode == 2
-    assert [word for word in told if word not in refused.stderr] == []
+def test_invalid_choice_error_lists_the_valid_choices(words: tuple[str, ...], expected: tuple[str, ...]) -> None:
+    environment = {**os.environ, "COLUMNS": "300"}
+    result = subprocess.run(
+        [CLI_PATH, *words], env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True
+    )
+    assert result.returncode == 2
+    assert [word for word in expected if word not in result.stderr] == []
 
 
 @pytest.mark.parametrize(
-    ("variables", "told"),
+    ("variables", "expected"),
     [
         ({}, ("✗ PostgreSQL, installation", "`reglament run` makes one")),
         ({"KAFKA_BOOTSTRAP": "127.0.0.1:{closed}"}, ("✗ Kafka, secrets", "`reglament secrets` writes")),
         ({"POSTGRES_HOST": "127.0.0.1", "POSTGRES_PORT": "abc"}, ("POSTGRES_PORT: write a whole number",)),
     ],
 )
-def test_servers_are_checked_before_there_is_an_installation(
-    variables: dict[str, str], told: tuple[str, ...], tmp_path: Path, closed_port: int
+def test_check_command_reports_problems_without_an_installation(
+    variables: dict[str, str], expected: tuple[str, ...], tmp_path: Path, closed_port: int
 ) -> None:
-    named = {name: value.format(closed=closed_port) for name, value in variables.items()}
-    here = {**os.environ, "REGLAMENT_HOME": str(tmp_path), **named}
-    checked = subprocess.run([COMMAND, "check"], env=here, capture_output=True, text=True)
-    assert checked.returncode != 0
-    assert [words for words in told if words not in checked.stdout + checked.stderr] == []
+    overrides = {name: value.format(closed=closed_port) for name, value in variables.items()}
+    environment = {**os.environ, "REGLAMENT_HOME": str(tmp_path), **overrides}
+    result = subprocess.run([CLI_PATH, "check"], env=environment, capture_output=True, text=True)
+    assert result.returncode != 0
+    assert [words for words in expected if words not in result.stdout + result.stderr] == []
 
 
 @pytest.mark.parametrize(
@@ -79,14 +83,14 @@ def test_servers_are_checked_before_there_is_an_installation(
         ("reporter@123@c77493bc-f41a-41a5-a8b9-c6f8a30d2691", "reporter@BIN@BODY"),
     ],
 )
-def test_a_role_that_could_never_be_used_is_refused_before_anything_is_asked(role: str, form: str) -> None:
-    refused = subprocess.run(
-        [COMMAND, "account", "add", "Asel", "--role", role],
+def test_account_add_rejects_a_badly_scoped_role_before_prompting(role: str, form: str) -> None:
+    result = subprocess.run(
+        [CLI_PATH, "account", "add", "Asel", "--role", role],
         env={**os.environ, "COLUMNS": "300"},
         stdin=subprocess.DEVNULL,
         capture_output=True,
         text=True,
     )
-    assert refused.returncode == 2
-    assert f"write {form}" in refused.stderr
-    assert "IIN" not in refused.stderr
+    assert result.returncode == 2
+    assert f"write {form}" in result.stderr
+    assert "IIN" not in result.stderr

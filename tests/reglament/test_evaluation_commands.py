@@ -12,85 +12,93 @@ import pytest
 import pytest_asyncio
 
 from reglament.client.client import Client
-from reglament.demo.evaluation import prepared
-from reglament.demo.people import PASSWORD, numbered
-from reglament.operate.evaluations import every
+from reglament.demo.evaluation import load_sample_evaluations
+from reglament.demo.people import DEMO_PASSWORD, make_valid_number
+from reglament.operate.evaluations import fetch_all_evaluations
 from reglament.storage.home import Home
-from tests.faults.process import System
+from tests.faults.process import SystemProcess
 
-COMMAND = Path(sys.executable).with_name("reglament")
-TABLE = prepared()["evaluation-2022/state-institutions"].table
-NAME = {"kk": "Басқарма", "ru": "Управление", "en": "Department"}
+CLI_PATH = Path(sys.executable).with_name("reglament")
+SAMPLE_TABLE = load_sample_evaluations()["evaluation-2022/state-institutions"].table
+BODY_NAME = {"kk": "Басқарма", "ru": "Управление", "en": "Department"}
 
 
-class Authority:
+class EvaluatorCli:
     """An evaluator who has logged in, and an evaluation that is open."""
 
     def __init__(self, folder: Path, evaluation: str) -> None:
         self.folder, self.evaluation = folder, evaluation
 
-    def command(self, *arguments: str) -> subprocess.CompletedProcess[str]:
+    def run(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         environment = {**os.environ, "REGLAMENT_HOME": str(self.folder)}
-        return subprocess.run([COMMAND, "evaluation", *arguments], env=environment, capture_output=True, text=True)
+        return subprocess.run([CLI_PATH, "evaluation", *arguments], env=environment, capture_output=True, text=True)
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def authority(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Authority]:
-    with System(tmp_path_factory.mktemp("evaluating") / "home") as system:
-        await system.ready()
+async def evaluator_cli(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[EvaluatorCli]:
+    with SystemProcess(tmp_path_factory.mktemp("evaluating") / "home") as system:
+        await system.wait_until_ready()
         async with httpx.AsyncClient(base_url=system.url, timeout=60) as http:
             operator = Client(http, Home.open(system.home).operator_token())
             await operator.put("/api/demonstration/v1/clock", {"now": "2023-03-01T10:00:00+05:00"})
-            body = {"bin": numbered("99014000038"), "name": NAME, "kind": "sector-body"}
-            managing = (await operator.command("/api/scoring/v1/bodies", body))["id"]
+            body = {"bin": make_valid_number("99014000038"), "name": BODY_NAME, "kind": "sector-body"}
+            body_id = (await operator.command("/api/scoring/v1/bodies", body))["id"]
             account = {
-                "number": numbered("85031545001"),
+                "number": make_valid_number("85031545001"),
                 "name": "Айгүл Сәрсен",
-                "password": PASSWORD,
+                "password": DEMO_PASSWORD,
                 "language": "en",
             }
             await operator.command("/api/intake/v1/accounts", {**account, "grants": [{"role": "evaluator"}]})
-            evaluator = await operator.log_in(account["number"], PASSWORD)
-            asked = {"body": managing, "period": 2022, "part": "state-institutions"}
-            opened = await evaluator.command("/api/scoring/v1/evaluations", asked)
+            evaluator = await operator.log_in(account["number"], DEMO_PASSWORD)
+            request = {"body": body_id, "period": 2022, "part": "state-institutions"}
+            opened = await evaluator.command("/api/scoring/v1/evaluations", request)
         folder = tmp_path_factory.mktemp("login")
         (folder / "login.json").write_text(json.dumps({"url": system.url, "token": evaluator.token}))
-        yield Authority(folder, opened["id"])
+        yield EvaluatorCli(folder, opened["id"])
 
 
 class TestImport:
-    async def test_a_good_table_is_taken_whole_and_again_changes_nothing(self, authority: Authority) -> None:
-        first = authority.command("import", authority.evaluation, str(TABLE), "--json")
+    async def test_import_accepts_a_valid_table_and_repeating_it_changes_nothing(
+        self, evaluator_cli: EvaluatorCli
+    ) -> None:
+        first = evaluator_cli.run("import", evaluator_cli.evaluation, str(SAMPLE_TABLE), "--json")
         assert first.returncode == 0, first.stderr
-        told = json.loads(first.stdout)
-        assert (told["rows"], told["new"]) == (3, 3)
-        again = authority.command("import", authority.evaluation, str(TABLE))
+        data = json.loads(first.stdout)
+        assert (data["rows"], data["new"]) == (3, 3)
+        again = evaluator_cli.run("import", evaluator_cli.evaluation, str(SAMPLE_TABLE))
         assert (
-            again.stdout == f"3 rows of 3 organisations, {told['facts']} facts; imported before, nothing was changed\n"
+            again.stdout == f"3 rows of 3 organisations, {data['facts']} facts; imported before, nothing was changed\n"
         )
 
-    async def test_a_wrong_cell_is_named_and_the_exit_code_is_2(self, authority: Authority, tmp_path: Path) -> None:
-        wrong = tmp_path / "wrong.csv"
-        wrong.write_text(
+    async def test_import_names_the_invalid_cell_and_exits_with_2(
+        self, evaluator_cli: EvaluatorCli, tmp_path: Path
+    ) -> None:
+        invalid_table = tmp_path / "wrong.csv"
+        invalid_table.write_text(
             "bin,name,kind,region,date,reporter,source,net-result\n990140000385,A,llp,61,2022-12-31,B,register: 1,5\n"
         )
-        answered = authority.command("import", authority.evaluation, str(wrong))
+        result = evaluator_cli.run("import", evaluator_cli.evaluation, str(invalid_table))
         # the last digit doesn't check the others: 990140000384 is the number
-        assert (answered.returncode, answered.stdout.splitlines()[1].partition(":")[0]) == (2, "A2")
+        assert (result.returncode, result.stdout.splitlines()[1].partition(":")[0]) == (2, "A2")
 
-    async def test_the_evaluation_is_listed_with_its_body(self, authority: Authority) -> None:
-        listed = authority.command("list")
-        named = [numbered("99014000038"), "Басқарма"]
-        assert listed.stdout.split() == [authority.evaluation, "2022", "state-institutions", "open", *named]
+    async def test_list_shows_the_evaluation_with_its_body(self, evaluator_cli: EvaluatorCli) -> None:
+        listed = evaluator_cli.run("list")
+        named = [make_valid_number("99014000038"), "Басқарма"]
+        assert listed.stdout.split() == [evaluator_cli.evaluation, "2022", "state-institutions", "open", *named]
 
 
-class TestManyEvaluations:
-    async def test_are_all_listed_page_after_page(self) -> None:
+class TestEvaluationPaging:
+    async def test_evaluations_are_fetched_from_all_pages(self) -> None:
         pages = {None: ("first", "2"), "2": ("second", "3"), "3": ("third", None)}
 
-        def answer(request: httpx.Request) -> httpx.Response:
+        def respond(request: httpx.Request) -> httpx.Response:
             named, after = pages[request.url.params.get("cursor")]
             return httpx.Response(200, json={"items": [{"id": named}], "next": after})
 
-        async with httpx.AsyncClient(transport=httpx.MockTransport(answer), base_url="http://test") as http:
-            assert [told["id"] for told in await every(Client(http, "a token"))] == ["first", "second", "third"]
+        async with httpx.AsyncClient(transport=httpx.MockTransport(respond), base_url="http://test") as http:
+            assert [data["id"] for data in await fetch_all_evaluations(Client(http, "a token"))] == [
+                "first",
+                "second",
+                "third",
+            ]

@@ -13,24 +13,24 @@ from reglament.embedded import running
 from reglament.storage.home import Home
 
 
-async def test_one_that_others_interrupt_ends_alone_and_isnt_begun_again(
+async def test_interrupted_sample_case_is_reported_and_not_played_again(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    async def refused(*_: object) -> None:
+    async def raise_refusal(*_: object) -> None:
         raise Answered(httpx.Response(422, json={"code": "before-its-ground", "title": "The time given is too early"}))
 
-    monkeypatch.setattr(running, "_show_case", refused)
-    home, paper = Home.open(tmp_path / "home", demonstration=True), StringIO()
-    await running._show_first("http://here", home, Console(file=paper))
-    assert home.has_shown
-    assert "This case was interrupted" in paper.getvalue()
+    monkeypatch.setattr(running, "_show_case", raise_refusal)
+    home, output = Home.open(tmp_path / "home", demonstration=True), StringIO()
+    await running._show_first_case("http://here", home, Console(file=output))
+    assert home.has_played_sample_case
+    assert "This case was interrupted" in output.getvalue()
 
 
-def test_a_home_in_which_a_case_was_shown_begins_with_no_other(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_demo_command_marks_the_sample_case_as_played(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     async def show(*_: object) -> dict[str, object]:
         return {"outcome": "granted"}
 
     monkeypatch.setenv("REGLAMENT_HOME", str(tmp_path / "home"))
     monkeypatch.setattr(running, "serve", lambda _home, _mode, _port, work, **_: asyncio.run(work("http://here")))
-    running._in_a_home_of_its_own("embedded", show, Console(file=StringIO()))
-    assert Home.open(tmp_path / "home", demonstration=True).has_shown
+    running._run_demo_in_own_home("embedded", show, Console(file=StringIO()))
+    assert Home.open(tmp_path / "home", demonstration=True).has_played_sample_case

@@ -17,31 +17,36 @@ from tests.support.variations import exhaustive_case
 
 pytestmark = pytest.mark.server
 
-MAIN = "from reglament.cli import main; main()"
+CLI_SCRIPT = "from reglament.cli import main; main()"
 PROCEDURE = "tobyl-2021/startups"
 
 
 @pytest.fixture
-def folder(tmp_path: Path) -> Path:
+def act_folder(tmp_path: Path) -> Path:
     """Where an operator put the region's data, beside nothing of ours."""
     return Path(shutil.copytree(Path(__file__).parent / "tobyl-2021", tmp_path / "regulations" / "tobyl"))
 
 
-def reglament(folder: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
+def run_reglament(folder: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
     home = folder.parent.parent / "home"
-    known = {**os.environ, "REGLAMENT_REGULATIONS": str(folder.parent), "REGLAMENT_HOME": str(home)}
+    environment = {**os.environ, "REGLAMENT_REGULATIONS": str(folder.parent), "REGLAMENT_HOME": str(home)}
     return subprocess.run(
-        [sys.executable, "-c", MAIN, *arguments], env=known, capture_output=True, text=True, timeout=200, check=False
+        [sys.executable, "-c", CLI_SCRIPT, *arguments],
+        env=environment,
+        capture_output=True,
+        text=True,
+        timeout=200,
+        check=False,
     )
 
 
-class TestADistrictWhoseHeadDecidesAlone:
+class TestDistrictWithoutCommission:
     @pytest.fixture
-    def folder(self, tmp_path: Path) -> Path:
+    def act_folder(self, tmp_path: Path) -> Path:
         return Path(shutil.copytree(Path(__file__).parent / "mysal-2023", tmp_path / "regulations" / "mysal"))
 
     @pytest.mark.parametrize(
-        ("service", "case", "ends", "last"),
+        ("service", "case", "outcome", "last_valid_day"),
         [
             ("guest-house", "granted", "decision", "25 March 2027"),
             exhaustive_case("guest-house", "refused", "refused", None),
@@ -50,68 +55,70 @@ class TestADistrictWhoseHeadDecidesAlone:
             exhaustive_case("market-stall", "refused", "refused", None),
         ],
     )
-    def test_runs_through_the_interface_to_the_end_worked_by_hand(
-        self, folder: Path, service: str, case: str, ends: str, last: str | None
+    def test_mysal_worked_case_runs_to_its_expected_outcome(
+        self, act_folder: Path, service: str, case: str, outcome: str, last_valid_day: str | None
     ) -> None:
         """`last`: the day on which what was given ends, three years from the decision of 26 March 2024."""
-        told = reglament(folder, "demo", "--json", "--procedure", f"mysal-2023/{service}", "--case", case)
-        assert told.returncode == 0, told.stderr
-        said = json.loads(told.stdout.splitlines()[-1])
-        assert (said["outcome"], said["given"] and said["given"]["last"]) == (ends, last)
+        result = run_reglament(act_folder, "demo", "--json", "--procedure", f"mysal-2023/{service}", "--case", case)
+        assert result.returncode == 0, result.stderr
+        report = json.loads(result.stdout.splitlines()[-1])
+        assert (report["outcome"], report["given"] and report["given"]["last"]) == (outcome, last_valid_day)
 
     @pytest.mark.exhaustive
-    def test_its_applicant_files_from_home(self, folder: Path) -> None:
-        told = reglament(folder, "demo", "--json", "--procedure", "mysal-2023/guest-house", "--channel", "portal")
-        assert told.returncode == 0, told.stderr
-        assert json.loads(told.stdout.splitlines()[-1])["channel"] == "portal"
+    def test_mysal_application_can_be_filed_online(self, act_folder: Path) -> None:
+        result = run_reglament(
+            act_folder, "demo", "--json", "--procedure", "mysal-2023/guest-house", "--channel", "portal"
+        )
+        assert result.returncode == 0, result.stderr
+        assert json.loads(result.stdout.splitlines()[-1])["channel"] == "portal"
 
 
-class TestAnInventedRegion:
+class TestFictionalRegion:
     @pytest.mark.parametrize(
-        ("case", "ends"),
+        ("case", "outcome"),
         [("granted", "extract"), exhaustive_case("refused", "refused"), exhaustive_case("corrected", "refused")],
     )
-    def test_runs_through_the_interface_to_the_end_worked_by_hand(self, folder: Path, case: str, ends: str) -> None:
-        told = reglament(folder, "demo", "--json", "--procedure", PROCEDURE, "--case", case)
-        assert told.returncode == 0, told.stderr
-        assert json.loads(told.stdout.splitlines()[-1])["outcome"] == ends
+    def test_tobyl_worked_case_runs_to_its_expected_outcome(self, act_folder: Path, case: str, outcome: str) -> None:
+        result = run_reglament(act_folder, "demo", "--json", "--procedure", PROCEDURE, "--case", case)
+        assert result.returncode == 0, result.stderr
+        assert json.loads(result.stdout.splitlines()[-1])["outcome"] == outcome
 
     @pytest.mark.exhaustive
-    def test_grants_a_withdrawal_when_the_case_has_come_back_to_the_counter(self, folder: Path) -> None:
-        told = reglament(folder, "demo", "--json", "--procedure", PROCEDURE, "--case", "withdrawn")
-        assert told.returncode == 0, told.stderr
-        assert json.loads(told.stdout.splitlines()[-1])["outcome"] == "withdrawn"
+    def test_tobyl_case_can_be_withdrawn_after_returning_to_intake(self, act_folder: Path) -> None:
+        result = run_reglament(act_folder, "demo", "--json", "--procedure", PROCEDURE, "--case", "withdrawn")
+        assert result.returncode == 0, result.stderr
+        assert json.loads(result.stdout.splitlines()[-1])["outcome"] == "withdrawn"
 
-    def test_runs_when_its_head_names_an_executor_and_checks_by_himself(self, folder: Path) -> None:
-        said, case = folder / "startups.yaml", folder / "cases/startups/granted.yaml"
+    def test_tobyl_case_runs_with_an_added_assign_step(self, act_folder: Path) -> None:
+        procedure_file, case = act_folder / "startups.yaml", act_folder / "cases/startups/granted.yaml"
         sending = "- {kind: send, role: executor, after: [register]}"
         assigned = (
             "- {kind: assign, role: head, after: [register]}\n      - {kind: send, role: executor, after: [assign]}"
         )
-        said.write_text(said.read_text().replace(sending, assigned))
+        procedure_file.write_text(procedure_file.read_text().replace(sending, assigned))
         assigning = '  - {do: assign, at: "2021-02-01 11:00"}\n'
         before, send, after = case.read_text().partition("  - {do: send")
         case.write_text(before + assigning + send + after)
-        told = reglament(folder, "demo", "--json", "--procedure", PROCEDURE, "--outcome", "granted")
-        assert told.returncode == 0, told.stderr
-        assert json.loads(told.stdout.splitlines()[-1])["outcome"] == "extract"
+        result = run_reglament(act_folder, "demo", "--json", "--procedure", PROCEDURE, "--outcome", "granted")
+        assert result.returncode == 0, result.stderr
+        assert json.loads(result.stdout.splitlines()[-1])["outcome"] == "extract"
 
-    def test_is_linted_and_listed_with_the_products_procedures(self, folder: Path) -> None:
-        assert reglament(folder, "lint", str(folder)).returncode == 0
-        listed = json.loads(reglament(folder, "procedures", "list", "--json").stdout)
+    def test_external_act_passes_lint_and_is_listed_with_built_in_procedures(self, act_folder: Path) -> None:
+        assert run_reglament(act_folder, "lint", str(act_folder)).returncode == 0
+        listed = json.loads(run_reglament(act_folder, "procedures", "list", "--json").stdout)
         assert PROCEDURE in {p["code"] for p in listed}
         assert len(listed) == 11
 
-    def test_with_a_word_that_the_format_does_not_know_is_refused_before_anything_starts(self, folder: Path) -> None:
-        path = folder / "startups.yaml"
+    def test_unknown_key_in_an_external_act_is_reported_before_startup(self, act_folder: Path) -> None:
+        path = act_folder / "startups.yaml"
         path.write_text(path.read_text().replace("channels:", "chanels:"))
-        told = reglament(folder, "demo", "--json", "--procedure", PROCEDURE)
-        assert told.returncode != 0
-        assert "startups.yaml" in told.stderr
-        assert "chanels" in told.stderr
-        assert "Traceback" not in told.stderr
+        result = run_reglament(act_folder, "demo", "--json", "--procedure", PROCEDURE)
+        assert result.returncode != 0
+        assert "startups.yaml" in result.stderr
+        assert "chanels" in result.stderr
+        assert "Traceback" not in result.stderr
 
-    def test_with_a_case_that_goes_by_the_portal_it_is_said_how_to_run_it(self, folder: Path) -> None:
-        told = reglament(folder, "demo", "--case", "portal-granted")
-        said = "the case portal-granted goes by the channel portal: add --channel portal\n"
-        assert (told.returncode, told.stderr) == (2, said)
+    def test_demo_of_a_portal_case_tells_the_user_to_add_the_channel(self, act_folder: Path) -> None:
+        result = run_reglament(act_folder, "demo", "--case", "portal-granted")
+        expected = "the case portal-granted goes by the channel portal: add --channel portal\n"
+        assert (result.returncode, result.stderr) == (2, expected)

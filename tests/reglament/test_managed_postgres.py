@@ -6,22 +6,22 @@ import asyncpg
 import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from deploy.postgres.needs import needs
-from deploy.postgres.provision import database, provision
+from deploy.postgres.provision import get_database_name, provision_databases
+from deploy.postgres.requirements import check_postgres_requirements
 from reglament.settings import Settings
-from reglament.stack.compose import composed
+from reglament.stack.compose import load_compose_services
 from reglament.storage import stores
-from reglament.storage.backup import CannotRestore, backup
+from reglament.storage.backup import CannotRestore, create_backup
 from reglament.storage.home import Home
-from reglament.storage.home_folder import Unusable
+from reglament.storage.home_folder import HomeUnusable
 from reglament.storage.restore import restore_all
 from shared.contracts.services import SERVICES
-from shared.kernel.log import START
-from tests.support.between import Between, listening
-from tests.support.certificates import certified
+from shared.kernel.store.event_store import START_POSITION
+from tests.support.certificates import create_self_signed_certificate
+from tests.support.postgres_proxy import PostgresProxy, run_proxy
 
 PASSWORDS = dict.fromkeys((*SERVICES, "demonstration"), "a password")
-TOLD = {"POSTGRES_ADMIN": "manager", "POSTGRES_PREFIX": "grants_"}
+MANAGED_ENVIRONMENT = {"POSTGRES_ADMIN": "manager", "POSTGRES_PREFIX": "grants_"}
 
 
 @pytest.fixture(scope="module")
@@ -40,70 +40,83 @@ async def settings(postgres: EmbeddedPostgres, tmp_path: Path) -> Settings:
     await admin.close()
     for role, password in PASSWORDS.items():
         (tmp_path / f"postgres-{role}").write_text(password)
-    return Settings.of({"SECRETS": str(tmp_path), "POSTGRES_HOST": str(postgres.socket), **TOLD})
+    return Settings.from_environment(
+        {"SECRETS": str(tmp_path), "POSTGRES_HOST": str(postgres.socket), **MANAGED_ENVIRONMENT}
+    )
 
 
-async def test_only_the_server_with_the_right_certificate_is_spoken_to(
+async def test_postgres_tls_accepts_only_the_right_certificate(
     postgres: EmbeddedPostgres, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """By what docker-compose.yml hands on to the process that looks at the server first."""
     for name in ("right", "wrong"):
         (tmp_path / name).mkdir()
-    (right, tls), (wrong, _) = certified(tmp_path / "right"), certified(tmp_path / "wrong")
-    lacking = {}
-    async with listening(Between(postgres, tls)) as port:
+    (right, tls), (wrong, _) = (
+        create_self_signed_certificate(tmp_path / "right"),
+        create_self_signed_certificate(tmp_path / "wrong"),
+    )
+    unmet = {}
+    async with run_proxy(PostgresProxy(postgres, tls)) as port:
         server = {"POSTGRES_HOST": "127.0.0.1", "POSTGRES_PORT": str(port), "PGSSLMODE": "verify-full"}
-        for known in (right, wrong):
-            told = composed({**server, "PGSSLROOTCERT": str(known)})["provision"].environment
+        for certificate in (right, wrong):
+            environment = load_compose_services({**server, "PGSSLROOTCERT": str(certificate)})["provision"].environment
             for variable in ("PGSSLMODE", "PGSSLROOTCERT"):
-                monkeypatch.setenv(variable, told[variable])
-            found = await needs(Settings.of(told), [])
-            lacking[known] = [need.says for need in found if need.to_start and not need.met]
-    assert lacking[right] == []
-    assert "certificate verify failed" in lacking[wrong][0]
+                monkeypatch.setenv(variable, environment[variable])
+            requirements = await check_postgres_requirements(Settings.from_environment(environment), [])
+            unmet[certificate] = [need.says for need in requirements if need.to_start and not need.met]
+    assert unmet[right] == []
+    assert "certificate verify failed" in unmet[wrong][0]
 
 
-async def test_other_systems_reach_what_they_did(postgres: EmbeddedPostgres) -> None:
+async def test_provisioning_keeps_other_systems_connect_privileges(postgres: EmbeddedPostgres) -> None:
     admin = await asyncpg.connect(postgres.dsn("postgres"))
     try:
         await admin.execute("create database payroll")
         await admin.execute("grant connect on database postgres to public")
-        await provision(postgres, ["nearby"])
+        await provision_databases(postgres, ["nearby"])
         assert await admin.fetchval("select has_database_privilege('public', 'postgres', 'connect')")
     finally:
         await admin.execute("drop database payroll")
         await admin.close()
 
 
-async def test_an_installation_is_made_there_under_names_of_its_own(settings: Settings) -> None:
+async def test_installation_uses_prefixed_databases_and_roles(settings: Settings) -> None:
     for _ in ("at first", "with the next release"):
-        assert await stores.prepare(settings, True, PASSWORDS) == dict.fromkeys(SERVICES, 0)
-    log, vault = await stores.open_log(settings, "intake"), await stores.open_vault(settings, "intake")
-    known = await log.pool.fetchrow("select current_user::text as role, current_database()::text as name")
-    assert dict(known or {}) == {"role": "grants_intake", "name": "grants_reglament_intake"}
+        assert await stores.prepare_databases(settings, True, PASSWORDS) == dict.fromkeys(SERVICES, 0)
+    store, vault = await stores.open_event_store(settings, "intake"), await stores.open_vault(settings, "intake")
+    identity = await store.pool.fetchrow("select current_user::text as role, current_database()::text as name")
+    assert dict(identity or {}) == {"role": "grants_intake", "name": "grants_reglament_intake"}
     assert await vault.pool.fetchval("select count(*) from keys") == 0
-    await log.close()
+    await store.close()
     await vault.close()
-    assert [need.name for need in await needs(settings, stores.DATABASES) if need.to_start and not need.met] == []
+    assert [
+        need.name
+        for need in await check_postgres_requirements(settings, stores.DATABASES)
+        if need.to_start and not need.met
+    ] == []
 
 
-async def test_it_is_backed_up_there_and_brought_back(
+async def test_backup_and_restore_work_on_a_managed_server(
     settings: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await stores.prepare(settings, True, PASSWORDS)
+    await stores.prepare_databases(settings, True, PASSWORDS)
     home = Home.open(tmp_path / "home", demonstration=True).path
-    with pytest.raises(Unusable, match="name that by POSTGRES_HOST"):
-        await backup(home, tmp_path / "kept")
-    for name, value in {**TOLD, "POSTGRES_HOST": settings.postgres_host, "SECRETS": str(settings.secrets)}.items():
+    with pytest.raises(HomeUnusable, match="name that by POSTGRES_HOST"):
+        await create_backup(home, tmp_path / "kept")
+    for name, value in {
+        **MANAGED_ENVIRONMENT,
+        "POSTGRES_HOST": settings.postgres_host,
+        "SECRETS": str(settings.secrets),
+    }.items():
         monkeypatch.setenv(name, value)
-    assert len(await backup(home, tmp_path / "kept")) == len(stores.DATABASES)
+    assert len(await create_backup(home, tmp_path / "kept")) == len(stores.DATABASES)
     with pytest.raises(CannotRestore, match="holds grants_reglament_commission already"):
         await restore_all(tmp_path / "anew", tmp_path / "kept")
     admin = await asyncpg.connect(settings.dsn("postgres"))
     for name in stores.DATABASES:
-        await admin.execute(f"drop database grants_{database(name)} with (force)")
+        await admin.execute(f"drop database grants_{get_database_name(name)} with (force)")
     await admin.close()
     assert await restore_all(tmp_path / "anew", tmp_path / "kept") == [*SERVICES, "vault", "demonstration"]
-    log = await stores.open_log(settings, "intake")
-    assert await log.read(START) == []
-    await log.close()
+    store = await stores.open_event_store(settings, "intake")
+    assert await store.read_after(START_POSITION) == []
+    await store.close()

@@ -6,60 +6,68 @@ import asyncpg
 import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from reglament.storage.moved_logs import ELSEWHERE, begin_anew, is_from_elsewhere
-from shared.kernel.follow import stands
-from shared.kernel.log import START, Log
-from tests.kernel.samples import noted, put
-from tests.support.stores import Place, fresh_log
+from reglament.storage.moved_stores import IS_MOVED_STORE_SQL, adopt_moved_store, is_moved_store
+from shared.kernel.store.event_store import START_POSITION, EventStore
+from shared.kernel.subscriptions.subscription import find_checkpoint
+from tests.kernel.samples import append_rows, build_foreign_event
+from tests.support.stores import ScratchDatabase, open_empty_store
 
-AHEAD = """update events set tx = (tx::text::bigint + 9000000000)::text::xid8;
+SHIFT_TRANSACTION_IDS_SQL = """update events set tx = (tx::text::bigint + 9000000000)::text::xid8;
   update cursors set tx = (tx::text::bigint + 9000000000)::text::xid8"""
-REACTIONS = "archive-reactions"
+REACTION_SUBSCRIPTION = "archive-reactions"
 
 
 @pytest.fixture
-async def log(postgres: EmbeddedPostgres) -> AsyncIterator[Log]:
-    log = await fresh_log(postgres, "archive")
-    yield log
-    await log.close()
+async def store(postgres: EmbeddedPostgres) -> AsyncIterator[EventStore]:
+    store = await open_empty_store(postgres, "archive")
+    yield store
+    await store.close()
 
 
 @pytest.fixture
-async def place(log: Log, postgres: EmbeddedPostgres) -> Place:
-    return Place(postgres, log.dsn.split("//")[1].split("@")[0])
+async def store_database(store: EventStore, postgres: EmbeddedPostgres) -> ScratchDatabase:
+    return ScratchDatabase(postgres, store.dsn.split("//")[1].split("@")[0])
 
 
-async def read_on(log: Log, reader: str) -> list[str | None]:
-    return [row.subject for row in await log.read(await stands(log, reader) or START)]
+async def read_unprocessed_subjects(store: EventStore, reader: str) -> list[str | None]:
+    return [row.subject for row in await store.read_after(await find_checkpoint(store, reader) or START_POSITION)]
 
 
-async def moved(place: Place) -> None:
+async def simulate_move(place: ScratchDatabase) -> None:
     connection = await asyncpg.connect(place.owner_dsn)
-    await connection.execute(AHEAD)
+    await connection.execute(SHIFT_TRANSACTION_IDS_SQL)
     await connection.close()
 
 
-async def test_every_reader_goes_on_with_what_it_has_not_read(log: Log, place: Place) -> None:
-    await put(log, noted("taken", 1))
-    for reader in (REACTIONS, "kafka:one"):
-        await log.pool.execute("insert into cursors values($1, $2, $3)", reader, *await log.head())
-    await put(log, noted("untaken", 1))
-    assert not await is_from_elsewhere(place.owner_dsn)
-    await moved(place)
-    await put(log, noted("written there", 1))
-    assert await read_on(log, REACTIONS) == []  # as if nothing had come
-    assert await is_from_elsewhere(place.owner_dsn)
-    await begin_anew(place.owner_dsn, place.name)
-    assert not await is_from_elsewhere(place.owner_dsn)
-    await put(log, noted("written since", 1))
-    assert await read_on(log, REACTIONS) == ["untaken", "written there", "written since"]
-    assert await read_on(log, "kafka:one") == ["taken", "untaken", "written there", "written since"]
+async def test_subscribers_resume_without_gaps_after_a_moved_store_is_adopted(
+    store: EventStore, store_database: ScratchDatabase
+) -> None:
+    await append_rows(store, build_foreign_event("taken", 1))
+    for reader in (REACTION_SUBSCRIPTION, "kafka:one"):
+        await store.pool.execute("insert into cursors values($1, $2, $3)", reader, *await store.get_head_position())
+    await append_rows(store, build_foreign_event("untaken", 1))
+    assert not await is_moved_store(store_database.owner_dsn)
+    await simulate_move(store_database)
+    await append_rows(store, build_foreign_event("written there", 1))
+    assert await read_unprocessed_subjects(store, REACTION_SUBSCRIPTION) == []  # as if nothing had come
+    assert await is_moved_store(store_database.owner_dsn)
+    await adopt_moved_store(store_database.owner_dsn, store_database.name)
+    assert not await is_moved_store(store_database.owner_dsn)
+    await append_rows(store, build_foreign_event("written since", 1))
+    assert await read_unprocessed_subjects(store, REACTION_SUBSCRIPTION) == [
+        "untaken",
+        "written there",
+        "written since",
+    ]
+    assert await read_unprocessed_subjects(store, "kafka:one") == ["taken", "untaken", "written there", "written since"]
 
 
-async def test_what_others_write_while_it_is_looked_at_comes_from_here(log: Log, place: Place) -> None:
-    connection = await asyncpg.connect(place.owner_dsn)
+async def test_concurrent_write_is_not_mistaken_for_a_moved_store(
+    store: EventStore, store_database: ScratchDatabase
+) -> None:
+    connection = await asyncpg.connect(store_database.owner_dsn)
     async with connection.transaction():
         await connection.execute("select pg_current_xact_id()")  # as planning does
-        await put(log, noted("written meanwhile", 1))
-        assert not await connection.fetchval(ELSEWHERE)
+        await append_rows(store, build_foreign_event("written meanwhile", 1))
+        assert not await connection.fetchval(IS_MOVED_STORE_SQL)
     await connection.close()

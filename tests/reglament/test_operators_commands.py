@@ -16,212 +16,216 @@ import pytest
 import pytest_asyncio
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from deploy.postgres.provision import database
+from deploy.postgres.provision import get_database_name
 from reglament.client.client import Answered, Client
 from reglament.client.connection import log_in
-from reglament.demo.people import OFFICIALS, PASSWORD, numbered
-from reglament.demo.played_case import play
-from reglament.demo.worked_cases import load
+from reglament.demo.case_runner import run_worked_case
+from reglament.demo.people import DEMO_PASSWORD, OFFICIALS, make_valid_number
+from reglament.demo.worked_cases import load_worked_case
 from reglament.storage.home import Home
-from tests.faults.process import System
-from tests.papers.reading import words
-from tests.support.terminal import typed
+from tests.documents.pdf_text import extract_pdf_text
+from tests.faults.process import SystemProcess
+from tests.support.terminal import run_in_terminal
 
 pytestmark = pytest.mark.server
 
-COMMAND = Path(sys.executable).with_name("reglament")
-NUMBER = "KRG/2019/000001"
+CLI_PATH = Path(sys.executable).with_name("reglament")
+CASE_NUMBER = "KRG/2019/000001"
 
 
-class Served:
+class RunningDemo:
     """A running demonstration with one refused case in it; `proxy`: an office's, which finds no way back to this machine."""
 
-    def __init__(self, system: System, proxy: str) -> None:
+    def __init__(self, system: SystemProcess, proxy: str) -> None:
         self.system, self.proxy = system, proxy
 
-    def command(self, *arguments: str, home: Path | None = None) -> subprocess.CompletedProcess[str]:
+    def run(self, *arguments: str, home: Path | None = None) -> subprocess.CompletedProcess[str]:
         proxies = dict.fromkeys(("http_proxy", "https_proxy", "all_proxy"), self.proxy)
         environment = {**os.environ, **proxies, "REGLAMENT_HOME": str(home or self.system.home)}
-        return subprocess.run([COMMAND, *arguments], env=environment, capture_output=True, text=True)
+        return subprocess.run([CLI_PATH, *arguments], env=environment, capture_output=True, text=True)
 
-    def told(self, *arguments: str) -> Any:
-        answered = self.command(*arguments, "--json")
-        assert answered.returncode == 0, answered.stderr
-        return json.loads(answered.stdout)
+    def run_json(self, *arguments: str) -> Any:
+        result = self.run(*arguments, "--json")
+        assert result.returncode == 0, result.stderr
+        return json.loads(result.stdout)
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def served(tmp_path_factory: pytest.TempPathFactory, nowhere: str) -> AsyncIterator[Served]:
-    with System(tmp_path_factory.mktemp("served") / "home") as system:
-        await system.ready()
+async def demo(tmp_path_factory: pytest.TempPathFactory, unreachable_url: str) -> AsyncIterator[RunningDemo]:
+    with SystemProcess(tmp_path_factory.mktemp("served") / "home") as system:
+        await system.wait_until_ready()
         token = Home.open(system.home).operator_token()
-        await play(system.url, token, *load("karaganda-2019/new-business-ideas", "refused"), lambda _: None)
-        yield Served(system, nowhere)
+        await run_worked_case(
+            system.url, token, *load_worked_case("karaganda-2019/new-business-ideas", "refused"), lambda _: None
+        )
+        yield RunningDemo(system, unreachable_url)
 
 
-class TestPapers:
-    async def test_of_a_case_come_as_files(self, served: Served, tmp_path: Path) -> None:
-        written = served.command("paper", NUMBER, "-o", str(tmp_path / "new" / "folder"))
+class TestDocumentDownload:
+    async def test_paper_command_writes_a_cases_documents_to_files(self, demo: RunningDemo, tmp_path: Path) -> None:
+        written = demo.run("paper", CASE_NUMBER, "-o", str(tmp_path / "new" / "folder"))
         files = written.stdout.splitlines()
         assert [Path(file).name for file in files] == [
             "receipt-KRG-2019-000001.pdf",
             "refusal-KRG-2019-000001.pdf",
             "notice-KRG-2019-000001.pdf",
         ]
-        assert "Мотивированный ответ" in words(files[1])
+        assert "Мотивированный ответ" in extract_pdf_text(files[1])
 
-    async def test_of_a_case_that_nobody_knows_are_refused_in_a_line(self, served: Served) -> None:
-        refused = served.command("paper", "KRG/2019/999999")
-        assert (refused.returncode, refused.stdout) == (2, "")
-        assert "there is no application KRG/2019/999999" in refused.stderr
+    async def test_paper_command_rejects_an_unknown_case_number(self, demo: RunningDemo) -> None:
+        refusal = demo.run("paper", "KRG/2019/999999")
+        assert (refusal.returncode, refusal.stdout) == (2, "")
+        assert "there is no application KRG/2019/999999" in refusal.stderr
 
 
 class TestExplain:
-    async def test_tells_each_fact_with_its_paragraph_and_what_it_rests_on(self, served: Served) -> None:
-        told = served.told("explain", NUMBER)
-        events = [(fact["event"], fact["paragraph"]) for fact in told["facts"]]
+    async def test_explain_lists_each_event_with_its_paragraph_and_dependencies(self, demo: RunningDemo) -> None:
+        report = demo.run_json("explain", CASE_NUMBER)
+        events = [(event["event"], event["paragraph"]) for event in report["facts"]]
         assert events == [
             ("ApplicationRegistered", "§5.1"),
             ("ApplicationRefused", "§5.2"),
             ("ApplicantNotified", "§5.2"),
         ]
-        registered, refused, notified = told["facts"]
-        assert refused["rests_on"] == [registered["id"]]
-        assert notified["rests_on"] == [refused["id"]]
+        registered, refusal, notified = report["facts"]
+        assert refusal["rests_on"] == [registered["id"]]
+        assert notified["rests_on"] == [refusal["id"]]
 
-    async def test_of_an_unknown_number_says_so(self, served: Served) -> None:
-        answered = served.command("explain", "KRG/2019/999999")
-        assert (answered.returncode, answered.stderr) == (
+    async def test_explain_rejects_an_unknown_case_number(self, demo: RunningDemo) -> None:
+        result = demo.run("explain", "KRG/2019/999999")
+        assert (result.returncode, result.stderr) == (
             2,
             "there is no application KRG/2019/999999 at this installation\n",
         )
 
 
 class TestWatch:
-    async def test_of_an_ended_case_shows_its_end(self, served: Served) -> None:
-        states = [json.loads(line) for line in served.command("watch", NUMBER, "--json").stdout.splitlines()]
+    async def test_watch_of_an_ended_case_prints_its_outcome(self, demo: RunningDemo) -> None:
+        states = [json.loads(line) for line in demo.run("watch", CASE_NUMBER, "--json").stdout.splitlines()]
         assert states[-1]["result"]["outcome"] == "refused"
 
 
-class TestKeepingUp:
-    async def test_a_read_model_is_built_anew(self, served: Served) -> None:
-        assert served.told("rebuild", "notification", "cabinet") == {"view": "cabinet", "rows": 1}
+class TestMaintenanceCommands:
+    async def test_rebuild_recreates_a_read_model(self, demo: RunningDemo) -> None:
+        assert demo.run_json("rebuild", "notification", "cabinet") == {"view": "cabinet", "rows": 1}
 
-    async def test_a_read_model_that_there_isnt_is_refused_with_those_there_are(self, served: Served) -> None:
-        refused = served.command("rebuild", "notification", "cabinets")
-        assert (refused.returncode, "Available: cabinet, " in refused.stderr) == (2, True)
+    async def test_rebuild_of_an_unknown_read_model_lists_the_known_ones(self, demo: RunningDemo) -> None:
+        refusal = demo.run("rebuild", "notification", "cabinets")
+        assert (refusal.returncode, "Available: cabinet, " in refusal.stderr) == (2, True)
 
-    async def test_nothing_is_parked(self, served: Served) -> None:
-        assert served.told("parked", "list", "--waiting") == []
+    async def test_parked_list_is_empty_in_a_healthy_installation(self, demo: RunningDemo) -> None:
+        assert demo.run_json("parked", "list", "--waiting") == []
 
-    async def test_providers_and_bodies_are_listed(self, served: Served) -> None:
-        assert "karaganda-region" in {p["provider"] for p in served.told("provider", "list")}
-        [body] = served.told("body", "list")
+    async def test_providers_and_bodies_are_listed(self, demo: RunningDemo) -> None:
+        assert "karaganda-region" in {p["provider"] for p in demo.run_json("provider", "list")}
+        [body] = demo.run_json("body", "list")
         assert body["kind"] == "competition-commission"
-        assert "chair" in served.command("body", "show", body["id"]).stdout
+        assert "chair" in demo.run("body", "show", body["id"]).stdout
 
 
-class TestLookingAfterIt:
-    async def test_all_stores_agree(self, served: Served) -> None:
-        told = served.told("verify")
-        assert (told["clean"], told["differences"]) == (True, [])
+class TestDiagnosticCommands:
+    async def test_verify_finds_no_differences_in_a_healthy_installation(self, demo: RunningDemo) -> None:
+        report = demo.run_json("verify")
+        assert (report["clean"], report["differences"]) == (True, [])
         # The calendar, ten editions, the names of thirteen officials, the registration and the refusal; the notice of it.
-        assert (told["facts"]["intake"], told["facts"]["notification"]) == (26, 1)
+        assert (report["facts"]["intake"], report["facts"]["notification"]) == (26, 1)
 
-    async def test_a_difference_is_printed_with_exit_code_one(self, served: Served) -> None:
-        store = EmbeddedPostgres(served.system.home).dsn(database("notification"))
+    async def test_verify_prints_a_difference_and_exits_with_1(self, demo: RunningDemo) -> None:
+        store = EmbeddedPostgres(demo.system.home).dsn(get_database_name("notification"))
         connection = await asyncpg.connect(store)
         await connection.execute("update views.cabinet set version = version + 1")
         await connection.close()
-        answered = served.command("verify", "--patience", "0")
-        assert answered.returncode == 1
-        assert "notification  view  cabinet/" in answered.stdout
-        served.told("rebuild", "notification", "cabinet")
-        assert served.command("verify").returncode == 0
+        result = demo.run("verify", "--patience", "0")
+        assert result.returncode == 1
+        assert "notification  view  cabinet/" in result.stdout
+        demo.run_json("rebuild", "notification", "cabinet")
+        assert demo.run("verify").returncode == 0
 
-    async def test_nothing_is_stuck(self, served: Served) -> None:
-        assert served.told("stuck")["waiting"] == []
+    async def test_stuck_lists_nothing_in_a_healthy_installation(self, demo: RunningDemo) -> None:
+        assert demo.run_json("stuck")["waiting"] == []
 
-    async def test_its_servers_have_what_it_needs(self, served: Served) -> None:
-        needs = {(need["server"], need["name"]): need["met"] for need in served.told("check")}
+    async def test_check_accepts_the_embedded_postgres_version(self, demo: RunningDemo) -> None:
+        needs = {(need["server"], need["name"]): need["met"] for need in demo.run_json("check")}
         assert needs["PostgreSQL", "version"]
 
-    async def test_a_trace_is_a_tree(self, served: Served) -> None:
-        (registered,) = served.told("trace", NUMBER)["facts"]
+    async def test_trace_shows_events_as_a_tree(self, demo: RunningDemo) -> None:
+        (registered,) = demo.run_json("trace", CASE_NUMBER)["facts"]
         assert (registered["type"], registered["service"]) == ("ApplicationRegistered", "intake")
-        (refused,) = registered["facts"]
-        assert refused["step"] == "check"
-        shown = served.command("trace", NUMBER)
-        assert shown.returncode == 0
-        assert [w for w in ("ApplicationRefused", "ApplicantNotified") if w not in shown.stdout] == []
+        (refusal,) = registered["facts"]
+        assert refusal["step"] == "check"
+        output = demo.run("trace", CASE_NUMBER)
+        assert output.returncode == 0
+        assert [w for w in ("ApplicationRefused", "ApplicantNotified") if w not in output.stdout] == []
 
 
-class TestALogIn:
-    async def test_lasts_until_the_log_out(
-        self, served: Served, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+class TestLogin:
+    async def test_login_session_is_refreshed_until_logout(
+        self, demo: RunningDemo, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        async with httpx.AsyncClient(base_url=served.system.url, timeout=30) as http:
-            operator = Client(http, Home.open(served.system.home).operator_token())
+        async with httpx.AsyncClient(base_url=demo.system.url, timeout=30) as http:
+            operator = Client(http, Home.open(demo.system.home).operator_token())
             number = "900101800019"
             auditor = {
                 "number": number,
                 "name": "Auditor",
-                "password": PASSWORD,
+                "password": DEMO_PASSWORD,
                 "grants": [{"role": "auditor"}],
             }
             await operator.command("/api/intake/v1/accounts", auditor)
             monkeypatch.setenv("REGLAMENT_HOME", str(tmp_path))
-            await log_in(served.system.url, number, PASSWORD)
+            await log_in(demo.system.url, number, DEMO_PASSWORD)
             login = tmp_path / "login.json"
             long_ago = "2019-11-25T10:00:00+06:00"
             login.write_text(json.dumps({**json.loads(login.read_text()), "expires_at": long_ago}))
-            assert served.command("explain", NUMBER, home=tmp_path).returncode == 0
+            assert demo.run("explain", CASE_NUMBER, home=tmp_path).returncode == 0
             renewed = json.loads(login.read_text())
             assert datetime.fromisoformat(renewed["expires_at"]) > datetime.fromisoformat(long_ago)
-            assert served.command("logout", home=tmp_path).returncode == 0
+            assert demo.run("logout", home=tmp_path).returncode == 0
             assert not login.exists()
             with pytest.raises(Answered, match="session-over"):
                 await Client(http).session("/renewals", renewal=renewed["renewal"])
 
 
-class TestAnAccountOfSomebodyWhoHasOne:
-    async def test_keeps_its_name_and_password_unless_the_operator_says_otherwise(self, served: Served) -> None:
+class TestAddExistingAccount:
+    async def test_account_add_leaves_an_existing_account_unchanged_unless_confirmed(self, demo: RunningDemo) -> None:
         number, name = OFFICIALS[0].number, OFFICIALS[0].name
-        account = await self._account(served, number)
+        account = await self._get_account_id(demo, number)
         answers = {"IIN": number, "Password": "another good one", "Repeat": "another good one", "already": "n"}
-        shown = typed([COMMAND, "account", "add", "Somebody else", "--role", "auditor"], answers, served.system.home)
-        assert "Aborted" in shown
-        assert served.told("account", "show", account)["name"] == name
+        output = run_in_terminal(
+            [CLI_PATH, "account", "add", "Somebody else", "--role", "auditor"], answers, demo.system.home
+        )
+        assert "Aborted" in output
+        assert demo.run_json("account", "show", account)["name"] == name
 
-    async def _account(self, served: Served, number: str) -> str:
+    async def _get_account_id(self, served: RunningDemo, number: str) -> str:
         async with httpx.AsyncClient(base_url=served.system.url, timeout=30) as http:
-            return (await Client(http).session(number=number, password=PASSWORD))["account"]
+            return (await Client(http).session(number=number, password=DEMO_PASSWORD))["account"]
 
 
-class TestAOneTimeCode:
-    async def test_lets_a_new_official_choose_the_password(self, served: Served) -> None:
-        number = numbered("85050530001")
+class TestOneTimeCode:
+    async def test_one_time_code_lets_a_new_official_set_a_password(self, demo: RunningDemo) -> None:
+        number = make_valid_number("85050530001")
         answers = {"IIN": number, "Password": "", "Repeat": ""}
-        added = [COMMAND, "account", "add", "Айбек Нұрланов", "--role", "auditor"]
-        await self._choose(served, number, typed(added, answers, served.system.home))
+        added = [CLI_PATH, "account", "add", "Айбек Нұрланов", "--role", "auditor"]
+        await self._set_password_with_code(demo, number, run_in_terminal(added, answers, demo.system.home))
 
-    async def test_lets_somebody_who_forgot_it_choose_another(self, served: Served) -> None:
+    async def test_one_time_code_resets_a_forgotten_password(self, demo: RunningDemo) -> None:
         number = OFFICIALS[-1].number
-        shown = typed([COMMAND, "account", "code"], {"IIN or BIN": number}, served.system.home)
-        await self._choose(served, number, shown)
+        output = run_in_terminal([CLI_PATH, "account", "code"], {"IIN or BIN": number}, demo.system.home)
+        await self._set_password_with_code(demo, number, output)
 
-    async def _choose(self, served: Served, number: str, shown: str) -> None:
-        [code] = re.findall(r"[0-9A-Z]{5}-[0-9A-Z]{5}-[0-9A-Z]{3}", shown)
+    async def _set_password_with_code(self, served: RunningDemo, number: str, output: str) -> None:
+        [code] = re.findall(r"[0-9A-Z]{5}-[0-9A-Z]{5}-[0-9A-Z]{3}", output)
         async with httpx.AsyncClient(base_url=served.system.url, timeout=30) as http:
-            given = {"number": number, "code": code, "password": "chosen by myself"}
-            await Client(http).command("/api/intake/v1/accounts/passwords", given)
+            payload = {"number": number, "code": code, "password": "chosen by myself"}
+            await Client(http).command("/api/intake/v1/accounts/passwords", payload)
             assert await Client(http).session(number=number, password="chosen by myself")
 
 
-class TestABackup:
-    async def test_brings_everything_back_in_a_new_home(self, served: Served, tmp_path: Path) -> None:
-        before = served.told("explain", NUMBER)
-        written = served.command("backup", str(tmp_path / "kept")).stdout.splitlines()
+class TestBackupAndRestore:
+    async def test_restore_recreates_the_installation_in_a_new_home(self, demo: RunningDemo, tmp_path: Path) -> None:
+        before = demo.run_json("explain", CASE_NUMBER)
+        written = demo.run("backup", str(tmp_path / "kept")).stdout.splitlines()
         assert [Path(file).name for file in written] == [
             "intake.dump",
             "expertise.dump",
@@ -231,73 +235,77 @@ class TestABackup:
             "demonstration.dump",
             "vault.dump",
         ]
-        restored = served.command("restore", str(tmp_path / "kept"), home=tmp_path / "anew")
+        restored = demo.run("restore", str(tmp_path / "kept"), home=tmp_path / "anew")
         assert restored.returncode == 0, restored.stderr
-        again = Served(System(tmp_path / "anew"), served.proxy)
+        again = RunningDemo(SystemProcess(tmp_path / "anew"), demo.proxy)
         again.system.start()
         try:
-            await again.system.ready()
-            assert again.told("explain", NUMBER) == before
-            assert again.told("clock", "show")["now"].startswith("2019-11-27")
+            await again.system.wait_until_ready()
+            assert again.run_json("explain", CASE_NUMBER) == before
+            assert again.run_json("clock", "show")["now"].startswith("2019-11-27")
         finally:
             again.system.kill()
 
-    async def test_that_fails_leaves_the_older_one_whole(self, served: Served, tmp_path: Path) -> None:
-        files = [Path(file) for file in served.command("backup", str(tmp_path)).stdout.splitlines()]
+    async def test_failed_backup_leaves_the_older_backup_intact(self, demo: RunningDemo, tmp_path: Path) -> None:
+        files = [Path(file) for file in demo.run("backup", str(tmp_path)).stdout.splitlines()]
         older = [file.read_bytes() for file in files]
-        key = served.system.home / "signing-key.pem"
+        key = demo.system.home / "signing-key.pem"
         key.rename(key.with_suffix(".away"))
-        failed = served.command("backup", str(tmp_path))
+        failed = demo.run("backup", str(tmp_path))
         key.with_suffix(".away").rename(key)
         assert (failed.returncode, failed.stderr) == (2, f"{key}: No such file or directory\n")
         assert [file.read_bytes() for file in files] == older
         assert sorted(file.name for file in tmp_path.iterdir()) == ["services", "vault"]  # noqa: ASYNC240 - a listing
 
-    async def test_ends_all_sessions_when_it_is_restored(self, served: Served, tmp_path: Path) -> None:
-        connection = await asyncpg.connect(EmbeddedPostgres(served.system.home).dsn(database("intake")))
+    async def test_restore_ends_all_login_sessions(self, demo: RunningDemo, tmp_path: Path) -> None:
+        connection = await asyncpg.connect(EmbeddedPostgres(demo.system.home).dsn(get_database_name("intake")))
         before = await connection.fetchval("select count(*) from sessions")
         await connection.close()
         assert before > 0
-        served.command("backup", str(tmp_path / "kept"))
-        assert served.command("restore", str(tmp_path / "kept"), home=tmp_path / "anew").returncode == 0
+        demo.run("backup", str(tmp_path / "kept"))
+        assert demo.run("restore", str(tmp_path / "kept"), home=tmp_path / "anew").returncode == 0
         with EmbeddedPostgres(tmp_path / "anew") as restored:
-            connection = await asyncpg.connect(restored.dsn(database("intake")))
+            connection = await asyncpg.connect(restored.dsn(get_database_name("intake")))
             assert await connection.fetchval("select count(*) from sessions") == 0
             await connection.close()
 
-    async def test_is_not_restored_over_an_installation(self, served: Served, tmp_path: Path) -> None:
-        answered = served.command("restore", str(tmp_path))
-        assert answered.returncode == 2
-        assert "holds something already" in answered.stderr
+    async def test_restore_refuses_to_overwrite_an_installation(self, demo: RunningDemo, tmp_path: Path) -> None:
+        result = demo.run("restore", str(tmp_path))
+        assert result.returncode == 2
+        assert "holds something already" in result.stderr
 
-    async def test_with_a_file_missing_leaves_nothing(self, served: Served, tmp_path: Path) -> None:
-        served.command("backup", str(tmp_path / "kept"))
+    async def test_restore_with_a_missing_dump_leaves_nothing_behind(self, demo: RunningDemo, tmp_path: Path) -> None:
+        demo.run("backup", str(tmp_path / "kept"))
         (tmp_path / "kept" / "services" / "commission.dump").unlink()
-        answered = served.command("restore", str(tmp_path / "kept"), home=tmp_path / "anew")
-        assert (answered.returncode, "commission.dump" in answered.stderr) == (2, True)
+        result = demo.run("restore", str(tmp_path / "kept"), home=tmp_path / "anew")
+        assert (result.returncode, "commission.dump" in result.stderr) == (2, True)
         assert [p.name for p in tmp_path.iterdir()] == ["kept"]  # noqa: ASYNC240 - a listing
 
-    async def test_with_a_file_cut_off_leaves_nothing(self, served: Served, tmp_path: Path) -> None:
-        served.command("backup", str(tmp_path / "kept"))
+    async def test_restore_with_a_truncated_dump_leaves_nothing_behind(self, demo: RunningDemo, tmp_path: Path) -> None:
+        demo.run("backup", str(tmp_path / "kept"))
         dump = tmp_path / "kept" / "services" / "notification.dump"
         dump.write_bytes(dump.read_bytes()[:2000])
-        answered = served.command("restore", str(tmp_path / "kept"), home=tmp_path / "anew")
-        assert answered.returncode == 2
-        assert "Traceback" not in answered.stderr
+        result = demo.run("restore", str(tmp_path / "kept"), home=tmp_path / "anew")
+        assert result.returncode == 2
+        assert "Traceback" not in result.stderr
         assert [p.name for p in tmp_path.iterdir()] == ["kept"]  # noqa: ASYNC240 - a listing
 
-    async def test_of_real_people_that_is_too_old_is_not_restored(self, served: Served, tmp_path: Path) -> None:
-        served.command("backup", str(tmp_path / "kept"))
+    async def test_restore_refuses_an_expired_backup_of_a_real_installation(
+        self, demo: RunningDemo, tmp_path: Path
+    ) -> None:
+        demo.run("backup", str(tmp_path / "kept"))
         (tmp_path / "kept" / "vault" / "installation.json").write_text('{"demonstration": false}')
         (tmp_path / "kept" / "vault" / "taken.json").write_text('{"at": "2019-12-02T10:00:00+00:00"}')
-        answered = served.command("restore", str(tmp_path / "kept"), home=tmp_path / "anew")
-        assert answered.returncode == 2
-        assert "good for 30" in answered.stderr
+        result = demo.run("restore", str(tmp_path / "kept"), home=tmp_path / "anew")
+        assert result.returncode == 2
+        assert "good for 30" in result.stderr
         assert not (tmp_path / "anew").exists()
 
 
 class TestWithoutAnInstallation:
-    async def test_a_command_says_how_to_get_one(self, served: Served, tmp_path: Path) -> None:
-        answered = served.command("explain", NUMBER, home=tmp_path / "nothing")
-        assert answered.returncode == 2
-        assert "reglament run" in answered.stderr
+    async def test_command_without_an_installation_explains_how_to_start_one(
+        self, demo: RunningDemo, tmp_path: Path
+    ) -> None:
+        result = demo.run("explain", CASE_NUMBER, home=tmp_path / "nothing")
+        assert result.returncode == 2
+        assert "reglament run" in result.stderr

@@ -11,46 +11,50 @@ from starlette.types import Receive, Scope, Send
 
 from reglament.client.connection import NotServing, connected, may_go_by_proxy, opened
 from reglament.storage.home import Home
-from tests.architecture.sources import sources
-from tests.stack.houses import answer, served
+from tests.architecture.sources import list_sources
+from tests.stack.gateway_helpers import running_app, send_response
 
-OPENS = {"httpx.AsyncClient": {"trust_env", "transport"}, "connect": {"proxy"}, "websockets.connect": {"proxy"}}
+PROXY_ARGUMENTS_BY_CALL = {
+    "httpx.AsyncClient": {"trust_env", "transport"},
+    "connect": {"proxy"},
+    "websockets.connect": {"proxy"},
+}
 """What opens a connection, and by which argument it is told whether a proxy may be on the way."""
 
 
 @asynccontextmanager
-async def proxy(came: list[bytes]) -> AsyncIterator[str]:
+async def recording_proxy(received: list[bytes]) -> AsyncIterator[str]:
     """Its address; `came`: the beginning of all that it was sent."""
 
-    async def take(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        came.append(await reader.readline())
+    async def record_request(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        received.append(await reader.readline())
         writer.close()
 
-    async with await asyncio.start_server(take, "127.0.0.1") as server:
+    async with await asyncio.start_server(record_request, "127.0.0.1") as server:
         yield "http://{}:{}".format(*server.sockets[0].getsockname())
 
 
-async def test_the_own_installation_is_spoken_to_directly(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    heard: list[dict[bytes, bytes]] = []
+async def test_local_installation_is_reached_without_the_proxy(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    seen_headers: list[dict[bytes, bytes]] = []
     sent: list[bytes] = []
 
     async def installation(scope: Scope, receive: Receive, send: Send) -> None:
-        heard.append(dict(scope["headers"]))
-        await answer(send, 200, b"{}")
+        seen_headers.append(dict(scope["headers"]))
+        await send_response(send, 200, b"{}")
 
-    async with proxy(sent) as address, served(installation) as url:
+    async with recording_proxy(sent) as address, running_app(installation) as url:
         for name in ("http_proxy", "https_proxy", "all_proxy"):
             monkeypatch.setenv(name, address)
         monkeypatch.setenv("REGLAMENT_HOME", str(tmp_path))
-        Home.open(tmp_path).note_serving(url)
+        Home.open(tmp_path).record_serving(url)
         async with connected() as client:
             await client.get("/ready")
-    assert [headers[b"authorization"][:7] for headers in heard] == [b"Bearer "]
+    assert [headers[b"authorization"][:7] for headers in seen_headers] == [b"Bearer "]
     assert sent == []
 
 
 @pytest.mark.parametrize(
-    ("url", "may"),
+    ("url", "allowed"),
     [
         ("http://127.0.0.1:8000", False),
         ("https://localhost:8443", False),
@@ -60,24 +64,24 @@ async def test_the_own_installation_is_spoken_to_directly(tmp_path: Path, monkey
         ("wss://reglament.example.kz/live", True),
     ],
 )
-def test_only_what_leaves_the_machine_encrypted_may_go_by_one(url: str, may: bool) -> None:
-    assert may_go_by_proxy(url) is may
+def test_only_encrypted_remote_urls_may_use_a_proxy(url: str, allowed: bool) -> None:
+    assert may_go_by_proxy(url) is allowed
 
 
-def test_one_that_cant_be_used_is_said(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unusable_proxy_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("all_proxy", "gopher://here:70")
     with pytest.raises(NotServing, match="proxy"):
         opened("https://reglament.example.kz", 1)
 
 
-def calls() -> Iterator[tuple[str, set[str | None]]]:
+def find_connection_calls() -> Iterator[tuple[str, set[str | None]]]:
     """Where the product opens a connection, with the arguments that it names."""
-    for source in sources("reglament", "services", "shared", "deploy"):
+    for source in list_sources("reglament", "services", "shared", "deploy"):
         for node in ast.walk(source.tree):
-            if isinstance(node, ast.Call) and ast.unparse(node.func) in OPENS:
-                given = {keyword.arg for keyword in node.keywords}
-                yield f"{source}: {ast.unparse(node.func)}", given & OPENS[ast.unparse(node.func)]
+            if isinstance(node, ast.Call) and ast.unparse(node.func) in PROXY_ARGUMENTS_BY_CALL:
+                arguments = {keyword.arg for keyword in node.keywords}
+                yield f"{source}: {ast.unparse(node.func)}", arguments & PROXY_ARGUMENTS_BY_CALL[ast.unparse(node.func)]
 
 
-def test_nothing_in_the_product_leaves_it_to_a_library() -> None:
-    assert {place for place, given in calls() if not given} == set()
+def test_every_connection_sets_its_proxy_behaviour_explicitly() -> None:
+    assert {location for location, arguments in find_connection_calls() if not arguments} == set()

@@ -17,24 +17,25 @@ import pytest_asyncio
 import yaml
 
 from reglament.client.client import Answered, Client
-from reglament.demo.people import numbered
-from reglament.demo.stage import InventedApplicant
+from reglament.demo.environment import InventedApplicant
+from reglament.demo.people import make_valid_number
 from reglament.storage.home import Home
-from shared.procedure.editions import load_all
-from tests.faults.process import System
-from tests.intake.archives import TOBYL
+from shared.procedure.editions import load_all_editions
+from tests.faults.process import SystemProcess
+from tests.intake.archives import TOBYL_ACT_DIR
 
 pytestmark = pytest.mark.server
 
-COMMAND = Path(sys.executable).with_name("reglament")
-CODE = "invented-region/new-business-ideas"
+CLI_PATH = Path(sys.executable).with_name("reglament")
+PROCEDURE_CODE = "invented-region/new-business-ideas"
 PASSWORD = "a long enough password"
-CLERK, EXECUTOR = numbered("85031545001"), numbered("80062230002")
+CLERK_IIN = make_valid_number("85031545001")
+EXECUTOR_IIN = make_valid_number("80062230002")
 
 
 def write_act(folder: Path) -> None:
     """Karaganda's procedure as another region's, in force since 2020."""
-    edition = load_all()["karaganda-2019/new-business-ideas"].edition
+    edition = load_all_editions()["karaganda-2019/new-business-ideas"].edition
     act = edition.act.model_dump(mode="json", by_alias=True, exclude_unset=True)
     act |= {"code": "invented-region", "in_force": {"since": "2020-01-01", "assumed": True}}
     procedure = edition.procedure.model_dump(mode="json", by_alias=True, exclude_unset=True)
@@ -45,20 +46,20 @@ def write_act(folder: Path) -> None:
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def real(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[System]:
+async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[SystemProcess]:
     folder = tmp_path_factory.mktemp("real")
     write_act(folder / "invented-region")
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("REGLAMENT_REGULATIONS", str(folder / "invented-region"))
         Home.open(folder / "home", demonstration=False)
-        with System(folder / "home", demonstration=False) as system:
-            await system.ready()
+        with SystemProcess(folder / "home", demonstration=False) as system:
+            await system.wait_until_ready()
             yield system
 
 
-def add_account(system: System, name: str, number: str, role: str) -> subprocess.CompletedProcess[str]:
+def add_account(system: SystemProcess, name: str, number: str, role: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(
-        [COMMAND, "account", "add", name, "--role", f"{role}@invented-provider", "--json"],
+        [CLI_PATH, "account", "add", name, "--role", f"{role}@invented-provider", "--json"],
         input=f"{number}\n{PASSWORD}\n{PASSWORD}\n",
         env={**os.environ, "REGLAMENT_HOME": str(system.home)},
         capture_output=True,
@@ -66,100 +67,110 @@ def add_account(system: System, name: str, number: str, role: str) -> subprocess
     )
 
 
-def revoke(system: System, account: str, role: str) -> subprocess.CompletedProcess[str]:
+def revoke_role(system: SystemProcess, account: str, role: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(
-        [COMMAND, "account", "revoke", account, "--role", f"{role}@invented-provider"],
+        [CLI_PATH, "account", "revoke", account, "--role", f"{role}@invented-provider"],
         env={**os.environ, "REGLAMENT_HOME": str(system.home), "COLUMNS": "300"},
         capture_output=True,
         text=True,
     )
 
 
-def secrets(system: System, home: Path) -> subprocess.CompletedProcess[str]:
-    here = {**os.environ, "REGLAMENT_HOME": str(home), "PORT": str(system.port), "DEMO": "0"}
-    return subprocess.run([COMMAND, "secrets"], env=here, capture_output=True, text=True)
+def run_secrets_command(system: SystemProcess, home: Path) -> subprocess.CompletedProcess[str]:
+    environment = {**os.environ, "REGLAMENT_HOME": str(home), "PORT": str(system.port), "DEMO": "0"}
+    return subprocess.run([CLI_PATH, "secrets"], env=environment, capture_output=True, text=True)
 
 
-class TestItsFirstOperator:
-    async def test_comes_with_the_code_that_was_printed(self, real: System) -> None:
-        told = secrets(real, real.home).stderr
-        assert f"{real.url}/operator" in told
-        [code] = re.findall(r"\w{5}-\w{5}-\w{3}", told)
-        given = {"code": code, "number": numbered("64040430004"), "name": "Operator", "password": PASSWORD}
-        async with httpx.AsyncClient(base_url=real.url, timeout=30) as http:
-            await Client(http).command("/api/intake/v1/installation/operator", given)
-            operator = await Client(http).log_in(given["number"], PASSWORD)
+class TestFirstOperator:
+    async def test_first_operator_signs_up_with_the_printed_code(self, installation: SystemProcess) -> None:
+        instructions = run_secrets_command(installation, installation.home).stderr
+        assert f"{installation.url}/operator" in instructions
+        [code] = re.findall(r"\w{5}-\w{5}-\w{3}", instructions)
+        payload = {"code": code, "number": make_valid_number("64040430004"), "name": "Operator", "password": PASSWORD}
+        async with httpx.AsyncClient(base_url=installation.url, timeout=30) as http:
+            await Client(http).command("/api/intake/v1/installation/operator", payload)
+            operator = await Client(http).log_in(payload["number"], PASSWORD)
             me = await operator.get("/api/intake/v1/accounts/me")
             assert [grant["role"] for grant in me["grants"]] == ["operator"]
 
 
-class TestWhenContainersServeIt:
-    def test_the_home_that_gave_them_their_secrets_makes_accounts(self, real: System, tmp_path: Path) -> None:
+class TestContainerDeployment:
+    def test_home_that_wrote_the_container_secrets_can_create_accounts(
+        self, installation: SystemProcess, tmp_path: Path
+    ) -> None:
         for name in ("installation.json", "secret", "signing-key.pem"):
-            shutil.copy(real.home / name, tmp_path)
-        assert secrets(real, tmp_path).returncode == 0
-        added = add_account(replace(real, home=tmp_path), "Expert", numbered("75020440004"), "executor")
+            shutil.copy(installation.home / name, tmp_path)
+        assert run_secrets_command(installation, tmp_path).returncode == 0
+        added = add_account(
+            replace(installation, home=tmp_path), "Expert", make_valid_number("75020440004"), "executor"
+        )
         assert added.returncode == 0, added.stderr
 
 
-class TestAnAct:
-    def test_is_published_from_its_folder_by_a_command(self, real: System) -> None:
-        here = {**os.environ, "REGLAMENT_HOME": str(real.home)}
-        done = subprocess.run([COMMAND, "act", "publish", TOBYL], env=here, capture_output=True, text=True)
-        assert (done.returncode, done.stdout.splitlines()[:1]) == (0, ["Published: tobyl-2021"]), done.stderr
+class TestActPublishing:
+    def test_act_publish_publishes_a_folder(self, installation: SystemProcess) -> None:
+        environment = {**os.environ, "REGLAMENT_HOME": str(installation.home)}
+        result = subprocess.run(
+            [CLI_PATH, "act", "publish", TOBYL_ACT_DIR], env=environment, capture_output=True, text=True
+        )
+        assert (result.returncode, result.stdout.splitlines()[:1]) == (0, ["Published: tobyl-2021"]), result.stderr
 
 
-class TestARole:
-    async def test_is_taken_back(self, real: System) -> None:
-        added = add_account(real, "Head", numbered("71110930003"), "head")
+class TestRoleRevocation:
+    async def test_account_revoke_removes_only_a_role_that_is_held(self, installation: SystemProcess) -> None:
+        added = add_account(installation, "Head", make_valid_number("71110930003"), "head")
         account = json.loads(added.stdout.splitlines()[-1])["id"]
-        other = revoke(real, account, "executor")
+        other = revoke_role(installation, account, "executor")
         assert (other.returncode, "it has: head@invented-provider" in other.stderr) == (2, True)
-        assert [revoke(real, account, "head").returncode for _ in range(2)] == [0, 2]
+        assert [revoke_role(installation, account, "head").returncode for _ in range(2)] == [0, 2]
 
 
-class TestWhenTheFirstAccountsAreMade:
-    async def test_a_package_is_registered_and_admitted_today(self, real: System) -> None:
-        for name, number, role in (("Clerk", CLERK, "chancellery"), ("Executor", EXECUTOR, "executor")):
-            added = add_account(real, name, number, role)
+class TestRealInstallationBehaviour:
+    async def test_application_is_registered_and_admitted_on_the_system_clock(
+        self, installation: SystemProcess
+    ) -> None:
+        for name, number, role in (("Clerk", CLERK_IIN, "chancellery"), ("Executor", EXECUTOR_IIN, "executor")):
+            added = add_account(installation, name, number, role)
             assert added.returncode == 0, added.stderr
             assert json.loads(added.stdout.splitlines()[-1])["id"]
-        began = datetime.now(UTC)
-        async with httpx.AsyncClient(base_url=real.url, timeout=30) as http:
-            clerk, executor = [await Client(http).log_in(number, PASSWORD) for number in (CLERK, EXECUTOR)]
-            applicant = InventedApplicant.invent("real", load_all()["karaganda-2019/new-business-ideas"])
+        started_at = datetime.now(UTC)
+        async with httpx.AsyncClient(base_url=installation.url, timeout=30) as http:
+            clerk, executor = [await Client(http).log_in(number, PASSWORD) for number in (CLERK_IIN, EXECUTOR_IIN)]
+            applicant = InventedApplicant.generate("real", load_all_editions()["karaganda-2019/new-business-ideas"])
             package = {
-                "procedure": CODE,
-                "receipt": began.isoformat(),
-                "applicant": applicant.given(),
+                "procedure": PROCEDURE_CODE,
+                "receipt": started_at.isoformat(),
+                "applicant": applicant.to_payload(),
                 "project": {"title": "Наубайхана", "kind_of_activity": "Нан пісіру", "amount": "3000000.00"},
                 "consent": True,
                 "documents": [{"code": code, "sheets": 3} for code, _ in applicant.documents],
             }
             registered = await clerk.command("/api/intake/v1/applications", package)
             await executor.command(f"/api/intake/v1/applications/{registered['id']}/admission", {})
-            shown = await executor.get(f"/api/intake/v1/applications/{registered['id']}")
-            assert shown["number"].startswith(f"INV/{began.year}/")
-            assert shown["custodian"] == "commission"
-            assert datetime.fromisoformat(shown["registered_at"]) >= began
+            application = await executor.get(f"/api/intake/v1/applications/{registered['id']}")
+            assert application["number"].startswith(f"INV/{started_at.year}/")
+            assert application["custodian"] == "commission"
+            assert datetime.fromisoformat(application["registered_at"]) >= started_at
 
-    async def test_its_clock_cannot_be_moved(self, real: System) -> None:
-        token = Home.open(real.home).operator_token()
-        async with httpx.AsyncClient(base_url=real.url, timeout=30) as http:
+    async def test_real_installations_clock_cannot_be_moved(self, installation: SystemProcess) -> None:
+        token = Home.open(installation.home).operator_token()
+        async with httpx.AsyncClient(base_url=installation.url, timeout=30) as http:
             with pytest.raises(Answered) as refused:
                 await Client(http, token).put("/api/demonstration/v1/clock", {"now": "2030-01-01T00:00:00Z"})
         assert refused.value.status == 404
 
-    async def test_nobodys_role_can_be_taken_and_no_case_is_played(self, real: System) -> None:
-        async with httpx.AsyncClient(base_url=f"{real.url}/api/demonstration/v1", timeout=30) as http:
-            asked = [await http.get(path) for path in ("/people", "/clock", "/clock/next", "/cases", "/plays")]
-            asked += [await http.post(path, json={}) for path in ("/people/clerk/sessions", "/clock/moves", "/plays")]
-        assert {(answer.status_code, answer.json()["code"]) for answer in asked} == {(404, "unknown-route")}
+    async def test_real_installation_has_no_demo_routes(self, installation: SystemProcess) -> None:
+        async with httpx.AsyncClient(base_url=f"{installation.url}/api/demonstration/v1", timeout=30) as http:
+            responses = [await http.get(path) for path in ("/people", "/clock", "/clock/next", "/cases", "/plays")]
+            responses += [
+                await http.post(path, json={}) for path in ("/people/clerk/sessions", "/clock/moves", "/plays")
+            ]
+        assert {(response.status_code, response.json()["code"]) for response in responses} == {(404, "unknown-route")}
 
-    async def test_an_act_of_2019_takes_no_application_today(self, real: System) -> None:
-        assert add_account(real, "Clerk", CLERK, "chancellery").returncode == 0
-        async with httpx.AsyncClient(base_url=real.url, timeout=30) as http:
+    async def test_repealed_act_of_2019_is_not_in_force_today(self, installation: SystemProcess) -> None:
+        assert add_account(installation, "Clerk", CLERK_IIN, "chancellery").returncode == 0
+        async with httpx.AsyncClient(base_url=installation.url, timeout=30) as http:
             procedures = await Client(http).get("/api/intake/v1/procedures")
         in_force = {p["code"]: p["in_force"] for p in procedures}
-        assert in_force[CODE] is True
+        assert in_force[PROCEDURE_CODE] is True
         assert in_force["karaganda-2019/new-business-ideas"] is False

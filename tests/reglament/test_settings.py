@@ -6,10 +6,10 @@ import asyncpg
 import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from deploy.postgres.provision import provision
+from deploy.postgres.provision import provision_databases
 from reglament.settings import Settings
-from shared.address import address
-from shared.environment import Unset
+from shared.address import get_public_address
+from shared.environment import ConfigurationError
 
 
 @pytest.fixture(scope="module")
@@ -25,70 +25,72 @@ def secrets(tmp_path: Path) -> Path:
     return tmp_path
 
 
-class TestWhenTheEnvironmentIsWhole:
+class TestValidSettings:
     def test_an_empty_variable_counts_as_unset(self) -> None:
-        assert Settings.of({"LISTEN": "", "DEMO": ""}) == Settings()
+        assert Settings.from_environment({"LISTEN": "", "DEMO": ""}) == Settings()
 
-    def test_zero_means_no_demonstration(self) -> None:
-        assert not Settings.of({"DEMO": "0"}).demo
+    def test_demo_zero_disables_demo_mode(self) -> None:
+        assert not Settings.from_environment({"DEMO": "0"}).demo
 
-    def test_the_address_is_split(self) -> None:
-        assert Settings.of({"LISTEN": "127.0.0.1:8123"}).address == ("127.0.0.1", 8123)
+    def test_listen_is_split_into_host_and_port(self) -> None:
+        assert Settings.from_environment({"LISTEN": "127.0.0.1:8123"}).address == ("127.0.0.1", 8123)
 
-    @pytest.mark.parametrize("given", ["one", "one:1,two:2", "one:1, two:2,", "[::1]:9092", "::1"])
-    def test_kafka_may_be_named_in_every_way_that_its_clients_know(self, given: str) -> None:
-        assert Settings.of({"KAFKA_BOOTSTRAP": given}).kafka_bootstrap == given
+    @pytest.mark.parametrize("value", ["one", "one:1,two:2", "one:1, two:2,", "[::1]:9092", "::1"])
+    def test_kafka_bootstrap_accepts_every_client_address_format(self, value: str) -> None:
+        assert Settings.from_environment({"KAFKA_BOOTSTRAP": value}).kafka_bootstrap == value
 
-    def test_kafka_is_spoken_to_with_the_services_own_password(self, secrets: Path) -> None:
-        cluster = Settings.of({"SECRETS": str(secrets), "KAFKA_BOOTSTRAP": "one:1"}).cluster("intake")
+    def test_kafka_connection_uses_the_services_own_password(self, secrets: Path) -> None:
+        cluster = Settings.from_environment({"SECRETS": str(secrets), "KAFKA_BOOTSTRAP": "one:1"}).kafka_cluster(
+            "intake"
+        )
         assert (cluster.bootstrap, cluster.user, cluster.password) == ("one:1", "intake", "another")
 
-    def test_on_a_kafka_with_others_the_installations_names_are_its_own(self, secrets: Path) -> None:
+    def test_kafka_prefix_applies_to_service_users_but_not_the_admin(self, secrets: Path) -> None:
         (secrets / "kafka-admin").write_text("theirs")
-        given = Settings.of({"SECRETS": str(secrets), "KAFKA_PREFIX": "aid.", "KAFKA_ADMIN": "root"})
-        service, administrator = given.cluster("intake"), given.cluster("admin")
+        value = Settings.from_environment({"SECRETS": str(secrets), "KAFKA_PREFIX": "aid.", "KAFKA_ADMIN": "root"})
+        service, administrator = value.kafka_cluster("intake"), value.kafka_cluster("admin")
         assert (service.user, administrator.user) == ("aid.intake", "root")
         assert service.prefix == administrator.prefix == "aid."
 
 
-class TestWhenSomethingIsMissingOrWrong:
-    def test_an_address_without_a_port_is_named(self) -> None:
-        with pytest.raises(Unset, match="LISTEN"):
-            Settings.of({"LISTEN": "localhost"})
+class TestInvalidSettings:
+    def test_listen_without_a_port_is_rejected(self) -> None:
+        with pytest.raises(ConfigurationError, match="LISTEN"):
+            Settings.from_environment({"LISTEN": "localhost"})
 
-    @pytest.mark.parametrize("given", ["one:", "one:port", "one:1,two:port"])
-    def test_a_kafka_whose_port_is_no_number_is_named(self, given: str) -> None:
-        with pytest.raises(Unset, match="KAFKA_BOOTSTRAP"):
-            Settings.of({"KAFKA_BOOTSTRAP": given})
+    @pytest.mark.parametrize("value", ["one:", "one:port", "one:1,two:port"])
+    def test_kafka_bootstrap_with_a_non_numeric_port_is_rejected(self, value: str) -> None:
+        with pytest.raises(ConfigurationError, match="KAFKA_BOOTSTRAP"):
+            Settings.from_environment({"KAFKA_BOOTSTRAP": value})
 
-    def test_a_secret_that_was_not_given_is_named_and_where_it_is_looked_for(self, secrets: Path) -> None:
-        with pytest.raises(Unset, match=f"kafka-commission isn't in {secrets}"):
-            Settings.of({"SECRETS": str(secrets)}).cluster("commission")
+    def test_missing_secret_error_names_the_secret_and_its_folder(self, secrets: Path) -> None:
+        with pytest.raises(ConfigurationError, match=f"kafka-commission isn't in {secrets}"):
+            Settings.from_environment({"SECRETS": str(secrets)}).kafka_cluster("commission")
 
 
-class TestWhenRolesHavePasswords:
-    async def test_a_service_reaches_its_database_and_the_administrator_acts_as_an_owner(
+class TestDatabaseLogins:
+    async def test_service_logs_in_as_itself_and_admin_assumes_the_owner_role(
         self, secrets: Path, postgres: EmbeddedPostgres
     ) -> None:
-        await provision(postgres, ["intake"], {"intake": "p@ss/word:?"})
-        settings = Settings.of({"SECRETS": str(secrets), "POSTGRES_HOST": str(postgres.socket)})
-        who = {}
+        await provision_databases(postgres, ["intake"], {"intake": "p@ss/word:?"})
+        settings = Settings.from_environment({"SECRETS": str(secrets), "POSTGRES_HOST": str(postgres.socket)})
+        identities = {}
         for user in ("intake", "intake_owner"):
             connection = await asyncpg.connect(settings.dsn("reglament_intake", user))
-            who[user] = await connection.fetchval("select (session_user || ' as ' || current_user)::text")
+            identities[user] = await connection.fetchval("select (session_user || ' as ' || current_user)::text")
             await connection.close()
-        assert who == {"intake": "intake as intake", "intake_owner": "postgres as intake_owner"}
+        assert identities == {"intake": "intake as intake", "intake_owner": "postgres as intake_owner"}
 
 
 @pytest.mark.parametrize(
-    "given", ["grants.example.kz", "ftp://grants.example.kz", "https://grants.example.kz/portal", "https://"]
+    "value", ["grants.example.kz", "ftp://grants.example.kz", "https://grants.example.kz/portal", "https://"]
 )
-def test_an_address_that_nobody_could_follow_is_refused(monkeypatch, given):
-    monkeypatch.setenv("ADDRESS", given)
-    with pytest.raises(Unset, match="ADDRESS: write it as https://"):
-        address()
+def test_invalid_public_address_is_rejected(monkeypatch, value):
+    monkeypatch.setenv("ADDRESS", value)
+    with pytest.raises(ConfigurationError, match="ADDRESS: write it as https://"):
+        get_public_address()
 
 
-def test_an_address_may_be_of_any_alphabet_and_end_with_a_slash(monkeypatch):
+def test_public_address_may_be_cyrillic_and_end_with_a_slash(monkeypatch):
     monkeypatch.setenv("ADDRESS", "https://гранттар.қаз/")
-    assert address() == "https://гранттар.қаз"
+    assert get_public_address() == "https://гранттар.қаз"

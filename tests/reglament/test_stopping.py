@@ -10,17 +10,15 @@ from reglament.embedded import system
 from reglament.storage.home import Home
 
 
-async def test_a_store_that_isnt_given_back_keeps_nobody_waiting(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(system, "CLOSING", 0.01)
+async def test_shutdown_continues_when_a_pool_does_not_close(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(system, "CLOSE_TIMEOUT_SECONDS", 0.01)
     closed = []
 
     async def close() -> None:
         closed.append("the next one")
 
-    running = system.Embedded(Home.open(tmp_path, demonstration=True), EmbeddedPostgres(tmp_path))
-    running._closing += [asyncio.Event().wait, close]
+    running = system.EmbeddedSystem(Home.open(tmp_path, demonstration=True), EmbeddedPostgres(tmp_path))
+    running._close_callbacks += [asyncio.Event().wait, close]
     async with asyncio.timeout(10):
         await running.stop()
     assert closed == ["the next one"]

@@ -9,18 +9,18 @@ from typing import Any
 from tests.released.releases import optional_list
 
 HERE = Path(__file__).parent
-LOOKED_AT = ("application/pdf", "application/vnd.", "text/html", "image/")
+UNCOMPARED_MEDIA_TYPES = ("application/pdf", "application/vnd.", "text/html", "image/")
 """Of these only that they come is compared, not how they look."""
-PASSING = re.compile(r"\.(correlation|cursor)$")
+VOLATILE_PATH_PATTERN = re.compile(r"\.(correlation|cursor)$")
 """Differs from one request to the next."""
-STAMP = re.compile(r"^DTSTAMP:.*\n?", re.MULTILINE)
-WORDS = re.compile(
+DTSTAMP_PATTERN = re.compile(r"^DTSTAMP:.*\n?", re.MULTILINE)
+PROSE_PATH_PATTERN = re.compile(
     r"because|\.role_name$|\.status\.title$|\.messages\[\d+\]\.(title|text)$|^\[2\]\.(title|detail|fix)$"
 )
 """Said anew at each reading, and free to be said better."""
 
 
-def corrected() -> list[re.Pattern[str]]:
+def load_accepted_differences() -> list[re.Pattern[str]]:
     """The differences that a mended fault makes, as `corrected.txt` names them, each with its reason."""
     lines = [line for line in (HERE / "corrected.txt").read_text().splitlines() if line and not line.startswith("#")]
     reasons = {pattern.strip(): reason.strip() for pattern, _, reason in (line.partition(" # ") for line in lines)}
@@ -28,12 +28,12 @@ def corrected() -> list[re.Pattern[str]]:
     return [re.compile(pattern) for pattern in reasons]
 
 
-def uncorrected(release: Path, place: str, found: list[str]) -> list[str]:
+def unexplained_differences(release: Path, label: str, found_differences: list[str]) -> list[str]:
     """Return the differences that `corrected.txt` does not explain. Corrections older than the release explain nothing."""
     older = optional_list(release / "corrected-before.json")
-    patterns = [pattern for pattern in corrected() if pattern.pattern not in older]
-    told = (f"{place} {one}" for one in found)
-    return [one for one in told if not any(pattern.search(one) for pattern in patterns)]
+    patterns = [pattern for pattern in load_accepted_differences() if pattern.pattern not in older]
+    labelled = (f"{label} {difference}" for difference in found_differences)
+    return [one for one in labelled if not any(pattern.search(one) for pattern in patterns)]
 
 
 def is_reworded(was: Any, now: Any, at: str, translated: Collection[str]) -> bool:
@@ -45,39 +45,44 @@ def is_reworded(was: Any, now: Any, at: str, translated: Collection[str]) -> boo
     return isinstance(was, str) and isinstance(now, str) and field in translated
 
 
-def differences(was: Any, now: Any, at: str = "", translated: Collection[str] = ()) -> Iterator[str]:
+def find_differences(old: Any, new: Any, path: str = "", translated: Collection[str] = ()) -> Iterator[str]:
     """Each value that isn't as it was. What was added is fine: keys, rows with names of their own, lines of a calendar."""
-    if was == now or PASSING.search(at) or WORDS.search(at) or is_reworded(was, now, at, translated):
+    if (
+        old == new
+        or VOLATILE_PATH_PATTERN.search(path)
+        or PROSE_PATH_PATTERN.search(path)
+        or is_reworded(old, new, path, translated)
+    ):
         return
-    if isinstance(was, dict) and isinstance(now, dict):
-        yield from (f"{at}.{key} is gone; was {_short(was[key])}" for key in was.keys() - now.keys())
-        for key in was.keys() & now.keys():
-            yield from differences(was[key], now[key], f"{at}.{key}", translated)
-    elif isinstance(was, list) and isinstance(now, list) and len(was) == len(now := _known(was, now)):
-        for place, (before, today) in enumerate(zip(was, now, strict=True)):
-            yield from differences(before, today, f"{at}[{place}]", translated)
-    elif not _lines_added(was, now):
-        yield f"{at}: was {_short(was)}, is {_short(now)}"
+    if isinstance(old, dict) and isinstance(new, dict):
+        yield from (f"{path}.{key} is gone; was {_abbreviate(old[key])}" for key in old.keys() - new.keys())
+        for key in old.keys() & new.keys():
+            yield from find_differences(old[key], new[key], f"{path}.{key}", translated)
+    elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new := _filter_to_old_rows(old, new)):
+        for index, (before, today) in enumerate(zip(old, new, strict=True)):
+            yield from find_differences(before, today, f"{path}[{index}]", translated)
+    elif not _only_calendar_lines_added(old, new):
+        yield f"{path}: was {_abbreviate(old)}, is {_abbreviate(new)}"
 
 
-def _known(was: list[Any], now: list[Any]) -> list[Any]:
+def _filter_to_old_rows(old: list[Any], new: list[Any]) -> list[Any]:
     """Of today's rows those that there were, where rows have names."""
-    names = [_name(row) for row in was]
-    return now if None in names else [row for row in now if _name(row) in names]
+    names = [_row_id(row) for row in old]
+    return new if None in names else [row for row in new if _row_id(row) in names]
 
 
-def _name(row: Any) -> Any:
+def _row_id(row: Any) -> Any:
     return (
         next((row[key] for key in ("code", "id", "application") if key in row), None) if isinstance(row, dict) else None
     )
 
 
-def _lines_added(was: Any, now: Any) -> bool:
-    if not (isinstance(was, str) and isinstance(now, str) and was.startswith("BEGIN:VCALENDAR")):
+def _only_calendar_lines_added(old: Any, new: Any) -> bool:
+    if not (isinstance(old, str) and isinstance(new, str) and old.startswith("BEGIN:VCALENDAR")):
         return False
-    return set(STAMP.sub("", was).splitlines()) <= set(now.splitlines())
+    return set(DTSTAMP_PATTERN.sub("", old).splitlines()) <= set(new.splitlines())
 
 
-def _short(value: Any) -> str:
+def _abbreviate(value: Any) -> str:
     text = json.dumps(value, ensure_ascii=False)
     return text if len(text) < 160 else f"{text[:157]}…"

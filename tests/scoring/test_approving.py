@@ -9,24 +9,26 @@ from uuid import UUID
 import pytest
 from pydantic import ValidationError
 
-from services.scoring.aggregates import NAMES
+from services.scoring.aggregates import EVENT_NAMES
 from services.scoring.evaluation.collecting import Stage
 from services.scoring.evaluation.domain import Evaluation
 from services.scoring.evaluation.figures import Figures, SignedRow
 from services.scoring.evaluation.objections import Objection
-from services.scoring.evaluation.shown import evaluation_shown
-from shared.kernel.events import envelope, replay
-from shared.kernel.vault import Keys
+from services.scoring.evaluation.schemas import build_evaluation_response
+from shared.kernel.commands.aggregate import build_envelope, replay_events
+from shared.kernel.store.vault import KeyRing
 from shared.procedure.basics import Names
-from tests.scoring.authority import APRIL_2023
+from tests.scoring.harness import APRIL_2023
 
-ID, BODY, ACCOUNT = UUID(int=1), UUID(int=2), UUID(int=3)
+EVALUATION_ID = UUID(int=1)
+BODY_ID = UUID(int=2)
+ACCOUNT_ID = UUID(int=3)
 NAME = Names(kk="Басқарма", ru="Управление", en="Department")
-Stored = list[tuple[str, str]]
+StoredEvents = list[tuple[str, str]]
 """Names and texts of private facts, as the log has them."""
 
 
-def figures(total: int) -> Figures:
+def make_figures(total: int) -> Figures:
     row = SignedRow(
         number="1", criterion=NAME, outcome="none", points=total, max=2, paragraph="annex 1 §1", because=NAME,
         organisations=1, assumed=0, named=("050140000011",),
@@ -34,74 +36,76 @@ def figures(total: int) -> Figures:
     return Figures(rows=(row,), total=total, max=2, organisations=1, facts="0" * 64)
 
 
-def opened() -> Evaluation:
-    return Evaluation(ID, BODY, "990140000384", 2022, "state-institutions", "state-institution", "0" * 64, APRIL_2023)
+def make_open_evaluation() -> Evaluation:
+    return Evaluation(
+        EVALUATION_ID, BODY_ID, "990140000384", 2022, "state-institutions", "state-institution", "0" * 64, APRIL_2023
+    )
 
 
-def approved() -> Evaluation:
-    evaluation = opened()
-    sent(evaluation, total=2)
-    evaluation.agree(ACCOUNT, APRIL_2023)
-    evaluation.approve(ACCOUNT, evaluation.said.digest, APRIL_2023)
+def make_approved_evaluation() -> Evaluation:
+    evaluation = make_open_evaluation()
+    advance_to_sent(evaluation, total=2)
+    evaluation.agree(ACCOUNT_ID, APRIL_2023)
+    evaluation.approve(ACCOUNT_ID, evaluation.signed_sheet.digest, APRIL_2023)
     return evaluation
 
 
-def sent(evaluation: Evaluation, total: int) -> None:
+def advance_to_sent(evaluation: Evaluation, total: int) -> None:
     evaluation.close(APRIL_2023)
-    evaluation.compute(NAME, figures(total), APRIL_2023)
+    evaluation.compute(NAME, make_figures(total), APRIL_2023)
     evaluation.send(APRIL_2023 + timedelta(days=14), "Asia/Almaty", APRIL_2023)
 
 
-def stored(evaluation: Evaluation) -> Stored:
-    return [(NAMES.names[type(e)], NAMES.dump(e, Keys({}))) for e in evaluation.collect_events()]  # type: ignore[index, arg-type]
+def serialise_events(evaluation: Evaluation) -> StoredEvents:
+    return [(EVENT_NAMES.names[type(e)], EVENT_NAMES.dump(e, KeyRing({}))) for e in evaluation.collect_events()]  # type: ignore[index, arg-type]
 
 
-def loaded(facts: Stored) -> Evaluation:
+def replay_evaluation(stored_events: StoredEvents) -> Evaluation:
     events = [
-        NAMES.load(name, 1, data, envelope(Evaluation, "evaluation:1", version, APRIL_2023), Keys({}))
-        for version, (name, data) in enumerate(facts, 1)
+        EVENT_NAMES.load(name, 1, data, build_envelope(Evaluation, "evaluation:1", version, APRIL_2023), KeyRing({}))
+        for version, (name, data) in enumerate(stored_events, 1)
     ]
-    found = replay(Evaluation, events)
-    assert found
-    return found
+    aggregate = replay_events(Evaluation, events)
+    assert aggregate
+    return aggregate
 
 
-def signed_otherwise(facts: Stored, **change: Any) -> Stored:
+def rewrite_signed_text(stored_events: StoredEvents, **change: Any) -> StoredEvents:
     """The log of a program that wrote its text in another form; what is signed is that text."""
-    *before, (name, data) = facts
+    *before, (name, data) = stored_events
     text = "{ " + json.loads(data)["text"][1:-1] + ', "remark": "of an earlier form" }'
-    said = {"text": text, "digest": hashlib.sha256(text.encode()).hexdigest()}
-    return [*before, (name, json.dumps(json.loads(data) | said | change))]
+    signed_fields = {"text": text, "digest": hashlib.sha256(text.encode()).hexdigest()}
+    return [*before, (name, json.dumps(json.loads(data) | signed_fields | change))]
 
 
-class TestAnApproval:
-    def test_keeps_the_text_that_was_signed_byte_for_byte(self) -> None:
-        facts = signed_otherwise(stored(approved()))
-        [kept] = loaded(facts).approvals
-        assert kept.text.endswith(', "remark": "of an earlier form" }')
-        assert kept.digest == hashlib.sha256(kept.text.encode()).hexdigest()
-        assert (kept.number, kept.said.figures) == (1, figures(2))
+class TestApproval:
+    def test_approval_keeps_the_signed_text_byte_for_byte(self) -> None:
+        stored_events = rewrite_signed_text(serialise_events(make_approved_evaluation()))
+        [approval] = replay_evaluation(stored_events).approvals
+        assert approval.text.endswith(', "remark": "of an earlier form" }')
+        assert approval.digest == hashlib.sha256(approval.text.encode()).hexdigest()
+        assert (approval.number, approval.signed_sheet.figures) == (1, make_figures(2))
 
-    def test_is_corrected_by_the_digest_that_was_signed(self) -> None:
-        evaluation = loaded(signed_otherwise(stored(approved())))
-        evaluation.take_up_again(ACCOUNT, "An audit was corrected.", APRIL_2023)
-        sent(evaluation, total=0)
-        assert (evaluation.said.number, evaluation.said.corrects) == (2, evaluation.approvals[0].digest)
+    def test_correction_refers_to_the_digest_that_was_signed(self) -> None:
+        evaluation = replay_evaluation(rewrite_signed_text(serialise_events(make_approved_evaluation())))
+        evaluation.reopen(ACCOUNT_ID, "An audit was corrected.", APRIL_2023)
+        advance_to_sent(evaluation, total=0)
+        assert (evaluation.signed_sheet.number, evaluation.signed_sheet.corrects) == (2, evaluation.approvals[0].digest)
 
-    def test_whose_text_isnt_that_of_its_digest_cant_be_read(self) -> None:
+    def test_approval_whose_text_does_not_match_its_digest_cannot_be_loaded(self) -> None:
         with pytest.raises(ValidationError, match="isn't the one that the digest was taken of"):
-            loaded(signed_otherwise(stored(approved()), digest="0" * 64))
+            replay_evaluation(rewrite_signed_text(serialise_events(make_approved_evaluation()), digest="0" * 64))
 
 
-class TestAnObjection:
-    def test_keeps_the_ground_that_it_had(self) -> None:
+class TestObjection:
+    def test_objection_keeps_its_ground_after_the_ground_is_removed(self) -> None:
         """The grounds are data: a later edition of them may name none of this code."""
-        evaluation = opened()
-        sent(evaluation, total=2)
+        evaluation = make_open_evaluation()
+        advance_to_sent(evaluation, total=2)
         objection = Objection(
-            number=1, by=ACCOUNT, against=evaluation.said.digest, ground="no-more", title=NAME, row=None,
+            number=1, by=ACCOUNT_ID, against=evaluation.signed_sheet.digest, ground="no-more", title=NAME, row=None,
             organisation=None, words="Why?", at=APRIL_2023,
         )  # fmt: skip
-        evaluation.object(objection)
-        [shown] = evaluation_shown(evaluation, NAME, APRIL_2023, "ru", whole=True).objections
-        assert (shown.ground, shown.title, evaluation.stage) == ("no-more", "Управление", Stage.SENT)
+        evaluation.add_objection(objection)
+        [response] = build_evaluation_response(evaluation, NAME, APRIL_2023, "ru", full_access=True).objections
+        assert (response.ground, response.title, evaluation.stage) == ("no-more", "Управление", Stage.SENT)

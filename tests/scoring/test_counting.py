@@ -6,63 +6,67 @@ from uuid import UUID
 import pytest_asyncio
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from services.scoring.evaluation.counting import CountedSheet, at_once, counted
+from services.scoring.evaluation.counting import CountedSheet, count_sheet, read_snapshot
 from services.scoring.evaluation.domain import Evaluation
-from services.scoring.sheet.edition import edition_for
-from tests.scoring.authority import APRIL_2023, Authority, authority
+from services.scoring.sheet.edition import find_edition_for_period
+from tests.scoring.harness import APRIL_2023, ScoringHarness, start_scoring
 
-EDITION = edition_for(2022)
+EDITION = find_edition_for_period(2022)
 PART = "state-institutions"
-KEPT = "++." + "+.." * 4
+ALL_PASSED_STANDINGS = "++." + "+.." * 4
 """Five rows: no loss in either year, three norms kept, nothing to passport."""
-VIOLATED = "++." + "-.." + "+.." * 3
-STOOD = """insert into views.organisations(subject, evaluation, bin, name, region, version, facts, digest, standings, lacks)
+NORM_VIOLATED_STANDINGS = "++." + "-.." + "+.." * 3
+INSERT_STANDINGS_SQL = """insert into views.organisations(subject, evaluation, bin, name, region, version, facts, digest, standings, lacks)
   select $1 || bin, $1::uuid, bin, 'Organisation', 'KZ-10', 1, 6, repeat('0', 64), standings, lacks::jsonb
   from unnest($2::text[], $3::text[], $4::text[]) as said(bin, standings, lacks)"""
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def a(postgres: EmbeddedPostgres) -> AsyncIterator[Authority]:
-    async with authority(postgres) as there:
-        await there.opened()
-        yield there
+async def scoring(postgres: EmbeddedPostgres) -> AsyncIterator[ScoringHarness]:
+    async with start_scoring(postgres) as resource:
+        await resource.open_evaluation()
+        yield resource
 
 
-def bin_of(n: int) -> str:
+def make_bin(n: int) -> str:
     return f"{n:012d}"
 
 
-async def stand(a: Authority, *standings: str, lacks: dict[int, str] | None = None) -> None:
+async def insert_standings(scoring: ScoringHarness, *standings: str, lacks: dict[int, str] | None = None) -> None:
     """Organisations 0, 1, 2 …, each standing so; of some it is said what they lack."""
-    said = [(lacks or {}).get(n) for n in range(len(standings))]
-    bins = [bin_of(n) for n in range(len(standings))]
-    await a.node.log.pool.execute(STOOD, a.evaluation, bins, list(standings), said)
+    lacks_json = [(lacks or {}).get(n) for n in range(len(standings))]
+    bins = [make_bin(n) for n in range(len(standings))]
+    await scoring.node.store.pool.execute(INSERT_STANDINGS_SQL, scoring.evaluation, bins, list(standings), lacks_json)
 
 
-async def sheet(a: Authority, shown: int) -> CountedSheet:
-    evaluation, body = UUID(a.evaluation), UUID(a.body)
-    about = Evaluation(evaluation, body, "990140000384", 2022, PART, "state-institution", EDITION.digest, APRIL_2023)
-    async with at_once(a.node.log.pool) as there:
-        return await counted(there, EDITION, about, shown)
+async def count_test_sheet(scoring: ScoringHarness, max_listed: int) -> CountedSheet:
+    evaluation, body = UUID(scoring.evaluation), UUID(scoring.body)
+    aggregate = Evaluation(
+        evaluation, body, "990140000384", 2022, PART, "state-institution", EDITION.digest, APRIL_2023
+    )
+    async with read_snapshot(scoring.node.store.pool) as resource:
+        return await count_sheet(resource, EDITION, aggregate, max_listed)
 
 
-class TestWhenFewOfManyDecide:
-    async def test_they_are_named_in_the_order_of_their_numbers(self, a: Authority) -> None:
-        await stand(a, *[KEPT] * 297, *[VIOLATED] * 3)
-        found = await sheet(a, shown=2)
-        rows = {row.number: row for row in found.sheet.rows}
+class TestDecidingOrganisations:
+    async def test_deciding_organisations_are_listed_in_bin_order(self, scoring: ScoringHarness) -> None:
+        await insert_standings(scoring, *[ALL_PASSED_STANDINGS] * 297, *[NORM_VIOLATED_STANDINGS] * 3)
+        result = await count_test_sheet(scoring, max_listed=2)
+        rows = {row.number: row for row in result.sheet.rows}
         # 3 of 300 violated the norm of row 2.1, the last by their numbers; all 300 kept that of row 2.2
-        assert (rows["2.1"].outcome, rows["2.1"].named) == ("violated", (bin_of(297), bin_of(298)))
-        assert (rows["2.2"].outcome, rows["2.2"].named) == ("none", (bin_of(0), bin_of(1)))
-        assert (rows["2.1"].organisations, rows["2.2"].organisations, found.organisations) == (3, 300, 300)
+        assert (rows["2.1"].outcome, rows["2.1"].named) == ("violated", (make_bin(297), make_bin(298)))
+        assert (rows["2.2"].outcome, rows["2.2"].named) == ("none", (make_bin(0), make_bin(1)))
+        assert (rows["2.1"].organisations, rows["2.2"].organisations, result.organisations) == (3, 300, 300)
 
 
-class TestWhenFactsAreMissing:
-    async def test_those_are_named_that_a_row_waits_for(self, a: Authority) -> None:
+class TestMissingFacts:
+    async def test_sheet_lists_only_the_missing_facts_that_block_a_row(self, scoring: ScoringHarness) -> None:
         """Organisation 0 only lacks last year's result, for which nothing asks; 2 lacks the count of objects."""
         lacks = {0: '[["1", "net-result:2021", "not-reported", true]]', 2: '[["3", "objects", "not-reported", false]]'}
-        await stand(a, "+?." + "+.." * 4, KEPT, KEPT[:-3] + "?..", lacks=lacks)
-        found = await sheet(a, shown=1)
-        assert [(m.row, m.organisation, m.fact) for m in found.sheet.missing] == [("3", bin_of(2), "objects")]
-        [row] = [row for row in found.sheet.rows if row.number == "3"]
-        assert (found.sheet.total, found.lacking, row.organisations) == (None, {"3": 1}, 0)
+        await insert_standings(
+            scoring, "+?." + "+.." * 4, ALL_PASSED_STANDINGS, ALL_PASSED_STANDINGS[:-3] + "?..", lacks=lacks
+        )
+        result = await count_test_sheet(scoring, max_listed=1)
+        assert [(m.row, m.organisation, m.fact) for m in result.sheet.missing] == [("3", make_bin(2), "objects")]
+        [row] = [row for row in result.sheet.rows if row.number == "3"]
+        assert (result.sheet.total, result.missing_counts, row.organisations) == (None, {"3": 1}, 0)

@@ -9,80 +9,87 @@ from pathlib import Path
 import pytest
 from openpyxl import load_workbook
 
-from services.scoring.importing.template import template
+from services.scoring.importing.template import build_template
 from services.scoring.sheet.facts import Audits, Indicators, NetResult, Objects, Plans, Solvency, Source, Transfer
-from services.scoring.table.columns import columns
+from services.scoring.table.columns import list_columns
 from shared.texts.languages import LANGUAGES
-from tests.scoring.bodies import numbers
-from tests.scoring.tables import OTHER, ZEROS, Import, row
-from tests.tables.files import book, text
+from tests.scoring.builders import make_bins
+from tests.scoring.tables import BIN_WITH_LEADING_ZEROS, OTHER_BIN, ImportResult, make_row
+from tests.tables.files import write_csv, write_xlsx
 
 
-class TestATableAsText:
-    def test_gets_the_zeros_back_that_a_spreadsheet_program_dropped(self, tmp_path: Path) -> None:
-        rows = [row(bin="80140003214"), row(bin=ZEROS.lstrip("0"))]
-        found = Import(text(tmp_path / "facts.csv", rows)).organisations
-        assert [organisation.bin for organisation in found] == ["080140003214", ZEROS]
+class TestCsvImport:
+    def test_csv_import_restores_leading_zeros_of_a_bin(self, tmp_path: Path) -> None:
+        rows = [make_row(bin="80140003214"), make_row(bin=BIN_WITH_LEADING_ZEROS.lstrip("0"))]
+        parsed = ImportResult(write_csv(tmp_path / "facts.csv", rows)).organisations
+        assert [organisation.bin for organisation in parsed] == ["080140003214", BIN_WITH_LEADING_ZEROS]
 
-    def test_may_have_a_digit_forgotten_which_is_no_zero(self, tmp_path: Path) -> None:
+    def test_csv_import_rejects_a_short_bin_that_lacks_more_than_zeros(self, tmp_path: Path) -> None:
         """Thirteenth month: nobody's BIN begins with 0990."""
-        assert Import(text(tmp_path / "facts.csv", [row(bin="99024000211")])).wrong == [("A2", "not-twelve-digits")]
+        assert ImportResult(write_csv(tmp_path / "facts.csv", [make_row(bin="99024000211")])).errors == [
+            ("A2", "not-twelve-digits")
+        ]
 
     @pytest.mark.parametrize(
-        ("said", "means"),
+        ("cell_text", "expected"),
         [("ИСТИНА", True), ("True", True), ("1", True), ("ЛОЖЬ", False), ("ЖАЛҒАН", False), ("0", False)],
     )
-    def test_may_say_yes_and_no_as_spreadsheet_programs_do(self, tmp_path: Path, said: str, means: bool) -> None:
-        [fact] = Import(text(tmp_path / "facts.csv", [row(solvent=said)])).organisations[0].facts
+    def test_csv_import_reads_spreadsheet_booleans(self, tmp_path: Path, cell_text: str, expected: bool) -> None:
+        [fact] = ImportResult(write_csv(tmp_path / "facts.csv", [make_row(solvent=cell_text)])).organisations[0].facts
         assert isinstance(fact, Solvency)
-        assert fact.solvent is means
+        assert fact.solvent is expected
 
-    def test_may_have_counts_with_two_decimals(self, tmp_path: Path) -> None:
-        counted = row(solvent="", objects_inventory="0,00", objects_passporting="2.0", objects_revaluation="1 500,00")
-        [fact] = Import(text(tmp_path / "facts.csv", [counted])).organisations[0].facts
+    def test_csv_import_reads_counts_with_zero_decimals(self, tmp_path: Path) -> None:
+        counted = make_row(
+            solvent="", objects_inventory="0,00", objects_passporting="2.0", objects_revaluation="1 500,00"
+        )
+        [fact] = ImportResult(write_csv(tmp_path / "facts.csv", [counted])).organisations[0].facts
         assert isinstance(fact, Objects)
         assert (fact.inventory, fact.passporting, fact.revaluation) == (0, 2, 1500)
 
     @pytest.mark.parametrize("kind", ["мемлекеттiк мекеме", "МЕМЛЕКЕТТIК МЕКЕМЕ", "мeмлекеттік мекeме"])
-    def test_may_have_latin_letters_that_look_the_same(self, tmp_path: Path, kind: str) -> None:
-        assert Import(text(tmp_path / "facts.csv", [row(kind=kind)])).organisations[0].kind == "state-institution"
+    def test_csv_import_reads_latin_lookalike_letters(self, tmp_path: Path, kind: str) -> None:
+        assert (
+            ImportResult(write_csv(tmp_path / "facts.csv", [make_row(kind=kind)])).organisations[0].kind
+            == "state-institution"
+        )
 
-    def test_may_have_several_lines_in_a_cell(self, tmp_path: Path) -> None:
-        paid = row(due="10", due_by="2022-04-15", payments="2022-04-01: 4\n15.04.2022: 6")
-        [transfer, _] = Import(text(tmp_path / "facts.csv", [paid])).organisations[0].facts
+    def test_csv_import_reads_multiline_cells(self, tmp_path: Path) -> None:
+        paid = make_row(due="10", due_by="2022-04-15", payments="2022-04-01: 4\n15.04.2022: 6")
+        [transfer, _] = ImportResult(write_csv(tmp_path / "facts.csv", [paid])).organisations[0].facts
         assert isinstance(transfer, Transfer)
         assert {payment.on for payment in transfer.payments} == {date(2022, 4, 1), date(2022, 4, 15)}
 
     @pytest.mark.parametrize("language", LANGUAGES)
-    def test_may_have_headings_in_any_language(self, tmp_path: Path, language: str) -> None:
-        file = text(tmp_path / "facts.csv", [row()])
+    def test_csv_import_reads_headings_in_any_language(self, tmp_path: Path, language: str) -> None:
+        file = write_csv(tmp_path / "facts.csv", [make_row()])
         headings, *others = file.read_text().splitlines()
-        names = {column.code: getattr(column.heading, language) for column in columns()}
+        names = {column.code: getattr(column.heading, language) for column in list_columns()}
         file.write_text("\n".join([",".join(names[code].upper() for code in headings.split(",")), *others]))
-        assert len(Import(file).organisations) == 1
+        assert len(ImportResult(file).organisations) == 1
 
 
-class TestAWorkbook:
-    def test_with_a_number_for_the_bin_gets_its_zeros_back(self, tmp_path: Path) -> None:
-        book(tmp_path / "facts.xlsx", [row(bin=int(ZEROS))])
-        assert Import(tmp_path / "facts.xlsx").organisations[0].bin == ZEROS
+class TestXlsxImport:
+    def test_xlsx_import_restores_leading_zeros_of_a_numeric_bin(self, tmp_path: Path) -> None:
+        write_xlsx(tmp_path / "facts.xlsx", [make_row(bin=int(BIN_WITH_LEADING_ZEROS))])
+        assert ImportResult(tmp_path / "facts.xlsx").organisations[0].bin == BIN_WITH_LEADING_ZEROS
 
-    def test_may_have_days_numbers_and_yes_as_such(self, tmp_path: Path) -> None:
-        book(tmp_path / "facts.xlsx", [row(date=date(2022, 12, 31), solvent=True, net_result=-1500.5)])
-        result = Import(tmp_path / "facts.xlsx").organisations[0].facts[0]
+    def test_xlsx_import_reads_native_dates_numbers_and_booleans(self, tmp_path: Path) -> None:
+        write_xlsx(tmp_path / "facts.xlsx", [make_row(date=date(2022, 12, 31), solvent=True, net_result=-1500.5)])
+        result = ImportResult(tmp_path / "facts.xlsx").organisations[0].facts[0]
         assert isinstance(result, NetResult)
         assert (result.date, result.amount, result.year) == (date(2022, 12, 31), Decimal("-1500.5"), 2022)
 
-    def test_may_have_line_breaks_as_programs_write_them(self, tmp_path: Path) -> None:
-        paid = row(name="ТОО «Бұлақ»,_x000D_\nфилиал", solvent="", due=10, due_by="2022-04-15")
-        book(tmp_path / "facts.xlsx", [paid | {"payments": "2022-04-01: 4_x000D_\n2022-04-02: 6"}])
-        [organisation] = Import(tmp_path / "facts.xlsx").organisations
+    def test_xlsx_import_reads_escaped_line_breaks(self, tmp_path: Path) -> None:
+        paid = make_row(name="ТОО «Бұлақ»,_x000D_\nфилиал", solvent="", due=10, due_by="2022-04-15")
+        write_xlsx(tmp_path / "facts.xlsx", [paid | {"payments": "2022-04-01: 4_x000D_\n2022-04-02: 6"}])
+        [organisation] = ImportResult(tmp_path / "facts.xlsx").organisations
         [transfer] = organisation.facts
         assert isinstance(transfer, Transfer)
         assert (organisation.name, len(transfer.payments)) == ("ТОО «Бұлақ», филиал", 2)
 
 
-class TestWhenACellIsWrong:
+class TestInvalidCell:
     @pytest.mark.parametrize(
         ("column", "value", "code"),
         [
@@ -119,109 +126,122 @@ class TestWhenACellIsWrong:
             ("indicators", "a: 1: 2: more is better; " * 1400, "cell-too-long"),
         ],
     )
-    def test_its_address_and_reason_are_told(self, tmp_path: Path, column: str, value: str, code: str) -> None:
-        bad = row(**{column: value})
-        place = chr(ord("A") + list(bad).index(column))
-        assert Import(text(tmp_path / "facts.csv", [bad])).wrong == [(f"{place}2", code)]
+    def test_invalid_cell_is_reported_with_its_address_and_code(
+        self, tmp_path: Path, column: str, value: str, code: str
+    ) -> None:
+        bad = make_row(**{column: value})
+        letter = chr(ord("A") + list(bad).index(column))
+        assert ImportResult(write_csv(tmp_path / "facts.csv", [bad])).errors == [(f"{letter}2", code)]
 
-    def test_every_wrong_cell_of_every_row_is_told_in_the_callers_language(self, tmp_path: Path) -> None:
-        book(tmp_path / "facts.xlsx", [row(date="soon", solvent="maybe"), row(bin=OTHER), row(kind="?")])
-        problems = Import(tmp_path / "facts.xlsx").checked.problems
+    def test_all_invalid_cells_are_reported_in_the_callers_language(self, tmp_path: Path) -> None:
+        write_xlsx(
+            tmp_path / "facts.xlsx",
+            [make_row(date="soon", solvent="maybe"), make_row(bin=OTHER_BIN), make_row(kind="?")],
+        )
+        problems = ImportResult(tmp_path / "facts.xlsx").checked.problems
         assert [problem.cell for problem in problems] == ["E2", "H2", "C4"]
-        assert problems[0].told("ru") == {
+        assert problems[0].localize("ru") == {
             "sheet": "Facts",
             "cell": "E2",
             "what": "В ячейке нет даты",
             "how": "Напишите, например: 31.12.2022 или 2022-12-31.",
             "code": "no-day",
         }
-        assert {len({str(p.told(language)) for language in LANGUAGES}) for p in problems} == {3}
+        assert {len({str(p.localize(language)) for language in LANGUAGES}) for p in problems} == {3}
 
     @pytest.mark.parametrize("column", ["due-by", "payments"])
-    def test_a_part_of_a_fact_left_out_is_told(self, tmp_path: Path, column: str) -> None:
-        paid = row(due="10", due_by="2022-04-15", payments="none") | {column: ""}
-        place = chr(ord("A") + list(paid).index(column))
-        assert Import(text(tmp_path / "facts.csv", [paid])).wrong == [(f"{place}2", "empty-cell")]
+    def test_empty_cell_of_a_multi_column_fact_is_reported(self, tmp_path: Path, column: str) -> None:
+        paid = make_row(due="10", due_by="2022-04-15", payments="none") | {column: ""}
+        letter = chr(ord("A") + list(paid).index(column))
+        assert ImportResult(write_csv(tmp_path / "facts.csv", [paid])).errors == [(f"{letter}2", "empty-cell")]
 
-    def test_a_column_that_a_fact_lacks_is_named_beside_its_other_cells(self, tmp_path: Path) -> None:
-        paid = row(due="10", payments="none")
-        assert Import(text(tmp_path / "facts.csv", [paid])).wrong == [("I2", "missing-columns")]
+    def test_missing_column_of_a_fact_is_reported_at_its_first_cell(self, tmp_path: Path) -> None:
+        paid = make_row(due="10", payments="none")
+        assert ImportResult(write_csv(tmp_path / "facts.csv", [paid])).errors == [("I2", "missing-columns")]
 
-    def test_a_fact_without_a_source_is_told(self, tmp_path: Path) -> None:
-        assert Import(text(tmp_path / "facts.csv", [row(source="")])).wrong == [("H2", "no-source")]
+    def test_fact_without_a_source_is_reported(self, tmp_path: Path) -> None:
+        assert ImportResult(write_csv(tmp_path / "facts.csv", [make_row(source="")])).errors == [("H2", "no-source")]
 
     @pytest.mark.parametrize(
-        ("days", "wrong"),
+        ("days", "expected_error"),
         [
             ({"due_by": "2015-04-15"}, ("J2", "outside-period")),
             ({"payments": "2022-04-01: 10; 2023-01-10: 5"}, ("K2", "after-its-date")),
         ],
     )
-    def test_days_on_which_nothing_can_have_been_due_or_paid_are_told(
-        self, tmp_path: Path, days: dict[str, str], wrong: tuple[str, str]
+    def test_impossible_deadline_or_payment_date_is_reported(
+        self, tmp_path: Path, days: dict[str, str], expected_error: tuple[str, str]
     ) -> None:
-        paid = row(**{"due": "10", "due_by": "2022-04-15", "payments": "none"} | days)
-        assert Import(text(tmp_path / "facts.csv", [paid])).wrong == [wrong]
+        paid = make_row(**{"due": "10", "due_by": "2022-04-15", "payments": "none"} | days)
+        assert ImportResult(write_csv(tmp_path / "facts.csv", [paid])).errors == [expected_error]
 
-    def test_a_negative_due_is_told(self, tmp_path: Path) -> None:
-        wrong = row(due="-1", due_by="2022-04-15", payments="none")
-        assert Import(text(tmp_path / "facts.csv", [wrong])).wrong == [("I2", "not-an-amount")]
+    def test_negative_amount_due_is_reported(self, tmp_path: Path) -> None:
+        expected_error = make_row(due="-1", due_by="2022-04-15", payments="none")
+        assert ImportResult(write_csv(tmp_path / "facts.csv", [expected_error])).errors == [("I2", "not-an-amount")]
 
 
-class TestWhenHeadingsAreWrong:
-    def test_without_the_bin_there_is_no_table(self, tmp_path: Path) -> None:
-        assert Import(text(tmp_path / "facts.csv", [{"name": "A"}])).wrong == [(None, "no-headings")]
+class TestInvalidHeadings:
+    def test_table_without_a_bin_column_has_no_headings(self, tmp_path: Path) -> None:
+        assert ImportResult(write_csv(tmp_path / "facts.csv", [{"name": "A"}])).errors == [(None, "no-headings")]
 
-    def test_alone_they_are_nothing(self, tmp_path: Path) -> None:
-        file = text(tmp_path / "facts.csv", [row()])
+    def test_table_with_only_headings_has_nothing_to_import(self, tmp_path: Path) -> None:
+        file = write_csv(tmp_path / "facts.csv", [make_row()])
         file.write_text(file.read_text().splitlines()[0])
-        assert Import(file).wrong == [(None, "nothing-to-import")]
+        assert ImportResult(file).errors == [(None, "nothing-to-import")]
 
 
-class TestAnOrganisationInSeveralRows:
-    def test_may_report_another_fact_in_each(self, tmp_path: Path) -> None:
-        rows = [row(), row(solvent="", net_result="5", date="2023-01-15")]
-        facts = [fact.fact for o in Import(text(tmp_path / "facts.csv", rows)).organisations for fact in o.facts]
+class TestOrganisationInSeveralRows:
+    def test_organisation_may_report_different_facts_in_several_rows(self, tmp_path: Path) -> None:
+        rows = [make_row(), make_row(solvent="", net_result="5", date="2023-01-15")]
+        facts = [
+            fact.fact for o in ImportResult(write_csv(tmp_path / "facts.csv", rows)).organisations for fact in o.facts
+        ]
         assert facts == ["solvency", "net-result"]
 
-    def test_reports_no_fact_twice(self, tmp_path: Path) -> None:
-        [problem] = Import(text(tmp_path / "facts.csv", [row(), row(solvent="no")])).checked.problems
+    def test_same_fact_in_two_rows_is_rejected(self, tmp_path: Path) -> None:
+        [problem] = ImportResult(
+            write_csv(tmp_path / "facts.csv", [make_row(), make_row(solvent="no")])
+        ).checked.problems
         assert (problem.cell, problem.code, problem.params) == ("A3", "reported-twice", {"earlier": "A2"})
 
-    def test_is_described_alike(self, tmp_path: Path) -> None:
-        rows = [row(), row(region="62", solvent="", net_result="5")]
-        assert Import(text(tmp_path / "facts.csv", rows)).wrong == [("A3", "described-otherwise")]
+    def test_different_details_for_one_bin_are_rejected(self, tmp_path: Path) -> None:
+        rows = [make_row(), make_row(region="62", solvent="", net_result="5")]
+        assert ImportResult(write_csv(tmp_path / "facts.csv", rows)).errors == [("A3", "described-otherwise")]
 
 
-class TestWhatARowReports:
-    def test_has_its_own_source_or_the_rows(self, tmp_path: Path) -> None:
-        both = row(net_result="1", net_result_source="register: R-1")
-        result, solvency = Import(text(tmp_path / "facts.csv", [both])).organisations[0].facts
+class TestRowFacts:
+    def test_fact_uses_its_own_source_or_else_the_rows(self, tmp_path: Path) -> None:
+        both = make_row(net_result="1", net_result_source="register: R-1")
+        result, solvency = ImportResult(write_csv(tmp_path / "facts.csv", [both])).organisations[0].facts
         assert result.source == Source(kind="register", reference="R-1")
         assert solvency.source == Source(kind="document", reference="No. 5")
 
-    def test_an_empty_cell_is_nothing_reported_and_none_is_that_there_is_none(self, tmp_path: Path) -> None:
-        facts = Import(text(tmp_path / "facts.csv", [row(audits_areas="none", audits_cars="")])).organisations[0].facts
+    def test_empty_cell_means_unreported_and_none_means_an_empty_list(self, tmp_path: Path) -> None:
+        facts = (
+            ImportResult(write_csv(tmp_path / "facts.csv", [make_row(audits_areas="none", audits_cars="")]))
+            .organisations[0]
+            .facts
+        )
         audits = [fact for fact in facts if isinstance(fact, Audits)]
         assert [(fact.norm, fact.audits) for fact in audits] == [("areas", ())]
 
-    def test_both_years_of_the_result_with_none_for_a_year_before_it_existed(self, tmp_path: Path) -> None:
-        both = row(net_result="5", net_result_before="none")
-        facts = Import(text(tmp_path / "facts.csv", [both])).organisations[0].facts
+    def test_none_as_last_years_result_means_the_organisation_did_not_exist(self, tmp_path: Path) -> None:
+        both = make_row(net_result="5", net_result_before="none")
+        facts = ImportResult(write_csv(tmp_path / "facts.csv", [both])).organisations[0].facts
         results = [(fact.year, fact.amount) for fact in facts if isinstance(fact, NetResult)]
         assert results == [(2022, Decimal(5)), (2021, None)]
 
-    def test_plans_given_and_not_given(self, tmp_path: Path) -> None:
-        plans = row(plans="2022-02-01: 2022-01-31; 2022-09-01: none", solvent="")
-        [fact] = Import(text(tmp_path / "facts.csv", [plans])).organisations[0].facts
+    def test_import_reads_submitted_and_unsubmitted_plans(self, tmp_path: Path) -> None:
+        plans = make_row(plans="2022-02-01: 2022-01-31; 2022-09-01: none", solvent="")
+        [fact] = ImportResult(write_csv(tmp_path / "facts.csv", [plans])).organisations[0].facts
         assert isinstance(fact, Plans)
         assert {s.given_on for s in fact.submissions} == {date(2022, 1, 31), None}
 
-    def test_indicators_of_which_more_or_less_is_better(self, tmp_path: Path) -> None:
-        planned = row(
+    def test_import_reads_indicators_with_their_direction(self, tmp_path: Path) -> None:
+        planned = make_row(
             indicators="Water: thousand m³: 100: 104,5: more is better; Days without: 9: 8: less is better", solvent=""
         )
-        [fact] = Import(text(tmp_path / "facts.csv", [planned])).organisations[0].facts
+        [fact] = ImportResult(write_csv(tmp_path / "facts.csv", [planned])).organisations[0].facts
         assert isinstance(fact, Indicators)
         assert {(i.name, i.reached, i.better) for i in fact.indicators} == {
             ("Water: thousand m³", Decimal("104.5"), "more"),
@@ -229,45 +249,45 @@ class TestWhatARowReports:
         }
 
 
-class TestTheTemplate:
+class TestImportTemplate:
     @pytest.mark.parametrize("language", LANGUAGES)
-    def test_may_be_filled_in_with_its_help_beside(self, tmp_path: Path, language: str) -> None:
+    def test_filled_in_template_is_imported_despite_its_help_sheet(self, tmp_path: Path, language: str) -> None:
         file = tmp_path / "facts.xlsx"
-        file.write_bytes(template(language))
+        file.write_bytes(build_template(language))
         filled = load_workbook(file)
-        filled.worksheets[0].append([row().get(column.code) for column in columns()])
+        filled.worksheets[0].append([make_row().get(column.code) for column in list_columns()])
         filled.save(file)
-        assert len(Import(file).organisations) == 1
+        assert len(ImportResult(file).organisations) == 1
 
-    def test_with_rows_below_its_help_is_told_that_they_would_be_lost(self, tmp_path: Path) -> None:
+    def test_rows_typed_on_the_templates_help_sheet_are_reported(self, tmp_path: Path) -> None:
         file = tmp_path / "facts.xlsx"
-        file.write_bytes(template("en"))
+        file.write_bytes(build_template("en"))
         filled = load_workbook(file)
         for sheet in filled.worksheets:
-            sheet.append([row().get(column.code) for column in columns()])
+            sheet.append([make_row().get(column.code) for column in list_columns()])
         filled.save(file)
-        [problem] = Import(file).checked.problems
+        [problem] = ImportResult(file).checked.problems
         assert (problem.sheet, problem.code) == ("How to fill in", "no-headings")
 
     @pytest.mark.parametrize("language", LANGUAGES)
-    def test_is_a_table_with_all_columns_and_no_rows(self, tmp_path: Path, language: str) -> None:
-        (tmp_path / "facts.xlsx").write_bytes(template(language))
-        assert Import(tmp_path / "facts.xlsx").wrong == [(None, "nothing-to-import")]
+    def test_empty_template_has_valid_headings_and_no_rows(self, tmp_path: Path, language: str) -> None:
+        (tmp_path / "facts.xlsx").write_bytes(build_template(language))
+        assert ImportResult(tmp_path / "facts.xlsx").errors == [(None, "nothing-to-import")]
 
-    def test_is_always_the_same(self) -> None:
-        template.cache_clear()
-        first = template("kk")
-        template.cache_clear()
-        assert template("kk") == first
+    def test_import_template_is_deterministic(self) -> None:
+        build_template.cache_clear()
+        first = build_template("kk")
+        build_template.cache_clear()
+        assert build_template("kk") == first
 
 
-def test_long_cells_are_not_remembered(tmp_path: Path) -> None:
+def test_long_cells_are_not_cached(tmp_path: Path) -> None:
     """Each of 60 cells has 700 indicators of its own: remembered, what was made of them would take some 20 MB."""
-    rows = [row(bin=n, indicators=f"{n}: 1: 2: more is better; " * 700) for n in numbers(60)]
-    file = text(tmp_path / "facts.csv", rows)
+    rows = [make_row(bin=n, indicators=f"{n}: 1: 2: more is better; " * 700) for n in make_bins(60)]
+    file = write_csv(tmp_path / "facts.csv", rows)
     gc.collect()
     tracemalloc.start()
-    assert Import(file).checked.problems == ()
-    held, _ = tracemalloc.get_traced_memory()
+    assert ImportResult(file).checked.problems == ()
+    retained_bytes, _ = tracemalloc.get_traced_memory()
     tracemalloc.stop()
-    assert held < 5_000_000
+    assert retained_bytes < 5_000_000

@@ -8,65 +8,84 @@ import pytest_asyncio
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from services.scoring import fresh
-from tests.scoring.authority import Authority, authority, net, whole
-from tests.support.waiting import PATIENCE
+from tests.scoring.harness import ScoringHarness, complete_facts, net_result_fact, start_scoring
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
-CLINIC, SCHOOL = "050140000011", "050240000025"
+CLINIC = "050140000011"
+SCHOOL = "050240000025"
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def a(postgres: EmbeddedPostgres, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Authority]:
-    monkeypatch.setattr(fresh, "LONGEST", PATIENCE)
-    async with authority(postgres) as there:
-        await there.opened()
-        yield there
+async def scoring(postgres: EmbeddedPostgres, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[ScoringHarness]:
+    monkeypatch.setattr(fresh, "MAX_WAIT_SECONDS", TEST_TIMEOUT_SECONDS)
+    async with start_scoring(postgres) as harness:
+        await harness.open_evaluation()
+        yield harness
 
 
-async def awaited(a: Authority, token: str | None = None) -> object:
-    [line] = (await a.get("/evaluations", token, fresh=True))["items"]
+async def get_next_step(scoring: ScoringHarness, token: str | None = None) -> object:
+    [line] = (await scoring.get("/evaluations", token, fresh=True))["items"]
     return line["awaits"]
 
 
-async def test_what_is_awaited_follows_facts_stages_and_the_clock(a: Authority) -> None:
-    assert await awaited(a) == "facts"
-    await a.report(CLINIC, *whole()[:-1])
-    assert await awaited(a) == "missing-facts"
-    await a.report(CLINIC, *whole())
+async def test_next_step_follows_facts_stages_and_the_clock(scoring: ScoringHarness) -> None:
+    assert await get_next_step(scoring) == "facts"
+    await scoring.report(CLINIC, *complete_facts()[:-1])
+    assert await get_next_step(scoring) == "missing-facts"
+    await scoring.report(CLINIC, *complete_facts())
     for step in ("closing", "computation", "sending"):
-        assert await awaited(a) == step
-        await a.do(a.evaluator, a.at(step))
-    assert await awaited(a) == "body"
-    a.clock.at += timedelta(days=15)  # ten working days from 3 April end on the 17th
-    assert await awaited(a) == "approval"
-    await a.sign()
-    assert await awaited(a) == "nothing"
+        assert await get_next_step(scoring) == step
+        await scoring.send_ok(scoring.evaluator_token, scoring.path(step))
+    assert await get_next_step(scoring) == "body"
+    scoring.clock.at += timedelta(days=15)  # ten working days from 3 April end on the 17th
+    assert await get_next_step(scoring) == "approval"
+    await scoring.approve()
+    assert await get_next_step(scoring) == "nothing"
 
 
-async def test_last_years_result_is_missed_only_once_somebody_has_a_loss(a: Authority) -> None:
-    await a.report(CLINIC, net(2022, "1.00"), *whole()[2:])
-    assert await awaited(a) == "closing"
-    await a.report(SCHOOL, *whole("-1.00"))
-    assert await awaited(a) == "missing-facts"
+async def test_last_years_result_is_missing_only_once_an_organisation_has_a_loss(scoring: ScoringHarness) -> None:
+    await scoring.report(CLINIC, net_result_fact(2022, "1.00"), *complete_facts()[2:])
+    assert await get_next_step(scoring) == "closing"
+    await scoring.report(SCHOOL, *complete_facts("-1.00"))
+    assert await get_next_step(scoring) == "missing-facts"
 
 
-async def test_an_objection_shows_in_the_list_but_not_to_a_reporter(a: Authority) -> None:
-    await a.report(CLINIC, *whole())
-    await a.sent()
-    await a.do(a.itself, a.at("objections"), {"ground": "fact-wrong", "words": "The act was withdrawn."})
-    assert (await awaited(a), await awaited(a, a.reporter(CLINIC))) == ("answer", None)
-    await a.do(a.evaluator, a.at("objections", "1", "answer"), {"upheld": True, "words": "So it was."})
-    assert await awaited(a) == "correction"
+async def test_objection_shows_in_the_list_but_not_to_a_reporter(scoring: ScoringHarness) -> None:
+    await scoring.report(CLINIC, *complete_facts())
+    await scoring.advance_to_sent()
+    await scoring.send_ok(
+        scoring.body_token, scoring.path("objections"), {"ground": "fact-wrong", "words": "The act was withdrawn."}
+    )
+    assert (await get_next_step(scoring), await get_next_step(scoring, scoring.reporter_token(CLINIC))) == (
+        "answer",
+        None,
+    )
+    await scoring.send_ok(
+        scoring.evaluator_token, scoring.path("objections", "1", "answer"), {"upheld": True, "words": "So it was."}
+    )
+    assert await get_next_step(scoring) == "correction"
 
 
-async def test_a_list_that_cant_catch_up_says_so(a: Authority, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(fresh, "LONGEST", 0)
-    await a.node.stop()
-    await a.report(CLINIC, *whole())
-    assert (await a.send(a.evaluator, "/evaluations?fresh=true", method="GET")).headers["Reglament-Behind"] == "true"
+async def test_fresh_list_sets_the_behind_header_on_timeout(
+    scoring: ScoringHarness, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(fresh, "MAX_WAIT_SECONDS", 0)
+    await scoring.node.stop()
+    await scoring.report(CLINIC, *complete_facts())
+    assert (await scoring.send(scoring.evaluator_token, "/evaluations?fresh=true", method="GET")).headers[
+        "Reglament-Behind"
+    ] == "true"
 
 
-async def test_an_organisation_is_found_by_a_part_of_its_name_or_bin(a: Authority) -> None:
-    await a.report(CLINIC, name="«Қалалық емхана» ММ")
-    await a.report(SCHOOL, name="№ 7 мектеп")
-    for named, found in (("ЕМХАНА қала", [CLINIC]), ("05024", [SCHOOL]), ("[мектеп\\", [SCHOOL]), ("е_хана", [])):
-        assert [one["bin"] for one in (await a.get(a.at("organisations"), named=named, fresh=True))["items"]] == found
+async def test_an_organisation_is_found_by_a_part_of_its_name_or_bin(scoring: ScoringHarness) -> None:
+    await scoring.report(CLINIC, name="«Қалалық емхана» ММ")
+    await scoring.report(SCHOOL, name="№ 7 мектеп")
+    for query, expected_bins in (
+        ("ЕМХАНА қала", [CLINIC]),
+        ("05024", [SCHOOL]),
+        ("[мектеп\\", [SCHOOL]),
+        ("е_хана", []),
+    ):
+        assert [
+            item["bin"] for item in (await scoring.get(scoring.path("organisations"), named=query, fresh=True))["items"]
+        ] == expected_bins

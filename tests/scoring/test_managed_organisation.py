@@ -4,117 +4,117 @@ from datetime import UTC, datetime
 from uuid import UUID
 
 from services.scoring.organisation.domain import ManagedOrganisation
-from services.scoring.sheet.facts import FACT, Audits
-from services.scoring.sheet.which_counts import which_counts
+from services.scoring.sheet.fact_resolution import resolve_facts
+from services.scoring.sheet.facts import FACT_ADAPTER, Audits
 
-AT = datetime(2023, 4, 3, 5, tzinfo=UTC)
-WHY = "The act was annulled in part."
+NOW = datetime(2023, 4, 3, 5, tzinfo=UTC)
+SETTLEMENT_REASON = "The act was annulled in part."
 
 
-def cars(violations: int, source: str = "Act 5") -> Audits:
+def make_car_audit(violations: int, source: str = "Act 5") -> Audits:
     """What an audit of cars found."""
-    fact = FACT.validate_python(
+    fact = FACT_ADAPTER.validate_python(
         {
             "fact": "audits",
             "norm": "cars",
-            "date": AT.date(),
+            "date": NOW.date(),
             "reporter": "inspector",
             "source": {"kind": "audit", "reference": source},
-            "audits": [{"on": AT.date().replace(year=2022), "violations": violations}],
+            "audits": [{"on": NOW.date().replace(year=2022), "violations": violations}],
         }
     )
     assert isinstance(fact, Audits)
     return fact
 
 
-def enrolled() -> ManagedOrganisation:
-    of = UUID(int=1)
+def make_organisation() -> ManagedOrganisation:
+    evaluation_id = UUID(int=1)
     return ManagedOrganisation(
-        of, "state-institutions", 2022, "0" * 64, "050140000011", "Clinic", "state-institution", "KZ-35", AT
+        evaluation_id, "state-institutions", 2022, "0" * 64, "050140000011", "Clinic", "state-institution", "KZ-35", NOW
     )
 
 
-def violations(organisation: ManagedOrganisation) -> int | None:
+def get_effective_violations(organisation: ManagedOrganisation) -> int | None:
     """As many as count; None while that is contradictory."""
-    fact = which_counts(organisation.known.facts)["audits:cars"]
+    fact = resolve_facts(organisation.scoring_input.facts)["audits:cars"]
     assert fact is None or isinstance(fact, Audits)
     return fact.audits[0].violations if fact else None
 
 
-def reported_by_the_authority() -> ManagedOrganisation:
-    organisation = enrolled()
-    organisation.report([cars(3)], "authority", AT)
+def make_reported_organisation() -> ManagedOrganisation:
+    organisation = make_organisation()
+    organisation.report([make_car_audit(3)], "authority", NOW)
     return organisation
 
 
-def settled_at_three() -> ManagedOrganisation:
-    organisation = reported_by_the_authority()
-    organisation.report([cars(0, "Letter 7")], "evaluated", AT)
-    organisation.settle(cars(3), WHY, AT)
+def make_settled_organisation() -> ManagedOrganisation:
+    organisation = make_reported_organisation()
+    organisation.report([make_car_audit(0, "Letter 7")], "evaluated", NOW)
+    organisation.settle(make_car_audit(3), SETTLEMENT_REASON, NOW)
     return organisation
 
 
-class TestAFactOfTheAuthority:
-    def test_is_contradicted_by_what_the_evaluated_side_reads_in_the_same_source(self) -> None:
-        organisation = reported_by_the_authority()
-        organisation.report([cars(0)], "evaluated", AT)
-        assert violations(organisation) is None
+class TestAuthorityReport:
+    def test_authority_report_conflicts_with_the_other_sides_reading_of_the_same_source(self) -> None:
+        organisation = make_reported_organisation()
+        organisation.report([make_car_audit(0)], "evaluated", NOW)
+        assert get_effective_violations(organisation) is None
 
-    def test_is_confirmed_by_the_same_from_the_evaluated_side(self) -> None:
-        organisation = reported_by_the_authority()
-        organisation.report([cars(3)], "evaluated", AT)
-        assert violations(organisation) == 3
+    def test_authority_report_stands_when_the_other_side_agrees(self) -> None:
+        organisation = make_reported_organisation()
+        organisation.report([make_car_audit(3)], "evaluated", NOW)
+        assert get_effective_violations(organisation) == 3
 
-    def test_is_corrected_by_the_authority(self) -> None:
-        organisation = reported_by_the_authority()
-        organisation.report([cars(1)], "authority", AT)
-        assert violations(organisation) == 1
+    def test_authority_can_correct_its_own_report(self) -> None:
+        organisation = make_reported_organisation()
+        organisation.report([make_car_audit(1)], "authority", NOW)
+        assert get_effective_violations(organisation) == 1
 
-    def test_isnt_contradicted_any_more_once_the_evaluated_side_corrects_itself(self) -> None:
-        organisation = reported_by_the_authority()
-        organisation.report([cars(0)], "evaluated", AT)
-        organisation.report([cars(3)], "evaluated", AT)
-        assert violations(organisation) == 3
+    def test_conflict_ends_when_the_evaluated_side_corrects_its_report(self) -> None:
+        organisation = make_reported_organisation()
+        organisation.report([make_car_audit(0)], "evaluated", NOW)
+        organisation.report([make_car_audit(3)], "evaluated", NOW)
+        assert get_effective_violations(organisation) == 3
 
 
-class TestASettledFact:
-    def test_stands_whatever_either_side_reports_from_whatever_source(self) -> None:
-        organisation = settled_at_three()
-        organisation.report([cars(0)], "evaluated", AT)
-        organisation.report([cars(1, "Letter 8")], "evaluated", AT)
-        organisation.report([cars(2)], "authority", AT)
-        assert violations(organisation) == 3
+class TestSettledFact:
+    def test_settlement_overrules_all_later_reports(self) -> None:
+        organisation = make_settled_organisation()
+        organisation.report([make_car_audit(0)], "evaluated", NOW)
+        organisation.report([make_car_audit(1, "Letter 8")], "evaluated", NOW)
+        organisation.report([make_car_audit(2)], "authority", NOW)
+        assert get_effective_violations(organisation) == 3
 
-    def test_shows_what_it_stands_in_place_of(self) -> None:
-        organisation = settled_at_three()
-        organisation.report([cars(1, "Letter 8")], "evaluated", AT)
+    def test_settlement_lists_the_reports_it_overrules(self) -> None:
+        organisation = make_settled_organisation()
+        organisation.report([make_car_audit(1, "Letter 8")], "evaluated", NOW)
         # the authority's own report says what was settled; the two letters say otherwise
-        aside = [(f.source.reference, f.said) for f in organisation.set_aside if f.source]
-        assert aside == [("Letter 7", cars(0).said), ("Letter 8", cars(1).said)]
+        overruled = [(f.source.reference, f.content) for f in organisation.overruled_facts if f.source]
+        assert overruled == [("Letter 7", make_car_audit(0).content), ("Letter 8", make_car_audit(1).content)]
 
-    def test_isnt_changed_by_what_was_said_before(self) -> None:
-        organisation = settled_at_three()
+    def test_repeating_a_report_or_settlement_records_no_event(self) -> None:
+        organisation = make_settled_organisation()
         before = organisation.version
-        organisation.report([cars(0, "Letter 7")], "evaluated", AT)
-        organisation.settle(cars(3), "As before.", AT)
+        organisation.report([make_car_audit(0, "Letter 7")], "evaluated", NOW)
+        organisation.settle(make_car_audit(3), "As before.", NOW)
         assert organisation.version == before
 
-    def test_falls_by_another_settlement(self) -> None:
-        organisation = settled_at_three()
-        organisation.settle(cars(0, "Letter 7"), "The court annulled act 5.", AT)
-        assert violations(organisation) == 0
+    def test_new_settlement_replaces_the_old_one(self) -> None:
+        organisation = make_settled_organisation()
+        organisation.settle(make_car_audit(0, "Letter 7"), "The court annulled act 5.", NOW)
+        assert get_effective_violations(organisation) == 0
 
 
-class TestAnOrganisationThatWasLeftOut:
-    def test_stays_out_whoever_reports_of_it(self) -> None:
-        organisation = reported_by_the_authority()
-        organisation.leave_out("Handed over in 2021.", AT)
-        organisation.describe("Clinic No. 1", "state-institution", "KZ-35", AT)
-        organisation.report([cars(0)], "evaluated", AT)
-        assert organisation.left_out == "Handed over in 2021."
+class TestExcludedOrganisation:
+    def test_excluded_organisation_stays_excluded_after_new_reports(self) -> None:
+        organisation = make_reported_organisation()
+        organisation.exclude("Handed over in 2021.", NOW)
+        organisation.update_details("Clinic No. 1", "state-institution", "KZ-35", NOW)
+        organisation.report([make_car_audit(0)], "evaluated", NOW)
+        assert organisation.exclusion_reason == "Handed over in 2021."
 
-    def test_is_counted_again_by_its_own_decision(self) -> None:
-        organisation = reported_by_the_authority()
-        organisation.leave_out("Handed over in 2021.", AT)
-        organisation.count_again("It was another clinic.", AT)
-        assert organisation.left_out is None
+    def test_excluded_organisation_can_be_reincluded(self) -> None:
+        organisation = make_reported_organisation()
+        organisation.exclude("Handed over in 2021.", NOW)
+        organisation.reinclude("It was another clinic.", NOW)
+        assert organisation.exclusion_reason is None

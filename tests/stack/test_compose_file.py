@@ -10,40 +10,46 @@ import pytest
 import yaml
 from jsonschema import Draft202012Validator
 
-from reglament.stack.compose import FILE, Composed, NotUnderstood, composed, interpolated
-from reglament.stack.start import variables
+from reglament.stack.compose import (
+    COMPOSE_FILE,
+    ComposeService,
+    UnsupportedComposeFeature,
+    interpolate,
+    load_compose_services,
+)
+from reglament.stack.start import build_compose_variables
 from reglament.storage.home import Home
 from shared.contracts.topics import SERVICES
 
-TOLD: dict[str, Any] = yaml.safe_load(FILE.read_text())
-SERVICES_TOLD: dict[str, dict[str, Any]] = TOLD["services"]
-NAMES = sorted(SERVICES_TOLD)
+COMPOSE_DATA: dict[str, Any] = yaml.safe_load(COMPOSE_FILE.read_text())
+COMPOSE_SERVICES: dict[str, dict[str, Any]] = COMPOSE_DATA["services"]
+SERVICE_NAMES = sorted(COMPOSE_SERVICES)
 
 
-class TestTheFile:
-    def test_is_what_the_compose_schema_allows(self) -> None:
+class TestComposeFile:
+    def test_compose_file_is_valid_by_the_compose_schema(self) -> None:
         schema = json.loads((files("check_jsonschema") / "builtin_schemas/vendor/compose-spec.json").read_text())
-        assert [error.message for error in Draft202012Validator(schema).iter_errors(TOLD)] == []
+        assert [error.message for error in Draft202012Validator(schema).iter_errors(COMPOSE_DATA)] == []
 
-    def test_has_an_interface_and_a_worker_of_every_service(self) -> None:
+    def test_compose_file_has_an_api_and_a_worker_for_every_service(self) -> None:
         expected = {f"{service}-{role}" for service in SERVICES for role in ("api", "worker")}
-        assert expected | {"provision", "topics", "portal-api", "front"} == set(composed({}))
+        assert expected | {"provision", "topics", "portal-api", "front"} == set(load_compose_services({}))
 
-    def test_names_no_address_but_as_the_default_of_a_variable(self) -> None:
-        for name in composed({}):
-            for variable, value in SERVICES_TOLD[name]["environment"].items():
+    def test_every_environment_value_is_an_overridable_default(self) -> None:
+        for name in load_compose_services({}):
+            for variable, value in COMPOSE_SERVICES[name]["environment"].items():
                 assert re.fullmatch(r"\$\{[A-Z0-9_]+:?-[^}]*\}", str(value)), f"{name}: {variable}"
 
     def test_declares_every_secret_that_a_service_is_given(self) -> None:
-        given = {secret for service in SERVICES_TOLD.values() for secret in service.get("secrets", [])}
-        assert given == set(TOLD["secrets"])
+        used_secrets = {secret for service in COMPOSE_SERVICES.values() for secret in service.get("secrets", [])}
+        assert used_secrets == set(COMPOSE_DATA["secrets"])
 
     def test_gives_the_signing_key_to_the_one_service_that_signs(self) -> None:
-        assert [n for n, s in SERVICES_TOLD.items() if "signing-key.pem" in s.get("secrets", [])] == ["intake-api"]
+        assert [n for n, s in COMPOSE_SERVICES.items() if "signing-key.pem" in s.get("secrets", [])] == ["intake-api"]
 
-    def test_gives_the_portal_nothing_but_what_it_seals_forms_with(self) -> None:
-        portal = composed({})["portal-api"]
-        assert (portal.secrets, dict(portal.after)) == (("portal-secret",), {})
+    def test_portal_gets_only_its_form_signing_secret(self) -> None:
+        portal = load_compose_services({})["portal-api"]
+        assert (portal.secrets, dict(portal.depends_on)) == (("portal-secret",), {})
         assert not {"POSTGRES_HOST", "KAFKA_BOOTSTRAP"} & set(portal.environment)
 
     @pytest.mark.parametrize("service", SERVICES)
@@ -51,63 +57,63 @@ class TestTheFile:
         others = {f"{server}-{user}" for server in ("postgres", "kafka") for user in ("admin", *SERVICES)}
         others -= {f"postgres-{service}", f"kafka-{service}"}
         for role in ("api", "worker"):
-            assert not others & set(composed({})[f"{service}-{role}"].secrets)
+            assert not others & set(load_compose_services({})[f"{service}-{role}"].secrets)
 
 
-@pytest.mark.parametrize("name", NAMES)
-class TestEachService:
-    def test_runs_as_somebody_who_is_not_root(self, name: str) -> None:
-        assert SERVICES_TOLD[name]["user"] not in ("root", "0")
-        assert SERVICES_TOLD[name]["cap_drop"] == ["ALL"]
-        assert "no-new-privileges:true" in SERVICES_TOLD[name]["security_opt"]
+@pytest.mark.parametrize("name", SERVICE_NAMES)
+class TestEachComposeService:
+    def test_container_runs_without_root_or_privileges(self, name: str) -> None:
+        assert COMPOSE_SERVICES[name]["user"] not in ("root", "0")
+        assert COMPOSE_SERVICES[name]["cap_drop"] == ["ALL"]
+        assert "no-new-privileges:true" in COMPOSE_SERVICES[name]["security_opt"]
 
-    def test_writes_only_where_it_is_told(self, name: str) -> None:
-        assert SERVICES_TOLD[name]["read_only"] is True
+    def test_container_has_a_read_only_file_system(self, name: str) -> None:
+        assert COMPOSE_SERVICES[name]["read_only"] is True
 
-    def test_is_started_again(self, name: str) -> None:
-        assert SERVICES_TOLD[name]["restart"] in ("unless-stopped", "on-failure")
+    def test_container_has_a_restart_policy(self, name: str) -> None:
+        assert COMPOSE_SERVICES[name]["restart"] in ("unless-stopped", "on-failure")
 
-    def test_keeps_no_more_of_its_log_than_has_room(self, name: str) -> None:
-        assert SERVICES_TOLD[name]["logging"] == {
+    def test_container_log_size_is_limited(self, name: str) -> None:
+        assert COMPOSE_SERVICES[name]["logging"] == {
             "driver": "json-file",
             "options": {"max-size": "20m", "max-file": "5"},
         }
 
-    def test_is_watched_in_a_way_that_docker_20_knows(self, name: str) -> None:
-        assert "start_interval" not in SERVICES_TOLD[name].get("healthcheck", {})
+    def test_healthcheck_is_compatible_with_docker_20(self, name: str) -> None:
+        assert "start_interval" not in COMPOSE_SERVICES[name].get("healthcheck", {})
 
-    def test_has_limits(self, name: str) -> None:
-        assert set(SERVICES_TOLD[name]["deploy"]["resources"]["limits"]) == {"cpus", "memory"}
+    def test_container_has_cpu_and_memory_limits(self, name: str) -> None:
+        assert set(COMPOSE_SERVICES[name]["deploy"]["resources"]["limits"]) == {"cpus", "memory"}
 
-    def test_waits_for_what_says_that_it_is_well(self, name: str) -> None:
-        for other, how in SERVICES_TOLD[name].get("depends_on", {}).items():
-            assert how["condition"] != "service_started"
-            checked = "test" in SERVICES_TOLD[other].get("healthcheck", {})
-            assert checked or how["condition"] == "service_completed_successfully"
+    def test_container_waits_for_healthy_or_completed_dependencies(self, name: str) -> None:
+        for other, dependency in COMPOSE_SERVICES[name].get("depends_on", {}).items():
+            assert dependency["condition"] != "service_started"
+            checked = "test" in COMPOSE_SERVICES[other].get("healthcheck", {})
+            assert checked or dependency["condition"] == "service_completed_successfully"
 
 
 class TestInterpolation:
-    def test_takes_the_default_where_nothing_is_given(self) -> None:
-        assert interpolated("${KAFKA:-kafka:9092}", {}) == "kafka:9092"
+    def test_unset_variable_takes_its_default(self) -> None:
+        assert interpolate("${KAFKA:-kafka:9092}", {}) == "kafka:9092"
 
-    def test_takes_what_is_given(self) -> None:
-        assert interpolated("a ${KAFKA:-kafka:9092} b", {"KAFKA": "here:1"}) == "a here:1 b"
+    def test_set_variable_overrides_its_default(self) -> None:
+        assert interpolate("a ${KAFKA:-kafka:9092} b", {"KAFKA": "here:1"}) == "a here:1 b"
 
-    def test_counts_an_empty_value_as_none_only_with_a_colon(self) -> None:
-        assert interpolated("${A:-x}${A-y}", {"A": ""}) == "x"
+    def test_empty_variable_takes_its_default_only_with_a_colon(self) -> None:
+        assert interpolate("${A:-x}${A-y}", {"A": ""}) == "x"
 
     def test_refuses_a_variable_without_a_default(self) -> None:
-        with pytest.raises(NotUnderstood, match="KAFKA"):
-            interpolated("${KAFKA}", {})
+        with pytest.raises(UnsupportedComposeFeature, match="KAFKA"):
+            interpolate("${KAFKA}", {})
 
 
-class TestReadForThisMachine:
+class TestComposeFileAsLocalProcesses:
     @pytest.fixture
-    def worker(self) -> Composed:
-        given = {"KAFKA_BOOTSTRAP": "127.0.0.1:19092", "COMMISSION_WORKER_LISTEN": "127.0.0.1:18001"}
-        return composed(given)["commission-worker"]
+    def worker(self) -> ComposeService:
+        overrides = {"KAFKA_BOOTSTRAP": "127.0.0.1:19092", "COMMISSION_WORKER_LISTEN": "127.0.0.1:18001"}
+        return load_compose_services(overrides)["commission-worker"]
 
-    def test_commands_and_secrets_are_the_files(self, worker: Composed) -> None:
+    def test_worker_command_and_secrets_come_from_the_compose_file(self, worker: ComposeService) -> None:
         assert worker.command == ("process", "worker", "commission")
         assert worker.secrets == (
             "postgres-commission",
@@ -117,29 +123,37 @@ class TestReadForThisMachine:
             "signing-key.pub",
         )
 
-    def test_only_given_variables_differ_from_the_defaults(self, worker: Composed) -> None:
-        default = composed({})["commission-worker"].environment
+    def test_only_given_variables_differ_from_the_defaults(self, worker: ComposeService) -> None:
+        default = load_compose_services({})["commission-worker"].environment
         assert dict(worker.environment.items() - default.items()) == {
             "KAFKA_BOOTSTRAP": "127.0.0.1:19092",
             "LISTEN": "127.0.0.1:18001",
         }
 
-    def test_it_comes_after_migrations_and_topics(self, worker: Composed) -> None:
-        done = "service_completed_successfully"
-        assert worker.after == {"provision": done, "topics": done}
+    def test_worker_starts_after_migrations_and_topics(self, worker: ComposeService) -> None:
+        completed = "service_completed_successfully"
+        assert worker.depends_on == {"provision": completed, "topics": completed}
         assert not worker.runs_once
-        assert composed({})["provision"].runs_once
+        assert load_compose_services({})["provision"].runs_once
 
 
-def test_whatever_the_file_names_and_somebody_sets_comes_to_the_processes_of_this_machine(
+def test_every_compose_variable_that_is_set_reaches_the_local_processes(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    environments = str([SERVICES_TOLD[name]["environment"] for name in composed({})])
-    named = {name for name in re.findall(r"\$\{([A-Z0-9_]+)", environments) if not name.endswith("_API_URLS")} - {
-        "DEMO"
-    }
-    for name in named:
+    environments = str([COMPOSE_SERVICES[name]["environment"] for name in load_compose_services({})])
+    variable_names = {
+        name for name in re.findall(r"\$\{([A-Z0-9_]+)", environments) if not name.endswith("_API_URLS")
+    } - {"DEMO"}
+    for name in variable_names:
         monkeypatch.setenv(name, f"set as {name}")
-    told = composed(variables(Home.open(tmp_path, demonstration=False))).values()
-    assert {f"set as {name}" for name in named} <= {value for service in told for value in service.environment.values()}
-    assert {"REGLAMENT_CALENDAR", "REGLAMENT_REGULATIONS", "REGLAMENT_REQUISITES", "PGSSLMODE", "SMTP_HOST"} < named
+    parsed_services = load_compose_services(build_compose_variables(Home.open(tmp_path, demonstration=False))).values()
+    assert {f"set as {name}" for name in variable_names} <= {
+        value for service in parsed_services for value in service.environment.values()
+    }
+    assert {
+        "REGLAMENT_CALENDAR",
+        "REGLAMENT_REGULATIONS",
+        "REGLAMENT_REQUISITES",
+        "PGSSLMODE",
+        "SMTP_HOST",
+    } < variable_names

@@ -6,65 +6,73 @@ from pathlib import Path
 import pytest
 
 from reglament.stack.control import (
-    REQUESTS,
-    NothingRuns,
+    REQUESTS_FOLDER,
     ProcessRow,
-    Request,
+    StackNotRunning,
     StackState,
-    ask,
-    asked,
-    begun,
-    claim,
-    known,
-    note,
-    this_supervisor,
+    SupervisorRequest,
+    claim_home,
+    create_initial_state,
+    get_process_start_time,
+    read_state,
+    send_request,
+    take_requests,
+    write_state,
 )
 
 
 @pytest.fixture
-def running(tmp_path: Path) -> StackState:
+def running_state(tmp_path: Path) -> StackState:
     """Noted by a supervisor that lives: this process."""
     row = ProcessRow("intake-api-1", "intake", "api", 4711, 18001, ready=True)
-    state = StackState(os.getpid(), begun(os.getpid()) or 0, "http://127.0.0.1:8000", [row])
-    note(tmp_path, state)
+    state = StackState(os.getpid(), get_process_start_time(os.getpid()) or 0, "http://127.0.0.1:8000", [row])
+    write_state(tmp_path, state)
     return state
 
 
 class TestWhenASupervisorRuns:
-    def test_everybody_can_read_what_runs(self, running: StackState, tmp_path: Path) -> None:
-        assert known(tmp_path) == running
+    def test_saved_stack_state_can_be_read_back(self, running_state: StackState, tmp_path: Path) -> None:
+        assert read_state(tmp_path) == running_state
 
-    def test_requests_are_taken_in_order_and_once(self, running: StackState, tmp_path: Path) -> None:
-        first, second = Request(do="scale", name="intake-api", count=2), Request(do="restart", name="front", pid=7)
-        ask(tmp_path, first)
-        ask(tmp_path, second)
-        assert list(asked(tmp_path)) == [first, second]
-        assert list(asked(tmp_path)) == []
+    def test_requests_are_taken_in_order_and_once(self, running_state: StackState, tmp_path: Path) -> None:
+        first, second = (
+            SupervisorRequest(do="scale", name="intake-api", count=2),
+            SupervisorRequest(do="restart", name="front", pid=7),
+        )
+        send_request(tmp_path, first)
+        send_request(tmp_path, second)
+        assert list(take_requests(tmp_path)) == [first, second]
+        assert list(take_requests(tmp_path)) == []
 
-    def test_a_request_that_makes_no_sense_is_passed_over(self, running: StackState, tmp_path: Path) -> None:
-        (tmp_path / REQUESTS).mkdir()
-        (tmp_path / REQUESTS / "0.json").write_text('{"do": "explode", "name": "front"}')
-        ask(tmp_path, Request(do="scale", name="intake-api", count=0))
-        assert [r.do for r in asked(tmp_path)] == ["scale"]
+    def test_invalid_request_is_skipped(self, running_state: StackState, tmp_path: Path) -> None:
+        (tmp_path / REQUESTS_FOLDER).mkdir()
+        (tmp_path / REQUESTS_FOLDER / "0.json").write_text('{"do": "explode", "name": "front"}')
+        send_request(tmp_path, SupervisorRequest(do="scale", name="intake-api", count=0))
+        assert [r.do for r in take_requests(tmp_path)] == ["scale"]
 
-    def test_another_start_leaves_what_is_noted(self, running: StackState, tmp_path: Path) -> None:
-        assert not claim(tmp_path, this_supervisor("http://127.0.0.1:9000"))
-        assert known(tmp_path) == running
-
-
-class TestWhenOneIsOnlyStarting:
-    def test_it_is_known_without_processes(self, tmp_path: Path) -> None:
-        assert claim(tmp_path, this_supervisor("http://127.0.0.1:8000"))
-        assert (known(tmp_path).supervisor, known(tmp_path).processes) == (os.getpid(), [])
+    def test_second_supervisor_cannot_overwrite_the_saved_state(
+        self, running_state: StackState, tmp_path: Path
+    ) -> None:
+        assert not claim_home(tmp_path, create_initial_state("http://127.0.0.1:9000"))
+        assert read_state(tmp_path) == running_state
 
 
-class TestWhenNoneRuns:
-    def test_nothing_is_known(self, tmp_path: Path) -> None:
-        with pytest.raises(NothingRuns, match="reglament stack"):
-            known(tmp_path)
+class TestStartingSupervisor:
+    def test_starting_supervisor_is_recorded_without_processes(self, tmp_path: Path) -> None:
+        assert claim_home(tmp_path, create_initial_state("http://127.0.0.1:8000"))
+        assert (read_state(tmp_path).supervisor, read_state(tmp_path).processes) == (os.getpid(), [])
 
-    def test_what_a_killed_one_left_is_not_believed(self, running: StackState, tmp_path: Path) -> None:
+
+class TestWithoutSupervisor:
+    def test_reading_the_state_raises_if_no_supervisor_runs(self, tmp_path: Path) -> None:
+        with pytest.raises(StackNotRunning, match="reglament stack"):
+            read_state(tmp_path)
+
+    def test_state_left_by_a_killed_supervisor_is_ignored(self, running_state: StackState, tmp_path: Path) -> None:
         # Its number lives on, in a process that began later.
-        note(tmp_path, StackState(running.supervisor, running.begun - 1, running.url, running.processes))
-        with pytest.raises(NothingRuns, match="killed"):
-            known(tmp_path)
+        write_state(
+            tmp_path,
+            StackState(running_state.supervisor, running_state.begun - 1, running_state.url, running_state.processes),
+        )
+        with pytest.raises(StackNotRunning, match="killed"):
+            read_state(tmp_path)

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from reglament.stack.compose import FILE
-from reglament.stack.secret_files import give, write_secrets
+from reglament.stack.compose import COMPOSE_FILE
+from reglament.stack.secret_files import copy_selected_secrets, write_secrets
 from reglament.storage.home import Home
 from shared.identity.tokens import load_private_key, load_public_key
 
@@ -19,9 +19,9 @@ def home(tmp_path: Path) -> Home:
 class TestWhenAHomeIsNew:
     def test_every_secret_of_the_compose_file_is_written(self, home: Home) -> None:
         folder = write_secrets(home)
-        assert {path.name for path in folder.iterdir()} == set(yaml.safe_load(FILE.read_text())["secrets"])
+        assert {path.name for path in folder.iterdir()} == set(yaml.safe_load(COMPOSE_FILE.read_text())["secrets"])
 
-    def test_nobody_else_can_enter_the_folder(self, home: Home) -> None:
+    def test_secrets_folder_is_accessible_only_to_its_owner(self, home: Home) -> None:
         assert write_secrets(home).stat().st_mode & 0o077 == 0
 
     def test_an_agency_has_a_password_of_its_own(self, home: Home) -> None:
@@ -30,14 +30,14 @@ class TestWhenAHomeIsNew:
 
 
 class TestWhenTheHomeWasEmbedded:
-    def test_its_digests_and_tokens_stay_valid(self, home: Home) -> None:
+    def test_embedded_installations_secret_and_signing_key_are_reused(self, home: Home) -> None:
         folder = write_secrets(home)
         assert bytes.fromhex((folder / "secret").read_text()) == home.secret
         key = load_private_key((folder / "signing-key.pem").read_bytes())
         public = load_public_key((folder / "signing-key.pub").read_bytes())
         assert key.public_key() == public == home.public_key
 
-    def test_the_forms_of_its_pages_stay_sealed(self, home: Home) -> None:
+    def test_embedded_installations_portal_secret_is_reused(self, home: Home) -> None:
         assert (write_secrets(home) / "portal-secret").read_text() == home.portal_secret != home.secret.hex()
 
 
@@ -47,14 +47,14 @@ class TestWhenTheHomeIsNoDemonstration:
         assert (folder / "demonstration-operator").read_text() == ""
 
 
-class TestWhenTheyAreThere:
-    def test_writing_them_again_changes_none(self, home: Home) -> None:
+class TestExistingSecrets:
+    def test_writing_secrets_again_changes_none(self, home: Home) -> None:
         before = {path.name: path.read_text() for path in write_secrets(home).iterdir()}
         assert {path.name: path.read_text() for path in write_secrets(home).iterdir()} == before
 
-    def test_a_process_is_given_just_its_own(self, home: Home, tmp_path: Path) -> None:
+    def test_process_is_given_only_its_own_secrets(self, home: Home, tmp_path: Path) -> None:
         folder = write_secrets(home)
-        give(folder, ["secret", "kafka-intake"], tmp_path / "given")
-        give(folder, ["secret", "kafka-commission"], tmp_path / "given")
+        copy_selected_secrets(folder, ["secret", "kafka-intake"], tmp_path / "given")
+        copy_selected_secrets(folder, ["secret", "kafka-commission"], tmp_path / "given")
         assert {p.name for p in (tmp_path / "given").iterdir()} == {"secret", "kafka-commission"}
         assert (tmp_path / "given" / "secret").read_text() == (folder / "secret").read_text()

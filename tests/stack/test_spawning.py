@@ -3,7 +3,7 @@
 import subprocess
 import sys
 
-LOAD = """
+IMPORT_SCRIPT = """
 import os, sys, threading
 before = set(os.listdir("/proc/self/fd"))
 import reglament.cli, reglament.distributed.processes
@@ -12,6 +12,6 @@ print(threading.active_count(), len(set(os.listdir("/proc/self/fd")) - before))
 
 
 class TestWhenTheCodeIsLoaded:
-    def test_no_thread_runs_and_no_file_or_connection_is_open(self) -> None:
-        done = subprocess.run([sys.executable, "-c", LOAD], capture_output=True, text=True)
-        assert done.stdout.split() == ["1", "0"], done.stderr
+    def test_preloading_starts_no_thread_and_opens_no_file_or_connection(self) -> None:
+        result = subprocess.run([sys.executable, "-c", IMPORT_SCRIPT], capture_output=True, text=True)
+        assert result.stdout.split() == ["1", "0"], result.stderr

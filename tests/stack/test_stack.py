@@ -12,121 +12,137 @@ from typing import Any
 import httpx
 import pytest
 
-from reglament.stack.control import STATE, ProcessRow
+from reglament.stack.control import STATE_FILE, ProcessRow
 from shared.contracts.topics import SERVICES
-from tests.faults.process import COMMAND
-from tests.faults.process import below as family_of
-from tests.faults.stack import Stack
+from tests.faults.process import REGLAMENT_EXECUTABLE
+from tests.faults.process import find_process_tree as family_of
+from tests.faults.stack import StackProcess
 
 pytestmark = pytest.mark.server
 
-PATIENCE = 120
-CASE = ("demo", "--json", "--outcome", "refused")
-OWN_ACT = Path(__file__).parents[1] / "reglament" / "tobyl-2021"
+TIMEOUT_SECONDS = 120
+DEMO_CASE_ARGS = ("demo", "--json", "--outcome", "refused")
+REGIONAL_ACT_DIR = Path(__file__).parents[1] / "reglament" / "tobyl-2021"
 
 
-def command(stack: Stack, *words: str) -> Any:
+def run_cli(stack: StackProcess, *arguments: str) -> Any:
     """What a command of the command line prints as JSON."""
-    done = subprocess.run([COMMAND, *words], env=environment(stack), capture_output=True, text=True, timeout=PATIENCE)
-    assert done.returncode == 0, done.stdout + done.stderr
-    return json.loads(done.stdout.splitlines()[-1]) if done.stdout.strip() else None
+    completed = subprocess.run(
+        [REGLAMENT_EXECUTABLE, *arguments],
+        env=cli_environment(stack),
+        capture_output=True,
+        text=True,
+        timeout=TIMEOUT_SECONDS,
+    )
+    assert completed.returncode == 0, completed.stdout + completed.stderr
+    return json.loads(completed.stdout.splitlines()[-1]) if completed.stdout.strip() else None
 
 
-def refused(stack: Stack, **more: str) -> tuple[int, str]:
+def start_second_stack(stack: StackProcess, **extra_env: str) -> tuple[int, str]:
     """Exit code and words of another start on its home."""
-    again, environs = [str(COMMAND), "stack"], environment(stack, **more)
-    done = subprocess.run(again, env=environs, capture_output=True, text=True, timeout=PATIENCE)
-    return done.returncode, done.stderr
+    again, env = [str(REGLAMENT_EXECUTABLE), "stack"], cli_environment(stack, **extra_env)
+    completed = subprocess.run(again, env=env, capture_output=True, text=True, timeout=TIMEOUT_SECONDS)
+    return completed.returncode, completed.stderr
 
 
-def environment(stack: Stack, **more: str) -> dict[str, str]:
-    return {**os.environ, "REGLAMENT_HOME": str(stack.home), "PORT": str(stack.port), **more}
+def cli_environment(stack: StackProcess, **extra_env: str) -> dict[str, str]:
+    return {**os.environ, "REGLAMENT_HOME": str(stack.home), "PORT": str(stack.port), **extra_env}
 
 
-def wait_until(is_so: Callable[[], object]) -> None:
-    end = time.monotonic() + PATIENCE
-    while not is_so():
+def wait_until(condition: Callable[[], object]) -> None:
+    end = time.monotonic() + TIMEOUT_SECONDS
+    while not condition():
         assert time.monotonic() < end
         time.sleep(0.05)
 
 
-def everything_works(stack: Stack) -> bool:
-    rows = stack.rows()
+def is_everything_ready(stack: StackProcess) -> bool:
+    rows = stack.list_processes()
     return bool(rows) and all(row.ready for row in rows)
 
 
-def row(stack: Stack, name: str) -> ProcessRow:
-    return next(r for r in stack.rows() if r.name == name)
+def get_process_row(stack: StackProcess, name: str) -> ProcessRow:
+    return next(r for r in stack.list_processes() if r.name == name)
 
 
 @pytest.fixture(scope="module")
-def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
+def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[StackProcess]:
     """Its home was an embedded installation's, which has run a case; it has a region's act of its own."""
-    made = Stack(tmp_path_factory.mktemp("stack") / "home", each=1)
+    new_stack = StackProcess(tmp_path_factory.mktemp("stack") / "home", replicas=1)
     with pytest.MonkeyPatch.context() as patch:
-        patch.setenv("REGLAMENT_REGULATIONS", str(OWN_ACT))
-        command(made, *CASE)
-        with made:
-            wait_until(lambda: everything_works(made))
-            yield made
+        patch.setenv("REGLAMENT_REGULATIONS", str(REGIONAL_ACT_DIR))
+        run_cli(new_stack, *DEMO_CASE_ARGS)
+        with new_stack:
+            wait_until(lambda: is_everything_ready(new_stack))
+            yield new_stack
 
 
-class TestWhenItServes:
-    def test_each_service_has_an_interface_and_a_worker(self, stack: Stack) -> None:
-        told = {(r["service"], r["role"]) for r in command(stack, "ps", "--json")}
+class TestRunningStack:
+    def test_each_service_has_an_api_and_a_worker(self, stack: StackProcess) -> None:
+        processes = {(r["service"], r["role"]) for r in run_cli(stack, "ps", "--json")}
         servers = {("portal", "api"), ("front", "front"), ("postgres", "database"), ("kafka", "broker")}
-        assert told == {(s, role) for s in SERVICES for role in ("api", "worker")} | servers
+        assert processes == {(s, role) for s in SERVICES for role in ("api", "worker")} | servers
 
-    def test_its_front_door_gives_pages_and_interfaces_under_one_address(self, stack: Stack) -> None:
+    def test_gateway_serves_pages_and_apis_at_one_address(self, stack: StackProcess) -> None:
         page = httpx.get(stack.url, headers={"Accept-Language": "kk"}, timeout=30)
         assert (page.status_code, page.headers["content-type"]) == (200, "text/html; charset=utf-8")
         assert '<html lang="kk">' in page.text
         assert httpx.get(f"{stack.url}/api/intake/v1/health", timeout=30).json() == {"status": "alive"}
         assert httpx.get(f"{stack.url}/ready", timeout=30).json() == {"ready": True, "failing": {}}
 
-    def test_a_role_is_taken_with_one_click(self, stack: Stack) -> None:
-        taken = httpx.post(f"{stack.url}/api/demonstration/v1/people/clerk/sessions", timeout=60)
-        mine = {"Authorization": f"Bearer {taken.json()['token']}"}
-        assert httpx.get(f"{stack.url}/api/intake/v1/accounts/me", headers=mine).json()["name"] == "Асель Төлеген"
+    def test_demo_user_can_log_in_with_one_request(self, stack: StackProcess) -> None:
+        session = httpx.post(f"{stack.url}/api/demonstration/v1/people/clerk/sessions", timeout=60)
+        auth_headers = {"Authorization": f"Bearer {session.json()['token']}"}
+        assert (
+            httpx.get(f"{stack.url}/api/intake/v1/accounts/me", headers=auth_headers).json()["name"] == "Асель Төлеген"
+        )
 
-    def test_the_embedded_installations_case_is_there(self, stack: Stack) -> None:
-        wait_until(lambda: command(stack, "watch", "KRG/2019/000001", "--json")["result"]["outcome"] == "refused")
+    def test_the_embedded_installations_case_is_there(self, stack: StackProcess) -> None:
+        wait_until(lambda: run_cli(stack, "watch", "KRG/2019/000001", "--json")["result"]["outcome"] == "refused")
 
-    def test_a_case_runs_through_the_front_door_under_the_next_number(self, stack: Stack) -> None:
-        result = command(stack, "demo", "--json", "--url", stack.url)
+    def test_new_case_runs_through_the_gateway_and_gets_the_next_number(self, stack: StackProcess) -> None:
+        result = run_cli(stack, "demo", "--json", "--url", stack.url)
         assert result["outcome"] == "contract"
         assert result["application"]["number"] == "KRG/2019/000002"
 
-    def test_one_from_home_is_signed_with_the_demonstrations_keys(self, stack: Stack) -> None:
-        assert command(stack, *CASE, "--url", stack.url, "--channel", "portal")["channel"] == "portal"
+    def test_online_case_runs_with_the_demonstration_keys(self, stack: StackProcess) -> None:
+        assert run_cli(stack, *DEMO_CASE_ARGS, "--url", stack.url, "--channel", "portal")["channel"] == "portal"
 
-    def test_a_case_of_the_installations_own_act_runs_to_its_end(self, stack: Stack) -> None:
-        own = ("--procedure", "tobyl-2021/startups", "--case", "refused")
-        assert command(stack, "demo", "--json", "--url", stack.url, *own)["outcome"] == "refused"
+    def test_a_case_of_the_installations_own_act_runs_to_its_end(self, stack: StackProcess) -> None:
+        case_args = ("--procedure", "tobyl-2021/startups", "--case", "refused")
+        assert run_cli(stack, "demo", "--json", "--url", stack.url, *case_args)["outcome"] == "refused"
 
-    def test_every_store_agrees_with_every_other(self, stack: Stack) -> None:
-        assert command(stack, "verify", "--json")["clean"]
+    def test_every_store_agrees_with_every_other(self, stack: StackProcess) -> None:
+        assert run_cli(stack, "verify", "--json")["clean"]
 
-    def test_its_servers_have_what_it_needs(self, stack: Stack) -> None:
-        done = subprocess.run(
-            [COMMAND, "check"], env=environment(stack), capture_output=True, text=True, timeout=PATIENCE
+    def test_check_command_accepts_the_stacks_kafka(self, stack: StackProcess) -> None:
+        completed = subprocess.run(
+            [REGLAMENT_EXECUTABLE, "check"],
+            env=cli_environment(stack),
+            capture_output=True,
+            text=True,
+            timeout=TIMEOUT_SECONDS,
         )
-        assert "✓ Kafka, rights: services may do their work" in done.stdout
-        assert "✗ Kafka" not in done.stdout
+        assert "✓ Kafka, rights: services may do their work" in completed.stdout
+        assert "✗ Kafka" not in completed.stdout
 
-    def test_another_start_on_the_same_home_is_refused(self, stack: Stack) -> None:
-        code, said = refused(stack, PORT="0")
-        assert (code, "already in use" in said) == (2, True)
+    def test_another_start_on_the_same_home_is_refused(self, stack: StackProcess) -> None:
+        code, stderr = start_second_stack(stack, PORT="0")
+        assert (code, "already in use" in stderr) == (2, True)
 
-    def test_a_port_that_is_taken_is_refused(self, stack: Stack) -> None:
-        done = subprocess.run(
-            [COMMAND, "stack"], env=environment(stack), capture_output=True, text=True, timeout=PATIENCE
+    def test_a_port_that_is_taken_is_refused(self, stack: StackProcess) -> None:
+        completed = subprocess.run(
+            [REGLAMENT_EXECUTABLE, "stack"],
+            env=cli_environment(stack),
+            capture_output=True,
+            text=True,
+            timeout=TIMEOUT_SECONDS,
         )
-        assert (done.returncode, "set PORT" in done.stderr) == (2, True)
+        assert (completed.returncode, "set PORT" in completed.stderr) == (2, True)
 
-    def test_no_process_is_given_another_services_secrets(self, stack: Stack) -> None:
-        given = {path.name for path in (stack.home / "given" / "commission-worker-1").iterdir()}
-        assert given == {
+    def test_no_process_is_given_another_services_secrets(self, stack: StackProcess) -> None:
+        secret_names = {path.name for path in (stack.home / "given" / "commission-worker-1").iterdir()}
+        assert secret_names == {
             "postgres-commission",
             "postgres-demonstration",
             "kafka-commission",
@@ -137,77 +153,79 @@ class TestWhenItServes:
 
 class TestWhenAProcessIsKilled:
     @pytest.mark.parametrize("name", ["notification-worker-1", "intake-api-1", "front", "postgres", "kafka-1"])
-    def test_another_takes_its_place(self, stack: Stack, name: str) -> None:
-        before = row(stack, name)
+    def test_killed_process_is_replaced(self, stack: StackProcess, name: str) -> None:
+        before = get_process_row(stack, name)
         assert before.pid
         os.kill(before.pid, signal.SIGKILL)
-        wait_until(lambda: row(stack, name).pid not in (None, before.pid) and everything_works(stack))
-        wait_until(lambda: answers(stack))
+        wait_until(lambda: get_process_row(stack, name).pid not in (None, before.pid) and is_everything_ready(stack))
+        wait_until(lambda: is_gateway_ready(stack))
 
 
-def answers(stack: Stack) -> bool:
+def is_gateway_ready(stack: StackProcess) -> bool:
     try:
         return httpx.get(f"{stack.url}/ready", timeout=5).status_code == 200
     except httpx.TransportError:
         return False
 
 
-class TestWhenItIsScaled:
-    def test_more_processes_come_and_go_again(self, stack: Stack) -> None:
+class TestScaling:
+    def test_scaling_up_and_down_updates_processes_and_upstreams(self, stack: StackProcess) -> None:
         names = {"commission-api-1", "commission-api-2"}
-        command(stack, "scale", "commission", "api", "2")
-        assert {r.name for r in stack.rows() if (r.service, r.role) == ("commission", "api")} == names
-        second = row(stack, "commission-api-2")
+        run_cli(stack, "scale", "commission", "api", "2")
+        assert {r.name for r in stack.list_processes() if (r.service, r.role) == ("commission", "api")} == names
+        second = get_process_row(stack, "commission-api-2")
         upstreams = stack.home / "upstreams" / "commission"
         assert f"http://127.0.0.1:{second.port}" in upstreams.read_text().split()
-        command(stack, "scale", "commission", "api", "1")
+        run_cli(stack, "scale", "commission", "api", "1")
         assert f"http://127.0.0.1:{second.port}" not in upstreams.read_text().split()
-        assert second.name not in {r["name"] for r in command(stack, "ps", "--json")}
+        assert second.name not in {r["name"] for r in run_cli(stack, "ps", "--json")}
 
-    def test_one_is_restarted_without_a_failed_request(self, stack: Stack) -> None:
-        before, answered = row(stack, "intake-api-1").pid, []
-        command(stack, "scale", "intake", "api", "2")
-        restarting = subprocess.Popen([COMMAND, "restart", "intake-api-1"], env=environment(stack))
+    def test_api_process_is_restarted_without_a_failed_request(self, stack: StackProcess) -> None:
+        before, statuses = get_process_row(stack, "intake-api-1").pid, []
+        run_cli(stack, "scale", "intake", "api", "2")
+        restarting = subprocess.Popen([REGLAMENT_EXECUTABLE, "restart", "intake-api-1"], env=cli_environment(stack))
         while restarting.poll() is None:
-            answered.append(httpx.get(f"{stack.url}/api/intake/v1/health", timeout=10).status_code)
+            statuses.append(httpx.get(f"{stack.url}/api/intake/v1/health", timeout=10).status_code)
         assert restarting.returncode == 0
-        assert row(stack, "intake-api-1").pid != before
-        assert set(answered) == {200}
+        assert get_process_row(stack, "intake-api-1").pid != before
+        assert set(statuses) == {200}
 
 
-class TestWhenItIsToldToStop:
-    async def test_nothing_is_left_of_it(self, stack: Stack) -> None:
-        stack.seen |= family_of(stack.process.pid)
-        command(stack, "down", "--json")
-        assert await stack.nothing_left() == set()
-        assert stack.process.wait(PATIENCE) == 0
-        assert command(stack, "ps", "--json") == []
+class TestStoppingTheStack:
+    async def test_down_leaves_no_processes_or_state(self, stack: StackProcess) -> None:
+        stack.known_processes |= family_of(stack.process.pid)
+        run_cli(stack, "down", "--json")
+        assert await stack.find_leftover_processes() == set()
+        assert stack.process.wait(TIMEOUT_SECONDS) == 0
+        assert run_cli(stack, "ps", "--json") == []
         assert not (stack.home / "serving.json").exists()
 
 
-class TestWhenItIsOnlyBeingStarted:
-    async def test_it_is_told_to_stop_all_the_same(self, tmp_path: Path) -> None:
-        with Stack(tmp_path / "home", each=1) as starting:
-            wait_until((starting.home / STATE).exists)
-            starting.seen |= family_of(starting.process.pid)
-            command(starting, "down", "--json")
+class TestStoppingDuringStartup:
+    async def test_down_stops_a_stack_that_is_still_starting(self, tmp_path: Path) -> None:
+        with StackProcess(tmp_path / "home", replicas=1) as starting:
+            wait_until((starting.home / STATE_FILE).exists)
+            starting.known_processes |= family_of(starting.process.pid)
+            run_cli(starting, "down", "--json")
             assert starting.process.poll() == 0
-            assert await starting.nothing_left() == set()
+            assert await starting.find_leftover_processes() == set()
 
 
-class TestWhenItIsARealInstallation:
+class TestNonDemoStack:
     @pytest.fixture
-    def real(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Stack]:
+    def non_demo_stack(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[StackProcess]:
         monkeypatch.setenv("DEMO", "0")
-        with Stack(tmp_path / "home", each=1) as stack:
-            wait_until(lambda: everything_works(stack))
+        with StackProcess(tmp_path / "home", replicas=1) as stack:
+            wait_until(lambda: is_everything_ready(stack))
             yield stack
 
-    async def test_it_has_no_clock_to_move_and_dies_as_a_whole(self, real: Stack) -> None:
-        async with httpx.AsyncClient(base_url=real.url) as http:
+    async def test_non_demo_stack_has_no_demo_routes_and_dies_with_its_supervisor(
+        self, non_demo_stack: StackProcess
+    ) -> None:
+        async with httpx.AsyncClient(base_url=non_demo_stack.url) as http:
             for path in ("clock", "people", "cases", "plays"):
                 assert (await http.get(f"/api/demonstration/v1/{path}")).status_code == 404
             assert (await http.get("/")).headers["location"] == "/operator"
-        real.seen |= family_of(real.process.pid)
-        real.process.kill()
-        assert await real.nothing_left() == set()
+        non_demo_stack.known_processes |= family_of(non_demo_stack.process.pid)
+        non_demo_stack.process.kill()
+        assert await non_demo_stack.find_leftover_processes() == set()

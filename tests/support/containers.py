@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from urllib.parse import quote
 
-from deploy.postgres.embedded import SETTINGS
+from deploy.postgres.embedded import SERVER_SETTINGS
 
 POSTGRES_IMAGE = "postgres:18"
 POSTGRES_PORT = 5432
@@ -32,7 +32,7 @@ def postgres_container() -> Iterator[ContainerPostgres]:
     """
     from testcontainers.community.postgres import PostgresContainer  # slow to import, and seldom needed
 
-    settings = SETTINGS | {"listen_addresses": "*"}
+    settings = SERVER_SETTINGS | {"listen_addresses": "*"}
     container = PostgresContainer(POSTGRES_IMAGE, POSTGRES_PORT, username="postgres", dbname="postgres")
     container.with_env("POSTGRES_HOST_AUTH_METHOD", "trust")
     container.with_env("POSTGRES_INITDB_ARGS", INITDB_ARGS)

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 
 
 @contextmanager
-def at_most(limit: int) -> Iterator[None]:
+def limit_open_files(limit: int) -> Iterator[None]:
     soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (limit, hard))
     try:
@@ -17,14 +17,14 @@ def at_most(limit: int) -> Iterator[None]:
 
 
 @contextmanager
-def nearly_all_taken() -> Iterator[None]:
+def exhaust_connection_capacity() -> Iterator[None]:
     """None may stay open any more; there is room for some fifty that come and go."""
-    taken = [os.open(os.devnull, os.O_RDONLY)]
+    descriptors = [os.open(os.devnull, os.O_RDONLY)]
     try:
-        while taken[-1] < 200:
-            taken.append(os.open(os.devnull, os.O_RDONLY))
-        with at_most(taken[-1] + taken[-1] // 4):
+        while descriptors[-1] < 200:
+            descriptors.append(os.open(os.devnull, os.O_RDONLY))
+        with limit_open_files(descriptors[-1] + descriptors[-1] // 4):
             yield
     finally:
-        for descriptor in taken:
+        for descriptor in descriptors:
             os.close(descriptor)

@@ -11,20 +11,20 @@ from uuid import uuid4
 import asyncpg
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from deploy.postgres.provision import database, ensure_database, owner
+from deploy.postgres.provision import ensure_database, get_database_name, get_owner_role
 from shared.contracts.common import PublicFact
-from shared.kernel.events import DomainEvent, EventNames
-from shared.kernel.log import Log
+from shared.kernel.commands.aggregate import DomainEvent, EventRegistry
+from shared.kernel.commands.unit_of_work import ServiceDefinition, UnitOfWork
 from shared.kernel.migrate import migrate
-from shared.kernel.sessions import open_pool
-from shared.kernel.vault import SCHEMA, Vault
-from shared.kernel.work import Service, UnitOfWork
+from shared.kernel.postgres.connections import open_pool
+from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.vault import CREATE_KEYS_TABLE_SQL, Vault
 
 ROOT = Path(__file__).parents[2]
 VAULT = "vault"
-LETTERS = str.maketrans("0123456789", "ghijklmnop")
+DIGITS_TO_LETTERS = str.maketrans("0123456789", "ghijklmnop")
 MARCH_2019 = datetime(2019, 3, 11, 5, tzinfo=UTC)
-TABLES = (
+LIST_TABLES_SQL = (
     "select string_agg(quote_ident(tablename), ', ') from pg_tables"
     " where schemaname = 'public' and tablename <> 'migrations'"
 )
@@ -41,7 +41,7 @@ class FixedClock:
 
 
 @dataclass(frozen=True)
-class Place:
+class ScratchDatabase:
     """A database of one test's own, and its two roles."""
 
     postgres: EmbeddedPostgres
@@ -49,16 +49,16 @@ class Place:
 
     @property
     def owner_dsn(self) -> str:
-        return self.postgres.dsn(database(self.name), owner(self.name))
+        return self.postgres.dsn(get_database_name(self.name), get_owner_role(self.name))
 
     @property
     def dsn(self) -> str:
-        return self.postgres.dsn(database(self.name), self.name)
+        return self.postgres.dsn(get_database_name(self.name), self.name)
 
 
-async def fresh_place(postgres: EmbeddedPostgres) -> Place:
+async def create_scratch_database(postgres: EmbeddedPostgres) -> ScratchDatabase:
     """A new empty database with an owner's role and a service's role, nobody else's."""
-    name = uuid4().hex.translate(LETTERS)
+    name = uuid4().hex.translate(DIGITS_TO_LETTERS)
     admin = await asyncpg.connect(postgres.dsn("postgres"))
     try:
         if await admin.fetchval("show fsync") == "on":  # hundreds of databases: seconds for each checkpoint
@@ -67,95 +67,104 @@ async def fresh_place(postgres: EmbeddedPostgres) -> Place:
         await ensure_database(admin, name)
     finally:
         await admin.close()
-    return Place(postgres, name)
+    return ScratchDatabase(postgres, name)
 
 
-OTHERS = (
+COUNT_OTHER_SESSIONS_SQL = (
     "select count(*) from pg_stat_activity"
     " where datname = current_database() and pid <> pg_backend_pid() and backend_type = 'client backend'"
 )
-_given: dict[str, list[tuple[Place, Log | Vault]]] = {}
+_issued_databases: dict[str, list[tuple[ScratchDatabase, EventStore | Vault]]] = {}
 """Stores by service, and the vaults: what was closed is emptied and given again, since making a database takes longer
 than most tests."""
 
 
-async def fresh_log(postgres: EmbeddedPostgres, service: str, size: int = 8) -> Log:
+async def open_empty_store(postgres: EmbeddedPostgres, service: str, size: int = 8) -> EventStore:
     """The open, empty, migrated log of a service, its own migrations included; whoever asks closes it."""
-    place = await _given_back(postgres, service) or await _migrated(postgres, service)
-    log = await Log(service, place.dsn, size).open()
-    _given[service].append((place, log))
-    return log
+    scratch_database = await _reuse_closed_database(postgres, service) or await _create_migrated_database(
+        postgres, service
+    )
+    store = await EventStore(service, scratch_database.dsn, size).open()
+    _issued_databases[service].append((scratch_database, store))
+    return store
 
 
-async def fresh_vault(postgres: EmbeddedPostgres) -> Vault:
+async def open_empty_vault(postgres: EmbeddedPostgres) -> Vault:
     """An empty vault that may be written to; whoever asks closes its pool."""
-    place = await _given_back(postgres, VAULT) or await _with_keys(postgres)
-    vault = Vault(await open_pool(place.dsn, 4, asyncpg.Record))
-    _given[VAULT].append((place, vault))
+    scratch_database = await _reuse_closed_database(postgres, VAULT) or await _create_vault_database(postgres)
+    vault = Vault(await open_pool(scratch_database.dsn, 4, asyncpg.Record))
+    _issued_databases[VAULT].append((scratch_database, vault))
     return vault
 
 
-async def _given_back(postgres: EmbeddedPostgres, name: str) -> Place | None:
-    given = _given.setdefault(name, [])
-    free = next((g for g in given if g[0].postgres is postgres and g[1].pool.is_closing()), None)
+async def _reuse_closed_database(postgres: EmbeddedPostgres, name: str) -> ScratchDatabase | None:
+    issued = _issued_databases.setdefault(name, [])
+    free = next((g for g in issued if g[0].postgres is postgres and g[1].pool.is_closing()), None)
     if free:
-        given.remove(free)
-    return free[0] if free and await _emptied(free[0]) else None
+        issued.remove(free)
+    return free[0] if free and await _try_truncate(free[0]) else None
 
 
-def spoil(log: Log) -> Log:
+def exclude_from_reuse(store: EventStore) -> EventStore:
     """A log whose database a test is going to change in form: nobody is given it again."""
-    given = _given[log.service]
-    given[:] = [(place, other) for place, other in given if other is not log]
-    return log
+    issued = _issued_databases[store.service]
+    issued[:] = [(scratch_database, other) for scratch_database, other in issued if other is not store]
+    return store
 
 
-async def _migrated(postgres: EmbeddedPostgres, service: str) -> Place:
-    place, own = await fresh_place(postgres), ROOT / "services" / service / "migrations"
-    await migrate(place.owner_dsn, place.name, *([own] if own.is_dir() else []))
-    return place
+async def _create_migrated_database(postgres: EmbeddedPostgres, service: str) -> ScratchDatabase:
+    scratch_database, service_migrations = (
+        await create_scratch_database(postgres),
+        ROOT / "services" / service / "migrations",
+    )
+    await migrate(
+        scratch_database.owner_dsn,
+        scratch_database.name,
+        *([service_migrations] if service_migrations.is_dir() else []),
+    )
+    return scratch_database
 
 
-async def _with_keys(postgres: EmbeddedPostgres) -> Place:
-    place = await fresh_place(postgres)
-    connection = await asyncpg.connect(place.owner_dsn)
+async def _create_vault_database(postgres: EmbeddedPostgres) -> ScratchDatabase:
+    scratch_database = await create_scratch_database(postgres)
+    connection = await asyncpg.connect(scratch_database.owner_dsn)
     try:
-        await connection.execute(SCHEMA)
-        await connection.execute(f"grant select, insert, delete on keys to {place.name}")
+        await connection.execute(CREATE_KEYS_TABLE_SQL)
+        await connection.execute(f"grant select, insert, delete on keys to {scratch_database.name}")
     finally:
         await connection.close()
-    return place
+    return scratch_database
 
 
-async def _emptied(place: Place) -> bool:
+async def _try_truncate(scratch_database: ScratchDatabase) -> bool:
     """As on the first day: no facts, no read models. False when somebody still uses it."""
-    connection = await asyncpg.connect(place.owner_dsn)
+    connection = await asyncpg.connect(scratch_database.owner_dsn)
     try:
-        free = await _alone(connection)
-        if free:
-            await connection.execute(f"truncate {await connection.fetchval(TABLES)} restart identity")
+        is_unused = await _wait_until_unused(connection)
+        if is_unused:
+            await connection.execute(f"truncate {await connection.fetchval(LIST_TABLES_SQL)} restart identity")
     finally:
         await connection.close()
-    return free
+    return is_unused
 
 
-async def _alone(connection: Any) -> bool:
+async def _wait_until_unused(connection: Any) -> bool:
     """A session just closed stays for a moment."""
     for _ in range(100):
-        if not await connection.fetchval(OTHERS):
+        if not await connection.fetchval(COUNT_OTHER_SESSIONS_SQL):
             return True
         await asyncio.sleep(0.002)
     return False
 
 
-def nothing_published(_event: DomainEvent, _aggregate: Any, _work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
+def publish_nothing(_event: DomainEvent, _aggregate: Any, _work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     return ()
 
 
-def tiny_service(
+def build_minimal_service(
     name: str,
     stored: dict[str, type[Any]] | None = None,
-    publish: Callable[..., Iterable[tuple[str, PublicFact]]] = nothing_published,
-) -> Service:
+    publish: Callable[..., Iterable[tuple[str, PublicFact]]] = publish_nothing,
+) -> ServiceDefinition:
     """A service of these private facts; nothing of it is public unless `publish` says so."""
-    return Service(name, EventNames(stored or {}), publish)
+    return ServiceDefinition(name, EventRegistry(stored or {}), publish)

@@ -6,20 +6,20 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 
-def typed(command: Sequence[str | Path], answers: Mapping[str, str], home: Path) -> str:
+def run_in_terminal(command: Sequence[str | Path], answers: Mapping[str, str], home: Path) -> str:
     """All that stood on the screen. `answers`: by a word of the question, in their order."""
     child, terminal = pty.fork()
     if child == 0:
         os.execve(command[0], [str(word) for word in command], {**os.environ, "REGLAMENT_HOME": str(home)})
-    shown, left = "", list(answers.items())
+    output, pending_answers = "", list(answers.items())
     try:
-        while said := os.read(terminal, 4096).decode():
-            shown += said
-            if left and left[0][0] in shown.rpartition("\n")[2] and shown.endswith(": "):
-                os.write(terminal, f"{left.pop(0)[1]}\n".encode())
+        while chunk := os.read(terminal, 4096).decode():
+            output += chunk
+            if pending_answers and pending_answers[0][0] in output.rpartition("\n")[2] and output.endswith(": "):
+                os.write(terminal, f"{pending_answers.pop(0)[1]}\n".encode())
     except OSError:  # the terminal is closed with the command
         pass
     finally:
         os.close(terminal)
         os.waitpid(child, 0)
-    return shown
+    return output

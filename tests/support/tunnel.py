@@ -7,21 +7,21 @@ from contextlib import asynccontextmanager, suppress
 
 
 @asynccontextmanager
-async def by_tls(port: int, context: ssl.SSLContext) -> AsyncIterator[int]:
+async def open_tls_tunnel(port: int, context: ssl.SSLContext) -> AsyncIterator[int]:
     """Another port, at which whoever comes by TLS reaches this one."""
 
-    async def through(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        there, back = await asyncio.open_connection("127.0.0.1", port)
-        await asyncio.gather(_pass_on(reader, back), _pass_on(there, writer))
+    async def handle_connection(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        upstream_reader, upstream_writer = await asyncio.open_connection("127.0.0.1", port)
+        await asyncio.gather(_forward(reader, upstream_writer), _forward(upstream_reader, writer))
 
-    server = await asyncio.start_server(through, "127.0.0.1", 0, ssl=context)
+    server = await asyncio.start_server(handle_connection, "127.0.0.1", 0, ssl=context)
     try:
         yield server.sockets[0].getsockname()[1]
     finally:
         server.close()
 
 
-async def _pass_on(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+async def _forward(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
     with suppress(ConnectionError, ssl.SSLError):
         while data := await reader.read(1 << 16):
             writer.write(data)

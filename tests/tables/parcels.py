@@ -8,7 +8,7 @@ from pydantic import BaseModel, TypeAdapter
 
 from shared.procedure.basics import Names
 from shared.tables.cells import day, tenge, text
-from shared.tables.check import CheckedTable, Progress, check, kept, silent
+from shared.tables.check import CheckedTable, ProgressCallback, check_table, ignore_progress, read_checked_rows
 from shared.tables.columns import Column, Table
 from shared.tables.refusals import Unimportable
 from shared.tables.rows import Row
@@ -31,17 +31,17 @@ class Parcel(BaseModel):
     price: Decimal | None = None
 
 
-def column(code: str, reads: str, kk: str, ru: str, required: bool = False) -> Column:
+def make_column(code: str, reads: str, kk: str, ru: str, required: bool = False) -> Column:
     hint = Names(kk=f"{kk}: мысал", ru=f"{ru}: пример", en=f"{code}: an example")
     return Column(code=code, reads=reads, heading=Names(kk=kk, ru=ru, en=code), hint=hint, required=required)
 
 
 PARCELS = Table(
     (
-        column("number", "text", "Нөмірі", "Номер", required=True),
-        column("contents", "text", "Ішінде", "Содержимое", required=True),
-        column("sent", "day", "Жіберілген күні", "День отправки"),
-        column("price", "tenge", "Бағасы", "Цена"),
+        make_column("number", "text", "Нөмірі", "Номер", required=True),
+        make_column("contents", "text", "Ішінде", "Содержимое", required=True),
+        make_column("sent", "day", "Жіберілген күні", "День отправки"),
+        make_column("price", "tenge", "Бағасы", "Цена"),
     ),
     {"text": text, "day": day, "tenge": tenge},
     NoParcelsTable,
@@ -49,33 +49,33 @@ PARCELS = Table(
 )
 
 
-def parcel_in(row: Row) -> Parcel | None:
-    said = row.values(PARCELS.columns)
-    return None if row.wrong else row.made(TypeAdapter(Parcel), said, PARCELS.columns)
+def parse_parcel_row(row: Row) -> Parcel | None:
+    values = row.read_values(PARCELS.columns)
+    return None if row.errors else row.build_model(TypeAdapter(Parcel), values, PARCELS.columns)
 
 
-def check_parcels(file: Path, into: Path, progress: Progress = silent) -> CheckedTable:
-    return check(file, PARCELS, parcel_in, into, progress)
+def check_parcels(file: Path, output_path: Path, progress: ProgressCallback = ignore_progress) -> CheckedTable:
+    return check_table(file, PARCELS, parse_parcel_row, output_path, progress)
 
 
-class Taken:
+class CheckedParcels:
     """What came of a file."""
 
     def __init__(self, file: Path) -> None:
-        self.kept = file.with_suffix(".kept")
-        self.checked = check_parcels(file, self.kept)
+        self.output_path = file.with_suffix(".kept")
+        self.checked = check_parcels(file, self.output_path)
 
     @property
-    def wrong(self) -> list[tuple[str | None, str]]:
+    def errors(self) -> list[tuple[str | None, str]]:
         """(cell, code) of each problem."""
         return [(problem.cell, problem.code) for problem in self.checked.problems]
 
     @property
     def parcels(self) -> list[Parcel]:
         assert self.checked.problems == ()
-        return list(kept(self.kept, Parcel))
+        return list(read_checked_rows(self.output_path, Parcel))
 
 
-def row(**cells: object) -> dict[str, object]:
+def make_row(**cells: object) -> dict[str, object]:
     """A good row; `cells` change or add."""
     return {"number": "A-1", "contents": "Кітаптар", "sent": "2022-12-31", "price": "1500.50"} | cells

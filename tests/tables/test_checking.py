@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from shared.texts.languages import LANGUAGES
-from tests.tables.files import book, text
-from tests.tables.parcels import PARCELS, Taken, check_parcels, row
+from tests.tables.files import write_csv, write_xlsx
+from tests.tables.parcels import PARCELS, CheckedParcels, check_parcels, make_row
 
 
 @pytest.fixture
@@ -16,38 +16,38 @@ def file(tmp_path: Path) -> Path:
 
 class TestHeadings:
     @pytest.mark.parametrize("language", LANGUAGES)
-    def test_may_be_in_any_language(self, file: Path, language: str) -> None:
+    def test_headings_may_be_in_any_language(self, file: Path, language: str) -> None:
         names = {column.code: column.heading.by_language[language].upper() for column in PARCELS.columns}
-        text(file, [{names[code]: value for code, value in row().items()}])
-        assert len(Taken(file).parcels) == 1
+        write_csv(file, [{names[code]: value for code, value in make_row().items()}])
+        assert len(CheckedParcels(file).parcels) == 1
 
-    def test_that_are_unknown_are_told_since_their_values_would_be_lost(self, file: Path) -> None:
-        assert Taken(text(file, [row(profit=5)])).wrong == [("E1", "unknown-heading")]
+    def test_unknown_heading_is_reported(self, file: Path) -> None:
+        assert CheckedParcels(write_csv(file, [make_row(profit=5)])).errors == [("E1", "unknown-heading")]
 
-    def test_that_come_twice_are_told(self, file: Path) -> None:
-        [problem] = Taken(text(file, [row(Номер="A-1")])).checked.problems
+    def test_repeated_heading_is_reported(self, file: Path) -> None:
+        [problem] = CheckedParcels(write_csv(file, [make_row(Номер="A-1")])).checked.problems
         assert (problem.cell, problem.code, problem.params) == ("E1", "repeated-heading", {"other": "A1"})
 
-    def test_that_are_missing_are_told_once_and_not_in_every_row(self, file: Path) -> None:
-        [problem] = Taken(text(file, [{"number": "A-1"}, {"number": "A-2"}])).checked.problems
-        told = {"columns": "Ішінде / Содержимое / contents"}
-        assert (problem.cell, problem.code, problem.params) == ("A1", "missing-columns", told)
+    def test_missing_column_is_reported_once_and_not_per_row(self, file: Path) -> None:
+        [problem] = CheckedParcels(write_csv(file, [{"number": "A-1"}, {"number": "A-2"}])).checked.problems
+        expected_params = {"columns": "Ішінде / Содержимое / contents"}
+        assert (problem.cell, problem.code, problem.params) == ("A1", "missing-columns", expected_params)
 
-    def test_without_the_first_are_none(self, file: Path) -> None:
-        assert Taken(text(file, [{"contents": "Кітаптар"}])).wrong == [(None, "no-parcels-table")]
+    def test_row_without_the_key_column_is_not_a_header_row(self, file: Path) -> None:
+        assert CheckedParcels(write_csv(file, [{"contents": "Кітаптар"}])).errors == [(None, "no-parcels-table")]
 
-    def test_alone_are_nothing(self, file: Path) -> None:
-        text(file, [row()])
+    def test_table_with_only_headings_is_refused(self, file: Path) -> None:
+        write_csv(file, [make_row()])
         file.write_text(file.read_text().splitlines()[0])
-        assert Taken(file).wrong == [(None, "no-parcels")]
+        assert CheckedParcels(file).errors == [(None, "no-parcels")]
 
 
-class TestWhenSomethingIsWrongInRows:
-    def test_every_cell_is_told_in_the_callers_language(self, tmp_path: Path) -> None:
-        book(tmp_path / "parcels.xlsx", [row(sent="soon", price="much"), row(), row(contents=" ")])
-        problems = Taken(tmp_path / "parcels.xlsx").checked.problems
+class TestInvalidRows:
+    def test_every_invalid_cell_is_reported_in_the_callers_language(self, tmp_path: Path) -> None:
+        write_xlsx(tmp_path / "parcels.xlsx", [make_row(sent="soon", price="much"), make_row(), make_row(contents=" ")])
+        problems = CheckedParcels(tmp_path / "parcels.xlsx").checked.problems
         assert [problem.cell for problem in problems] == ["C2", "D2", "B4"]
-        assert problems[0].told("ru") == {
+        assert problems[0].localize("ru") == {
             "sheet": "Facts",
             "cell": "C2",
             "what": "В ячейке нет даты",
@@ -55,25 +55,25 @@ class TestWhenSomethingIsWrongInRows:
             "code": "no-day",
         }
 
-    def test_a_cell_is_told_with_the_heading_over_it(self, file: Path) -> None:
-        text(file, [row(sent="soon")])
-        [problem] = Taken(file).checked.problems
+    def test_invalid_cell_is_reported_with_its_heading(self, file: Path) -> None:
+        write_csv(file, [make_row(sent="soon")])
+        [problem] = CheckedParcels(file).checked.problems
         assert (problem.cell, problem.heading) == ("C2", file.read_text().splitlines()[0].split(",")[2])
 
-    def test_a_value_beside_the_table_is_told(self, file: Path) -> None:
-        text(file, [row()])
+    def test_value_in_a_column_without_a_heading_is_reported(self, file: Path) -> None:
+        write_csv(file, [make_row()])
         file.write_text(file.read_text().rstrip() + ",,what is this\n")
-        assert Taken(file).wrong == [("F2", "cell-without-heading")]
+        assert CheckedParcels(file).errors == [("F2", "cell-without-heading")]
 
-    def test_nothing_is_kept_of_the_good_ones(self, file: Path) -> None:
-        done = Taken(text(file, [row(), row(sent="soon")]))
-        assert done.checked.problems
-        assert not done.kept.exists()
+    def test_valid_rows_are_not_kept_if_any_row_is_invalid(self, file: Path) -> None:
+        result = CheckedParcels(write_csv(file, [make_row(), make_row(sent="soon")]))
+        assert result.checked.problems
+        assert not result.output_path.exists()
 
 
-def test_progress_is_told_up_to_the_end(file: Path) -> None:
-    told: list[tuple[int, int]] = []
-    text(file, [row()] + [{"number": ""}] * 1200)
-    check_parcels(file, file.with_suffix(".kept"), lambda done, of: told.append((done, of)))
-    assert [done for done, _ in told] == [500, 1000, 1202]
-    assert all(done <= of for done, of in told)
+def test_progress_is_reported_up_to_the_last_row(file: Path) -> None:
+    reports: list[tuple[int, int]] = []
+    write_csv(file, [make_row()] + [{"number": ""}] * 1200)
+    check_parcels(file, file.with_suffix(".kept"), lambda done, total: reports.append((done, total)))
+    assert [done for done, _ in reports] == [500, 1000, 1202]
+    assert all(done <= total for done, total in reports)

@@ -12,7 +12,7 @@ from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTrace
 
 
 @dataclass(frozen=True)
-class Seen:
+class CollectedSpan:
     """A span as it was sent, in hex; `text`: all of it, to be searched."""
 
     service: str
@@ -25,22 +25,22 @@ class Seen:
 
 
 @dataclass
-class Collected:
+class FakeCollector:
     url: str
-    spans: list[Seen] = field(default_factory=list)
+    spans: list[CollectedSpan] = field(default_factory=list)
 
-    def of(self, trace: str) -> list[Seen]:
+    def get_trace_spans(self, trace: str) -> list[CollectedSpan]:
         return [s for s in self.spans if s.trace == trace]
 
 
 @contextmanager
-def collecting() -> Iterator[Collected]:
+def run_collector() -> Iterator[FakeCollector]:
     """Within it a collector listens at `url`."""
 
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
             body = self.rfile.read(int(self.headers["Content-Length"]))
-            collected.spans += _read(ExportTraceServiceRequest.FromString(body))
+            collected.spans += _parse_spans(ExportTraceServiceRequest.FromString(body))
             self.send_response(200)
             self.send_header("Content-Length", "0")
             self.end_headers()
@@ -48,7 +48,7 @@ def collecting() -> Iterator[Collected]:
         def log_message(self, *_: object) -> None: ...
 
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
-        collected = Collected(f"http://127.0.0.1:{server.server_address[1]}")
+        collected = FakeCollector(f"http://127.0.0.1:{server.server_address[1]}")
         thread = threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.05})
         thread.start()
         yield collected
@@ -56,12 +56,14 @@ def collecting() -> Iterator[Collected]:
         thread.join()
 
 
-def _read(request: ExportTraceServiceRequest) -> Iterator[Seen]:
+def _parse_spans(request: ExportTraceServiceRequest) -> Iterator[CollectedSpan]:
     for process in request.resource_spans:
-        said = {a.key: a.value.string_value for a in process.resource.attributes}
+        resource_attributes = {a.key: a.value.string_value for a in process.resource.attributes}
         for scope in process.scope_spans:
             for span in scope.spans:
-                text = json.dumps(MessageToDict(span), ensure_ascii=False) + json.dumps(said, ensure_ascii=False)
+                text = json.dumps(MessageToDict(span), ensure_ascii=False) + json.dumps(
+                    resource_attributes, ensure_ascii=False
+                )
                 links = tuple(link.trace_id.hex() for link in span.links)
                 ids = span.trace_id.hex(), span.span_id.hex(), span.parent_span_id.hex()
-                yield Seen(said["service.name"], span.name, *ids, links, text)
+                yield CollectedSpan(resource_attributes["service.name"], span.name, *ids, links, text)

@@ -13,16 +13,16 @@ import pytest_asyncio
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
-from reglament.demo.stage import Stage
-from reglament.demo.worked_cases import load
+from reglament.demo.environment import DemoEnvironment
+from reglament.demo.worked_cases import load_worked_case
 from reglament.storage.home import Home
-from shared.telemetry.exporting import Flush, exporting
-from shared.telemetry.log import JsonLines
-from shared.transport.cluster import Cluster
-from tests.journeys.conftest import PROCEDURE, _served
-from tests.journeys.links import Severable
-from tests.journeys.town import Town, instant
-from tests.telemetry.collector import Collected, collecting
+from shared.telemetry.exporting import Flush, export_spans
+from shared.telemetry.log import JsonLinesFormatter
+from shared.transport.cluster import KafkaCluster
+from tests.journeys.conftest import PROCEDURE, _serve_app
+from tests.journeys.installation import Installation, parse_karaganda_time
+from tests.journeys.links import PartitionableSystem
+from tests.telemetry.collector import FakeCollector, run_collector
 
 
 @pytest.fixture(scope="module", params=["embedded", "kafka"])
@@ -31,17 +31,17 @@ def mode(request: pytest.FixtureRequest) -> str:
 
 
 @dataclass
-class Watched:
+class ObservedInstallation:
     """What leaves an installation beside its interfaces."""
 
-    town: Town
-    collected: Collected
+    town: Installation
+    collected: FakeCollector
     flush: Flush
-    log: io.StringIO
+    log_output: io.StringIO
     urls: list[str]
-    cluster: Cluster | None
+    cluster: KafkaCluster | None
 
-    async def exposition(self) -> str:
+    async def fetch_metrics(self) -> str:
         return (await self.town.http.get("/metrics")).text
 
 
@@ -52,40 +52,40 @@ def own_postgres(mode: str, tmp_path_factory: pytest.TempPathFactory) -> Iterato
 
 
 @pytest.fixture(scope="module")
-def kept_log() -> Iterator[io.StringIO]:
+def captured_log() -> Iterator[io.StringIO]:
     """Everything that is logged meanwhile, by libraries too, as the product writes it."""
-    stream, root, ours = io.StringIO(), logging.getLogger(), logging.getLogger("reglament")
+    stream, root, product_logger = io.StringIO(), logging.getLogger(), logging.getLogger("reglament")
     handler = logging.StreamHandler(stream)
-    handler.setFormatter(JsonLines())
-    before = ours.level
+    handler.setFormatter(JsonLinesFormatter())
+    before = product_logger.level
     root.addHandler(handler)
-    ours.setLevel(logging.INFO)
+    product_logger.setLevel(logging.INFO)
     yield stream
-    ours.setLevel(before)
+    product_logger.setLevel(before)
     root.removeHandler(handler)
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def watched(
-    mode: str, request: pytest.FixtureRequest, own_postgres: EmbeddedPostgres, kept_log: io.StringIO
-) -> AsyncIterator[Watched]:
+async def observed(
+    mode: str, request: pytest.FixtureRequest, own_postgres: EmbeddedPostgres, captured_log: io.StringIO
+) -> AsyncIterator[ObservedInstallation]:
     bootstrap = str(request.getfixturevalue("kafka")) if mode == "kafka" else None
-    cluster = Cluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
+    cluster = KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
     home, urls = Home.open(own_postgres.home, demonstration=True), list[str]()
 
-    async def note(request: httpx.Request) -> None:
+    async def record_url(request: httpx.Request) -> None:
         urls.append(str(request.url))
 
-    with collecting() as collected, exporting(collected.url) as flush:
-        system = Severable(home, own_postgres, cluster)
+    with run_collector() as collected, export_spans(collected.url) as flush:
+        system = PartitionableSystem(home, own_postgres, cluster)
         try:
-            async with _served(await system.start()) as url:
-                hooks = {"request": [note]}
+            async with _serve_app(await system.start()) as url:
+                hooks = {"request": [record_url]}
                 async with httpx.AsyncClient(base_url=url, timeout=60, event_hooks=hooks) as http:
-                    published, _ = load(PROCEDURE, "granted")
-                    stage = Stage(http, Client(http, home.operator_token()), published)
-                    await stage.set(instant("2019-11-25 09:00"))
-                    town = Town(mode, url, home, system, http, stage)
-                    yield Watched(town, collected, flush, kept_log, urls, cluster)
+                    published, _ = load_worked_case(PROCEDURE, "granted")
+                    stage = DemoEnvironment(http, Client(http, home.operator_token()), published)
+                    await stage.prepare(parse_karaganda_time("2019-11-25 09:00"))
+                    town = Installation(mode, url, home, system, http, stage)
+                    yield ObservedInstallation(town, collected, flush, captured_log, urls, cluster)
         finally:
             await system.stop()

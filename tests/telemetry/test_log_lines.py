@@ -4,17 +4,17 @@ import json
 import logging
 import sys
 
-from shared.telemetry.log import JsonLines
+from shared.telemetry.log import JsonLinesFormatter
 
 
-class TestAnErrorThatNobodyWaitedFor:
-    def test_is_told_by_its_type_and_place_alone(self) -> None:
+class TestUnretrievedTaskError:
+    def test_unretrieved_task_error_is_logged_without_its_message(self) -> None:
         try:
             raise ValueError("Aigerim")
         except ValueError as error:
-            said = f"Task exception was never retrieved\nfuture: <Task exception={error!r}>"
-            record = logging.LogRecord("asyncio", logging.ERROR, "", 0, said, (), sys.exc_info())
-        line = JsonLines().format(record)
+            message = f"Task exception was never retrieved\nfuture: <Task exception={error!r}>"
+            record = logging.LogRecord("asyncio", logging.ERROR, "", 0, message, (), sys.exc_info())
+        line = JsonLinesFormatter().format(record)
         assert "Aigerim" not in line
         assert json.loads(line)["action"] == "Task exception was never retrieved"
         assert json.loads(line)["error"] == "builtins.ValueError"

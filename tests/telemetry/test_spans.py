@@ -10,129 +10,142 @@ from uuid import uuid4
 
 import pytest
 
-from shared.kernel.log import NewRow
+from shared.kernel.store.event_store import NewEventRow
 from shared.telemetry.correlation import current_correlation
-from shared.telemetry.exporting import exporting
-from shared.telemetry.service import serving
-from shared.telemetry.spans import each, link, recording, span, taken_up
-from shared.telemetry.tracing import continued, current_traceparent
-from tests.telemetry.collector import Seen, collecting
+from shared.telemetry.exporting import export_spans
+from shared.telemetry.service import use_service
+from shared.telemetry.spans import (
+    continue_event_trace,
+    is_recording_spans,
+    link_event_spans,
+    start_span,
+    trace_each_event,
+)
+from shared.telemetry.tracing import continue_trace, current_traceparent
+from tests.telemetry.collector import CollectedSpan, run_collector
 
-TRACE = "0af7651916cd43dd8448eb211c80319c"
-PARENT = f"00-{TRACE}-b7ad6b7169203331-01"
+TRACE_ID = "0af7651916cd43dd8448eb211c80319c"
+TRACEPARENT = f"00-{TRACE_ID}-b7ad6b7169203331-01"
 CORRELATION = "6f1f2c1e-0000-4000-8000-000000000009"
 
 
-def fact(meta: dict[str, str]) -> NewRow:
+def build_event_row(meta: dict[str, str]) -> NewEventRow:
     at = datetime(2019, 3, 11, tzinfo=UTC)
-    return NewRow(uuid4(), "intake:a-1", 1, "a-1", "ApplicationRegistered", "{}", json.dumps(meta), at)
+    return NewEventRow(uuid4(), "intake:a-1", 1, "a-1", "ApplicationRegistered", "{}", json.dumps(meta), at)
 
 
 class TestWithoutACollector:
-    def test_a_command_has_a_trace_of_which_nothing_is_recorded(self) -> None:
+    def test_command_gets_an_unsampled_trace_without_collector(self) -> None:
         assert current_traceparent() is None
-        with span("command"):
+        with start_span("command"):
             assert re.fullmatch(r"00-[0-9a-f]{32}-[0-9a-f]{16}-00", current_traceparent() or "")
         assert current_traceparent() is None
 
-    def test_what_is_within_it_has_the_same(self) -> None:
-        with span("command"):
+    def test_nested_spans_keep_the_traceparent_without_collector(self) -> None:
+        with start_span("command"):
             outer = current_traceparent()
-            with span("append"), each("view", [fact({"traceparent": PARENT})]):
+            with start_span("append"), trace_each_event("view", [build_event_row({"traceparent": TRACEPARENT})]):
                 assert current_traceparent() == outer
 
-    def test_a_trace_that_came_goes_on(self) -> None:
-        with continued(PARENT), span("command"):
-            assert current_traceparent() == PARENT
+    def test_incoming_trace_is_continued(self) -> None:
+        with continue_trace(TRACEPARENT), start_span("command"):
+            assert current_traceparent() == TRACEPARENT
 
     @pytest.mark.parametrize(
-        "wrong", ["", "00-xyz", PARENT[:-1], f"00-{'0' * 32}-b7ad6b7169203331-01", PARENT.replace("00-", "ff-", 1)]
+        "wrong",
+        ["", "00-xyz", TRACEPARENT[:-1], f"00-{'0' * 32}-b7ad6b7169203331-01", TRACEPARENT.replace("00-", "ff-", 1)],
     )
-    def test_what_names_no_trace_is_passed_over(self, wrong: str) -> None:
-        with continued(wrong):
+    def test_invalid_traceparent_is_ignored(self, wrong: str) -> None:
+        with continue_trace(wrong):
             assert current_traceparent() is None
 
-    def test_an_empty_address_means_nowhere(self) -> None:
-        with exporting(""):
-            assert not recording()
+    def test_empty_endpoint_disables_export(self) -> None:
+        with export_spans(""):
+            assert not is_recording_spans()
 
-    def test_an_address_for_traces_alone_is_enough(self, monkeypatch: pytest.MonkeyPatch) -> None:
-        with collecting() as collected:
+    def test_traces_endpoint_variable_alone_enables_export(self, monkeypatch: pytest.MonkeyPatch) -> None:
+        with run_collector() as collected:
             monkeypatch.setenv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", f"{collected.url}/own/traces")
-            with exporting("") as flush:
-                with span("command"):
+            with export_spans("") as flush:
+                with start_span("command"):
                     pass
                 flush()
-        assert [seen.name for seen in collected.spans] == ["command"]
+        assert [collected_span.name for collected_span in collected.spans] == ["command"]
 
 
-class TestAFactThatIsTakenUp:
-    def test_gives_its_trace_and_correlation_to_what_follows(self) -> None:
-        with taken_up(fact({"traceparent": PARENT, "correlation": CORRELATION})):
-            assert (current_traceparent(), str(current_correlation())) == (PARENT, CORRELATION)
+class TestContinueEventTrace:
+    def test_event_passes_its_trace_and_correlation_to_its_handler(self) -> None:
+        with continue_event_trace(build_event_row({"traceparent": TRACEPARENT, "correlation": CORRELATION})):
+            assert (current_traceparent(), str(current_correlation())) == (TRACEPARENT, CORRELATION)
 
-    def test_without_any_begins_none(self) -> None:
-        with taken_up(fact({})):
+    def test_event_without_trace_starts_none(self) -> None:
+        with continue_event_trace(build_event_row({})):
             assert (current_traceparent(), current_correlation()) == (None, None)
 
 
-async def exported(work: str) -> list[Seen]:
+async def export_scenario_spans(scenario: str) -> list[CollectedSpan]:
     """The spans of one piece of work, described by a word."""
-    with collecting() as collected, exporting(collected.url) as flush:
-        with serving("intake"), continued(PARENT):
-            _do(work)
+    with run_collector() as collected, export_spans(collected.url) as flush:
+        with use_service("intake"), continue_trace(TRACEPARENT):
+            _run_scenario(scenario)
         await asyncio.to_thread(flush)
     return collected.spans
 
 
-def _do(work: str) -> None:
-    match work:
+def _run_scenario(scenario: str) -> None:
+    match scenario:
         case "fails":
-            with pytest.raises(ValueError, match="900101300017"), span("command"), each("view", [_other()]):
+            with (
+                pytest.raises(ValueError, match="900101300017"),
+                start_span("command"),
+                trace_each_event("view", [_build_event_of_other_trace()]),
+            ):
                 raise ValueError("IIN 900101300017 isn't known")
         case "rests on another case's fact":
-            with span("command"):
-                link([_other(), fact({"traceparent": PARENT}), fact({})])
+            with start_span("command"):
+                link_event_spans(
+                    [_build_event_of_other_trace(), build_event_row({"traceparent": TRACEPARENT}), build_event_row({})]
+                )
         case "takes two facts":
-            with each("relay", [_other(), fact({})]):
+            with trace_each_event("relay", [_build_event_of_other_trace(), build_event_row({})]):
                 pass
 
 
-def _other() -> NewRow:
-    return fact({"traceparent": PARENT.replace(TRACE, "1" * 32)})
+def _build_event_of_other_trace() -> NewEventRow:
+    return build_event_row({"traceparent": TRACEPARENT.replace(TRACE_ID, "1" * 32)})
 
 
 class TestWithACollector:
-    async def test_a_failure_is_told_by_its_type_alone(self) -> None:
-        view, command = await exported("fails")
+    async def test_span_records_error_type_but_not_message(self) -> None:
+        view, command = await export_scenario_spans("fails")
         assert (view.name, command.name, command.service) == (
             "view ApplicationRegistered",
             "command",
             "reglament-intake",
         )
-        for seen in (view, command):
-            assert '"ValueError"' in seen.text
-            assert "900101300017" not in seen.text
+        for collected_span in (view, command):
+            assert '"ValueError"' in collected_span.text
+            assert "900101300017" not in collected_span.text
 
-    async def test_a_command_points_at_the_traces_that_its_facts_rest_on(self) -> None:
-        [command] = await exported("rests on another case's fact")
-        assert (command.trace, command.parent, command.links) == (TRACE, "b7ad6b7169203331", ("1" * 32,))
+    async def test_command_span_links_to_traces_of_its_dependencies(self) -> None:
+        [command] = await export_scenario_spans("rests on another case's fact")
+        assert (command.trace, command.parent, command.links) == (TRACE_ID, "b7ad6b7169203331", ("1" * 32,))
 
-    async def test_what_is_done_with_a_fact_is_in_the_trace_of_that_fact(self) -> None:
-        [relay] = await exported("takes two facts")  # the second fact names no trace
+    async def test_event_handling_span_belongs_to_the_events_trace(self) -> None:
+        [relay] = await export_scenario_spans("takes two facts")  # the second fact names no trace
         assert (relay.name, relay.trace) == ("relay ApplicationRegistered", "1" * 32)
         assert "SPAN_KIND_PRODUCER" in relay.text
         assert "messaging.system" in relay.text
 
-    def test_a_child_has_one_thread(self) -> None:
+    def test_forked_child_has_a_single_thread(self) -> None:
         """With two it couldn't enter a user namespace, as PostgreSQL started by root does."""
-        with collecting() as collected, exporting(collected.url):
+        with run_collector() as collected, export_spans(collected.url):
             child = os.fork()
             if child == 0:
                 os._exit(len(list(Path("/proc/self/task").iterdir())))
             assert os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]) == 1
 
-    async def test_that_is_away_hinders_nobody(self) -> None:
-        with exporting("http://127.0.0.1:9"), span("command"):
+    async def test_unreachable_collector_does_not_block_work(self) -> None:
+        with export_spans("http://127.0.0.1:9"), start_span("command"):
             assert (current_traceparent() or "").endswith("-01")
-        assert not recording()
+        assert not is_recording_spans()

@@ -7,77 +7,79 @@ from typing import Any
 import pytest
 from jsonschema import Draft202012Validator
 
-from reglament.service_apps import BUILD, apps
+from reglament.service_apps import NODE_BUILDERS, build_service_apps
 from reglament.storage.home import Home
 from shared.calendar.clock import SystemClock
 from shared.contracts.topics import SERVICES
-from shared.kernel.log import Log
-from shared.kernel.vault import NoVault
+from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.vault import NoVault
 
 Json = dict[str, Any]
 
 
 @pytest.fixture(scope="module")
-def described(tmp_path_factory: pytest.TempPathFactory) -> Json:
+def descriptions(tmp_path_factory: pytest.TempPathFactory) -> Json:
     home = Home.open(tmp_path_factory.mktemp("home"))
-    nodes = [BUILD[service](Log(service, ""), NoVault(), SystemClock()) for service in SERVICES]
-    found: Json = {prefix: app for node in nodes for prefix, app in apps(node, home).items()}
-    return {prefix.split("/")[2]: app.openapi() for prefix, app in found.items()}
+    nodes = [NODE_BUILDERS[service](EventStore(service, ""), NoVault(), SystemClock()) for service in SERVICES]
+    apps_by_prefix: Json = {prefix: app for node in nodes for prefix, app in build_service_apps(node, home).items()}
+    return {prefix.split("/")[2]: app.openapi() for prefix, app in apps_by_prefix.items()}
 
 
-def operations(described: Json) -> Iterator[tuple[str, Json]]:
-    for document in described.values():
+def iter_operations(descriptions_by_service: Json) -> Iterator[tuple[str, Json]]:
+    for document in descriptions_by_service.values():
         for path, methods in document["paths"].items():
             yield from ((f"{method.upper()} {path}", operation) for method, operation in methods.items())
 
 
-def takes(document: Json, schema: str, value: object) -> bool:
+def is_valid_by_schema(document: Json, schema: str, value: object) -> bool:
     """Whether a client that checks by the description would send this."""
     root = {"$ref": f"#/components/schemas/{schema}", "components": document["components"]}
     return bool(Draft202012Validator(root).is_valid(value))
 
 
-def test_a_command_needs_its_key(described: Json) -> None:
-    keys = [p for _, o in operations(described) for p in o.get("parameters", ()) if p["name"] == "idempotency-key"]
+def test_idempotency_key_is_documented_as_required(descriptions: Json) -> None:
+    keys = [
+        p for _, o in iter_operations(descriptions) for p in o.get("parameters", ()) if p["name"] == "idempotency-key"
+    ]
     assert len(keys) > 90
     assert all(key["required"] and key["schema"]["type"] == "string" for key in keys)
 
 
-def test_every_answer_says_of_what_type_it_is(described: Json) -> None:
-    silent = [
+def test_every_success_response_has_a_content_type(descriptions: Json) -> None:
+    untyped = [
         name
-        for name, operation in operations(described)
-        for status, answer in operation["responses"].items()
-        if status in ("200", "201") and not answer.get("content")
+        for name, operation in iter_operations(descriptions)
+        for status, response in operation["responses"].items()
+        if status in ("200", "201") and not response.get("content")
     ]
-    assert silent == []
+    assert untyped == []
 
 
-def test_what_is_for_everybody_asks_for_no_log_in(described: Json) -> None:
-    public = {name for name, operation in operations(described) if operation["security"] == []}
+def test_public_operations_require_no_login(descriptions: Json) -> None:
+    public = {name for name, operation in iter_operations(descriptions) if operation["security"] == []}
     assert {"POST /api/intake/v1/sessions", "POST /api/intake/v1/accounts/claims"} <= public
     assert "GET /api/intake/v1/accounts/me" not in public
 
 
-def test_a_record_comes_with_its_version_as_etag(described: Json) -> None:
-    read = described["intake"]["paths"]["/api/intake/v1/applications/{application}"]["get"]["responses"]["200"]
+def test_versioned_record_is_documented_with_etag(descriptions: Json) -> None:
+    read = descriptions["intake"]["paths"]["/api/intake/v1/applications/{application}"]["get"]["responses"]["200"]
     assert {"ETag", "Content-Language", "Reglament-Behind", "Reglament-Now"} <= set(read["headers"])
 
 
-def test_codes_are_listed(described: Json) -> None:
-    schemas = described["cabinet"]["components"]["schemas"]
+def test_error_and_status_codes_are_enumerated(descriptions: Json) -> None:
+    schemas = descriptions["cabinet"]["components"]["schemas"]
     assert {"stale", "key-needed", "not-your-provider"} <= set(schemas["Problem"]["properties"]["code"]["enum"])
     assert {"in-progress", "contract", "refused"} <= set(
         schemas["StatusShown"]["properties"]["code"]["anyOf"][0]["enum"]
     )
 
 
-def test_the_live_cabinet_is_described_with_what_is_said_there(described: Json) -> None:
-    document = described["cabinet"]
+def test_live_cabinet_websocket_messages_are_documented(descriptions: Json) -> None:
+    document = descriptions["cabinet"]
     upgraded = document["paths"]["/api/cabinet/v1/live"]["get"]["responses"]["101"]
     assert "#/components/schemas/Frame" in json.dumps(upgraded)
-    assert takes(document, "Hello", {"token": "x"})
-    assert not takes(document, "Frame", {"application": "x", "version": 1, "cursor": "1", "state": {}})
+    assert is_valid_by_schema(document, "Hello", {"token": "x"})
+    assert not is_valid_by_schema(document, "Frame", {"application": "x", "version": 1, "cursor": "1", "state": {}})
 
 
 @pytest.mark.parametrize(
@@ -93,5 +95,7 @@ def test_the_live_cabinet_is_described_with_what_is_said_there(described: Json) 
         ("ClaimAccount", {"number": "9001", "application": "x", "code": "x", "password": "long enough"}, False),
     ],
 )
-def test_what_would_be_refused_neednt_be_sent(described: Json, schema: str, value: object, taken: bool) -> None:
-    assert takes(described["intake"], schema, value) == taken
+def test_request_schemas_reject_what_the_service_would_refuse(
+    descriptions: Json, schema: str, value: object, taken: bool
+) -> None:
+    assert is_valid_by_schema(descriptions["intake"], schema, value) == taken

@@ -20,24 +20,24 @@ from pydantic import AfterValidator, BaseModel, ConfigDict, Field
 from shared.identity.digests import keyed_digest
 from shared.identity.number import parse_iin
 from shared.identity.roles import Grant, Role
-from shared.identity.tokens import Caller, create_key_pair, issue, load_private_key, load_public_key
-from shared.kernel.answers import IdempotencyKey
+from shared.identity.tokens import Caller, create_key_pair, issue_token, load_private_key, load_public_key
+from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor
 from shared.refusal import NotOpenYet
 from shared.telemetry.correlation import current_correlation
-from shared.telemetry.log import JsonLines, log
+from shared.telemetry.log import JsonLinesFormatter, log
 from shared.telemetry.tracing import current_traceparent
-from shared.web.access import allow, anyone, routes_without_role
-from shared.web.etag import ExpectedVersions, etag, must_be_current
-from shared.web.idempotency import commands_without_key, idempotency_key, no_key_needed
+from shared.web.access import allow, allow_anyone, routes_without_role
+from shared.web.etag import ExpectedVersions, format_etag, require_expected_version
+from shared.web.idempotency import commands_without_key, no_key_needed, require_idempotency_key
 from shared.web.service_app import create_app
 
 PREFIX = "/api/trial/v1"
-PRIVATE, PUBLIC = create_key_pair()
+PRIVATE_PEM, PUBLIC_PEM = create_key_pair()
 ACCOUNT = UUID("5b1c1f6e-0000-4000-8000-000000000001")
 
 Executor = Annotated[Caller, Depends(allow(Role.EXECUTOR, Role.HEAD))]
-Key = Annotated[IdempotencyKey, Depends(idempotency_key)]
+Key = Annotated[IdempotencyKey, Depends(require_idempotency_key)]
 router = APIRouter(prefix=PREFIX)
 
 
@@ -56,7 +56,7 @@ class Kept(BaseModel):
 
 @router.post("/cases/{case}/orders")
 async def give_order(case: int, order: Order, caller: Executor, key: Key) -> Kept:
-    caller.must(Role.EXECUTOR, provider="karaganda")
+    caller.require_provider_role(Role.EXECUTOR, provider="karaganda")
     return Kept(scope=key.scope, key=key.key, digest=key.body_digest)
 
 
@@ -66,23 +66,23 @@ async def take_document(file: UploadFile, caller: Executor, key: Key) -> Kept:
     return Kept(scope=key.scope, key=key.key, digest=key.body_digest)
 
 
-@router.get("/cases", dependencies=[Depends(anyone)])
+@router.get("/cases", dependencies=[Depends(allow_anyone)])
 async def list_cases(cursor: Cursor = None, limit: PageSize = 2) -> Page[int]:
     start = decode_cursor(cursor, tuple[int])[0] if cursor else 0
     items = [number for number in range(1, 6) if number > start][:limit]
     return Page(items=items, next=encode_cursor(items[-1]) if items and items[-1] < 5 else None)
 
 
-@router.post("/cases", dependencies=[Depends(anyone), Depends(no_key_needed)])
+@router.post("/cases", dependencies=[Depends(allow_anyone), Depends(no_key_needed)])
 async def open_case() -> None: ...
 
 
-@router.put("/case", dependencies=[Depends(anyone), Depends(no_key_needed)])
+@router.put("/case", dependencies=[Depends(allow_anyone), Depends(no_key_needed)])
 async def replace_case(expected: ExpectedVersions) -> None:
-    must_be_current(expected, 7)
+    require_expected_version(expected, 7)
 
 
-@router.get("/fails/{how}", dependencies=[Depends(anyone)])
+@router.get("/fails/{how}", dependencies=[Depends(allow_anyone)])
 async def fail(how: str) -> dict[str, str]:
     errors: dict[str, Exception] = {
         "not-open": NotOpenYet(paragraph="000 §5.2"),
@@ -93,14 +93,14 @@ async def fail(how: str) -> dict[str, str]:
     raise errors.get(how) or RuntimeError("IIN 900101300017 of a person")
 
 
-@router.get("/context", dependencies=[Depends(anyone)])
+@router.get("/context", dependencies=[Depends(allow_anyone)])
 async def tell_context() -> dict[str, str | None]:
     return {"trace": current_traceparent(), "correlation": str(current_correlation())}
 
 
 def make_app() -> FastAPI:
     app = create_app(
-        "Trial", "1", PREFIX, load_public_key(PUBLIC), b"secret", larger_bodies={f"{PREFIX}/documents": 25}
+        "Trial", "1", PREFIX, load_public_key(PUBLIC_PEM), b"secret", larger_bodies={f"{PREFIX}/documents": 25}
     )
     app.include_router(router)
     return app
@@ -113,10 +113,10 @@ async def client() -> AsyncIterator[AsyncClient]:
 
 
 @pytest.fixture
-def lines() -> Iterator[io.StringIO]:
+def log_output() -> Iterator[io.StringIO]:
     stream = io.StringIO()
     handler = logging.StreamHandler(stream)
-    handler.setFormatter(JsonLines())
+    handler.setFormatter(JsonLinesFormatter())
     logger = logging.getLogger("reglament")
     logger.addHandler(handler)
     logger.setLevel(logging.INFO)
@@ -124,14 +124,14 @@ def lines() -> Iterator[io.StringIO]:
     logger.removeHandler(handler)
 
 
-def bearer(role: Role = Role.EXECUTOR, provider: str = "karaganda", minutes: int = 5) -> dict[str, str]:
+def build_auth_headers(role: Role = Role.EXECUTOR, provider: str = "karaganda", minutes: int = 5) -> dict[str, str]:
     grants = (Grant(role=role, provider=provider),)
     lifetime = timedelta(minutes=minutes)
-    token = issue(load_private_key(PRIVATE), account=ACCOUNT, grants=grants, language="kk", lifetime=lifetime)
+    token = issue_token(load_private_key(PRIVATE_PEM), account=ACCOUNT, grants=grants, language="kk", lifetime=lifetime)
     return {"Authorization": f"Bearer {token}"}
 
 
-def problem(response: Response, status: int, code: str) -> dict[str, object]:
+def assert_problem(response: Response, status: int, code: str) -> dict[str, object]:
     body: dict[str, object] = response.json()
     assert (response.status_code, body["code"], body["status"]) == (status, code, status)
     assert response.headers["content-type"] == "application/problem+json"
@@ -141,59 +141,63 @@ def problem(response: Response, status: int, code: str) -> dict[str, object]:
     return body
 
 
-ORDERS = f"{PREFIX}/cases/3/orders"
+ORDERS_URL = f"{PREFIX}/cases/3/orders"
 ORDER = {"applicant": "900101300017", "amount": 5}
 
 
-class TestWhenTheCommandIsRight:
-    async def test_its_key_is_of_account_and_route(self, client: AsyncClient) -> None:
-        answer = await client.post(ORDERS, json=ORDER, headers={**bearer(), "Idempotency-Key": "k-1"})
-        assert answer.json()["scope"] == f"{ACCOUNT} POST {PREFIX}/cases/3/orders"
-        assert answer.json()["key"] == keyed_digest(b"secret", "k-1")  # a caller may have made it of a person's number
+class TestIdempotencyKey:
+    async def test_idempotency_key_is_scoped_to_account_and_route(self, client: AsyncClient) -> None:
+        response = await client.post(ORDERS_URL, json=ORDER, headers={**build_auth_headers(), "Idempotency-Key": "k-1"})
+        assert response.json()["scope"] == f"{ACCOUNT} POST {PREFIX}/cases/3/orders"
+        assert response.json()["key"] == keyed_digest(
+            b"secret", "k-1"
+        )  # a caller may have made it of a person's number
 
-    async def test_its_key_may_stand_in_quotes(self, client: AsyncClient) -> None:
-        answer = await client.post(ORDERS, json=ORDER, headers={**bearer(), "Idempotency-Key": '"k-1"'})
-        assert answer.json()["key"] == keyed_digest(b"secret", "k-1")
+    async def test_idempotency_key_may_be_quoted(self, client: AsyncClient) -> None:
+        response = await client.post(
+            ORDERS_URL, json=ORDER, headers={**build_auth_headers(), "Idempotency-Key": '"k-1"'}
+        )
+        assert response.json()["key"] == keyed_digest(b"secret", "k-1")
 
-    async def test_the_same_body_has_the_same_digest_and_another_another(self, client: AsyncClient) -> None:
-        headers = {**bearer(), "Idempotency-Key": "k-1"}
+    async def test_body_digest_changes_only_with_the_body(self, client: AsyncClient) -> None:
+        headers = {**build_auth_headers(), "Idempotency-Key": "k-1"}
         bodies = (ORDER, ORDER, {**ORDER, "amount": 6})
-        digests = [(await client.post(ORDERS, json=body, headers=headers)).json()["digest"] for body in bodies]
+        digests = [(await client.post(ORDERS_URL, json=body, headers=headers)).json()["digest"] for body in bodies]
         assert digests[0] == digests[1] != digests[2]
 
     async def test_a_file_sent_again_with_another_boundary_has_the_same_digest(self, client: AsyncClient) -> None:
-        headers = {**bearer(), "Idempotency-Key": "k-1"}
+        headers = {**build_auth_headers(), "Idempotency-Key": "k-1"}
         files = [b"%PDF" * 500_000, b"%PDF" * 500_000, b"%PDF" * 500_001]
-        answers = [await client.post(f"{PREFIX}/documents", files={"file": file}, headers=headers) for file in files]
-        digests = [answer.json()["digest"] for answer in answers]
+        responses = [await client.post(f"{PREFIX}/documents", files={"file": file}, headers=headers) for file in files]
+        digests = [response.json()["digest"] for response in responses]
         assert digests[0] == digests[1] != digests[2]
 
 
-class TestWhenTheCallerMayNot:
-    async def test_nobody_is_asked_to_log_in(self, client: AsyncClient) -> None:
-        answer = await client.post(ORDERS, json=ORDER, headers={"Idempotency-Key": "k"})
-        problem(answer, 401, "unauthenticated")
-        assert answer.headers["www-authenticate"] == "Bearer"
+class TestAuthorization:
+    async def test_anonymous_caller_gets_401(self, client: AsyncClient) -> None:
+        response = await client.post(ORDERS_URL, json=ORDER, headers={"Idempotency-Key": "k"})
+        assert_problem(response, 401, "unauthenticated")
+        assert response.headers["www-authenticate"] == "Bearer"
 
     @pytest.mark.parametrize(
         ("path", "sent"),
         [("/cases/3/orders", {"json": ORDER}), ("/cases/x/orders", {"content": b"{"}), ("/documents", {"json": {}})],
         ids=["without a key", "with a broken body", "with another type"],
     )
-    async def test_nobody_hears_that_before_what_else_is_wrong(
+    async def test_anonymous_caller_gets_401_before_validation_errors(
         self, client: AsyncClient, path: str, sent: dict[str, Any]
     ) -> None:
-        problem(await client.post(f"{PREFIX}{path}", **sent), 401, "unauthenticated")
+        assert_problem(await client.post(f"{PREFIX}{path}", **sent), 401, "unauthenticated")
 
-    async def test_an_expired_token_is_told_apart(self, client: AsyncClient) -> None:
-        headers = {**bearer(minutes=-1), "Idempotency-Key": "k"}
-        answer = await client.post(ORDERS, json=ORDER, headers=headers)
-        problem(answer, 401, "token-expired")
-        assert answer.headers["www-authenticate"] == 'Bearer error="invalid_token"'
+    async def test_expired_token_has_its_own_error_code(self, client: AsyncClient) -> None:
+        headers = {**build_auth_headers(minutes=-1), "Idempotency-Key": "k"}
+        response = await client.post(ORDERS_URL, json=ORDER, headers=headers)
+        assert_problem(response, 401, "token-expired")
+        assert response.headers["www-authenticate"] == 'Bearer error="invalid_token"'
 
-    async def test_a_token_of_somebody_else_is_invalid(self, client: AsyncClient) -> None:
+    async def test_foreign_token_is_invalid(self, client: AsyncClient) -> None:
         headers = {"Authorization": "Bearer x.y.z", "Idempotency-Key": "k"}
-        problem(await client.post(ORDERS, json=ORDER, headers=headers), 401, "token-invalid")
+        assert_problem(await client.post(ORDERS_URL, json=ORDER, headers=headers), 401, "token-invalid")
 
     @pytest.mark.parametrize(
         ("language", "detail"),
@@ -203,31 +207,33 @@ class TestWhenTheCallerMayNot:
             ("en", "Roles that may do it: executor, head of the provider."),
         ],
     )
-    async def test_another_role_is_told_in_the_language_asked(
+    async def test_wrong_role_is_explained_in_the_requested_language(
         self, client: AsyncClient, language: str, detail: str
     ) -> None:
-        headers = {**bearer(role=Role.MEMBER), "Idempotency-Key": "k", "Accept-Language": language}
-        answer = await client.post(ORDERS, json=ORDER, headers=headers)
-        assert problem(answer, 403, "wrong-role")["detail"] == detail
-        assert answer.headers["content-language"] == language
+        headers = {**build_auth_headers(role=Role.MEMBER), "Idempotency-Key": "k", "Accept-Language": language}
+        response = await client.post(ORDERS_URL, json=ORDER, headers=headers)
+        assert assert_problem(response, 403, "wrong-role")["detail"] == detail
+        assert response.headers["content-language"] == language
 
-    async def test_the_role_at_another_provider_does_not_help(self, client: AsyncClient) -> None:
-        headers = {**bearer(provider="shymkent"), "Idempotency-Key": "k"}
-        problem(await client.post(ORDERS, json=ORDER, headers=headers), 403, "not-your-provider")
+    async def test_role_at_another_provider_is_refused(self, client: AsyncClient) -> None:
+        headers = {**build_auth_headers(provider="shymkent"), "Idempotency-Key": "k"}
+        assert_problem(await client.post(ORDERS_URL, json=ORDER, headers=headers), 403, "not-your-provider")
 
 
-class TestWhenTheRequestIsWrong:
+class TestInvalidRequest:
     @pytest.mark.parametrize("key", [None, "", "two words", "ключ", "k" * 201])
-    async def test_a_command_needs_a_usable_key(self, client: AsyncClient, key: str | None) -> None:
-        headers = bearer() | ({} if key is None else {"Idempotency-Key": key})
+    async def test_command_needs_a_valid_idempotency_key(self, client: AsyncClient, key: str | None) -> None:
+        headers = build_auth_headers() | ({} if key is None else {"Idempotency-Key": key})
         encoded = [(name.encode(), value.encode()) for name, value in headers.items()]
-        problem(await client.post(ORDERS, json=ORDER, headers=encoded), 400, "key-needed")
+        assert_problem(await client.post(ORDERS_URL, json=ORDER, headers=encoded), 400, "key-needed")
 
-    async def test_every_wrong_field_is_told_with_its_place(self, client: AsyncClient) -> None:
-        headers = {**bearer(), "Idempotency-Key": "k", "Accept-Language": "en"}
+    async def test_every_invalid_field_is_reported_with_its_location(self, client: AsyncClient) -> None:
+        headers = {**build_auth_headers(), "Idempotency-Key": "k", "Accept-Language": "en"}
         wrong = {"applicant": "900101300018", "amount": 0, "a/b": 1}
-        told = problem(await client.post(f"{PREFIX}/cases/x/orders", json=wrong, headers=headers), 422, "invalid-input")
-        assert told["errors"] == [
+        problem_body = assert_problem(
+            await client.post(f"{PREFIX}/cases/x/orders", json=wrong, headers=headers), 422, "invalid-input"
+        )
+        assert problem_body["errors"] == [
             {
                 "in": "path",
                 "pointer": "/case",
@@ -256,58 +262,62 @@ class TestWhenTheRequestIsWrong:
         ]
 
     @pytest.mark.parametrize("body", [b'{"applicant": ', b"[1", b"\xff\xfe", b'{"applicant": "\\ud800", "amount": 1}'])
-    async def test_what_is_not_json_is_told(self, client: AsyncClient, body: bytes) -> None:
-        headers = {**bearer(), "Idempotency-Key": "k", "Content-Type": "application/json"}
-        answer = await client.post(ORDERS, content=body, headers=headers)
-        assert answer.status_code in (400, 422)
-        problem(answer, answer.status_code, "invalid-input" if answer.status_code == 422 else "malformed")
+    async def test_invalid_json_is_reported(self, client: AsyncClient, body: bytes) -> None:
+        headers = {**build_auth_headers(), "Idempotency-Key": "k", "Content-Type": "application/json"}
+        response = await client.post(ORDERS_URL, content=body, headers=headers)
+        assert response.status_code in (400, 422)
+        assert_problem(response, response.status_code, "invalid-input" if response.status_code == 422 else "malformed")
 
-    async def test_json_sent_as_something_else_is_told(self, client: AsyncClient) -> None:
-        headers = {**bearer(), "Idempotency-Key": "k", "Content-Type": "text/plain"}
-        told = problem(await client.post(ORDERS, content=b"{}", headers=headers), 415, "other-media-type")
-        assert "application/json" in str(told["detail"])
+    async def test_json_with_wrong_content_type_gets_415(self, client: AsyncClient) -> None:
+        headers = {**build_auth_headers(), "Idempotency-Key": "k", "Content-Type": "text/plain"}
+        problem_body = assert_problem(
+            await client.post(ORDERS_URL, content=b"{}", headers=headers), 415, "other-media-type"
+        )
+        assert "application/json" in str(problem_body["detail"])
 
-    async def test_a_document_sent_as_json_is_told(self, client: AsyncClient) -> None:
-        headers = {**bearer(), "Idempotency-Key": "k"}
-        told = problem(await client.post(f"{PREFIX}/documents", json={}, headers=headers), 415, "other-media-type")
-        assert "multipart/form-data" in str(told["detail"])
+    async def test_upload_sent_as_json_gets_415(self, client: AsyncClient) -> None:
+        headers = {**build_auth_headers(), "Idempotency-Key": "k"}
+        problem_body = assert_problem(
+            await client.post(f"{PREFIX}/documents", json={}, headers=headers), 415, "other-media-type"
+        )
+        assert "multipart/form-data" in str(problem_body["detail"])
 
-    async def test_json_too_deep_is_told(self, client: AsyncClient) -> None:
-        headers = {**bearer(), "Idempotency-Key": "k", "Content-Type": "application/json"}
-        problem(await client.post(ORDERS, content=b"[" * 100_000, headers=headers), 400, "malformed")
+    async def test_too_deeply_nested_json_is_malformed(self, client: AsyncClient) -> None:
+        headers = {**build_auth_headers(), "Idempotency-Key": "k", "Content-Type": "application/json"}
+        assert_problem(await client.post(ORDERS_URL, content=b"[" * 100_000, headers=headers), 400, "malformed")
 
     async def test_a_body_too_long_is_refused_with_the_limit(self, client: AsyncClient) -> None:
-        headers = {**bearer(), "Idempotency-Key": "k", "Accept-Language": "en"}
-        answer = await client.post(ORDERS, content=b"x" * 1_000_001, headers=headers)
-        assert problem(answer, 413, "too-large")["detail"] == "At most 1 MB can be sent."
+        headers = {**build_auth_headers(), "Idempotency-Key": "k", "Accept-Language": "en"}
+        response = await client.post(ORDERS_URL, content=b"x" * 1_000_001, headers=headers)
+        assert assert_problem(response, 413, "too-large")["detail"] == "At most 1 MB can be sent."
 
-    async def test_a_document_may_be_longer_but_not_endless(self, client: AsyncClient) -> None:
-        answer = await client.post(f"{PREFIX}/documents", content=b"x" * 25_000_001, headers=bearer())
-        problem(answer, 413, "too-large")
+    async def test_upload_over_its_larger_limit_gets_413(self, client: AsyncClient) -> None:
+        response = await client.post(f"{PREFIX}/documents", content=b"x" * 25_000_001, headers=build_auth_headers())
+        assert_problem(response, 413, "too-large")
 
-    async def test_an_unknown_address_is_told(self, client: AsyncClient) -> None:
-        problem(await client.get(f"{PREFIX}/nowhere"), 404, "unknown-route")
+    async def test_unknown_url_gets_404_problem(self, client: AsyncClient) -> None:
+        assert_problem(await client.get(f"{PREFIX}/nowhere"), 404, "unknown-route")
 
-    async def test_another_method_is_told_with_those_allowed(self, client: AsyncClient) -> None:
-        answer = await client.delete(f"{PREFIX}/cases")
-        problem(answer, 405, "method-not-allowed")
-        assert answer.headers["allow"] == "GET, HEAD, POST"
+    async def test_wrong_method_gets_405_with_allow_header(self, client: AsyncClient) -> None:
+        response = await client.delete(f"{PREFIX}/cases")
+        assert_problem(response, 405, "method-not-allowed")
+        assert response.headers["allow"] == "GET, HEAD, POST"
 
-    async def test_a_cursor_that_we_did_not_give_is_refused(self, client: AsyncClient) -> None:
+    async def test_invalid_pagination_cursor_is_refused(self, client: AsyncClient) -> None:
         for cursor in ("x", "ж", "!!", encode_cursor("five"), encode_cursor(1, 2)):
-            problem(await client.get(f"{PREFIX}/cases", params={"cursor": cursor}), 400, "bad-cursor")
+            assert_problem(await client.get(f"{PREFIX}/cases", params={"cursor": cursor}), 400, "bad-cursor")
 
-    async def test_a_version_is_a_quoted_number(self, client: AsyncClient) -> None:
+    async def test_if_match_must_be_a_quoted_number(self, client: AsyncClient) -> None:
         for value in ("7", 'w/"7"', '"7" "8"', '"7",', '"x"', ""):
-            problem(await client.put(f"{PREFIX}/case", headers={"If-Match": value}), 400, "bad-version")
+            assert_problem(await client.put(f"{PREFIX}/case", headers={"If-Match": value}), 400, "bad-version")
 
 
-class TestWhenAListIsLong:
+class TestPagination:
     @given(st.tuples(st.datetimes(timezones=st.just(UTC)), st.uuids(), st.text()))
-    def test_a_cursor_says_the_place_it_was_made_of(self, place: tuple[datetime, UUID, str]) -> None:
-        assert decode_cursor(encode_cursor(*place), tuple[datetime, UUID, str]) == place
+    def test_cursor_decodes_to_its_sort_key(self, sort_key: tuple[datetime, UUID, str]) -> None:
+        assert decode_cursor(encode_cursor(*sort_key), tuple[datetime, UUID, str]) == sort_key
 
-    async def test_its_pages_follow_one_another_to_the_end(self, client: AsyncClient) -> None:
+    async def test_following_cursors_returns_all_items(self, client: AsyncClient) -> None:
         items: list[int] = []
         cursor = None
         while True:
@@ -319,124 +329,122 @@ class TestWhenAListIsLong:
         assert items == [1, 2, 3, 4, 5]
 
 
-class TestWhenTheRecordIsAtVersionSeven:
-    @pytest.mark.parametrize("value", [etag(7), "*", None, f"W/{etag(7)}", '"6", W/"7","8"'])
-    async def test_who_read_it_may_decide(self, client: AsyncClient, value: str | None) -> None:
-        answer = await client.put(f"{PREFIX}/case", headers={"If-Match": value} if value else {})
-        assert answer.status_code == 200
+class TestIfMatch:
+    @pytest.mark.parametrize("value", [format_etag(7), "*", None, f"W/{format_etag(7)}", '"6", W/"7","8"'])
+    async def test_matching_or_absent_if_match_is_accepted(self, client: AsyncClient, value: str | None) -> None:
+        response = await client.put(f"{PREFIX}/case", headers={"If-Match": value} if value else {})
+        assert response.status_code == 200
 
-    async def test_who_read_an_older_one_may_not(self, client: AsyncClient) -> None:
-        headers = {"If-Match": etag(6), "Accept-Language": "en"}
-        told = problem(await client.put(f"{PREFIX}/case", headers=headers), 412, "stale")
-        assert told["detail"] == "Its version is now 7."
+    async def test_outdated_if_match_is_refused_as_stale(self, client: AsyncClient) -> None:
+        headers = {"If-Match": format_etag(6), "Accept-Language": "en"}
+        problem_body = assert_problem(await client.put(f"{PREFIX}/case", headers=headers), 412, "stale")
+        assert problem_body["detail"] == "Its version is now 7."
 
 
-class TestAnyAnswer:
-    async def test_is_kept_by_nobody(self, client: AsyncClient) -> None:
+class TestResponseDefaults:
+    async def test_responses_are_not_cacheable(self, client: AsyncClient) -> None:
         assert (await client.get(f"{PREFIX}/cases")).headers["cache-control"] == "no-store"
 
-    async def test_to_head_has_the_headers_alone(self, client: AsyncClient) -> None:
+    async def test_head_returns_headers_without_body(self, client: AsyncClient) -> None:
         whole, headers = await client.get(f"{PREFIX}/cases"), await client.head(f"{PREFIX}/cases")
         assert (headers.status_code, headers.content) == (200, b"")
         assert headers.headers["content-length"] == whole.headers["content-length"]
 
 
-class TestWhenSomethingFails:
-    async def test_what_is_on_its_way_is_named_with_the_time_to_wait(self, client: AsyncClient) -> None:
-        answer = await client.get(f"{PREFIX}/fails/not-open", headers={"Accept-Language": "en"})
-        told = problem(answer, 409, "not-open-yet")
-        assert told["paragraph"] == "000 §5.2"
-        assert answer.headers["retry-after"] == "1"
+class TestErrorResponses:
+    async def test_not_open_yet_has_paragraph_and_retry_after(self, client: AsyncClient) -> None:
+        response = await client.get(f"{PREFIX}/fails/not-open", headers={"Accept-Language": "en"})
+        problem_body = assert_problem(response, 409, "not-open-yet")
+        assert problem_body["paragraph"] == "000 §5.2"
+        assert response.headers["retry-after"] == "1"
 
     @pytest.mark.parametrize("how", ["connection", "refused"])
-    async def test_a_store_that_does_not_answer_is_for_later(self, client: AsyncClient, how: str) -> None:
-        answer = await client.get(f"{PREFIX}/fails/{how}")
-        problem(answer, 503, "unavailable")
-        assert answer.headers["retry-after"] == "2"
+    async def test_database_outage_gets_503_with_retry_after(self, client: AsyncClient, how: str) -> None:
+        response = await client.get(f"{PREFIX}/fails/{how}")
+        assert_problem(response, 503, "unavailable")
+        assert response.headers["retry-after"] == "2"
 
-    async def test_text_that_the_store_cannot_keep_is_the_callers_fault(self, client: AsyncClient) -> None:
-        problem(await client.get(f"{PREFIX}/fails/nul"), 422, "invalid-input")
+    async def test_unstorable_text_gets_422(self, client: AsyncClient) -> None:
+        assert_problem(await client.get(f"{PREFIX}/fails/nul"), 422, "invalid-input")
 
-    async def test_the_unforeseen_is_answered_and_logged_without_its_words(
-        self, client: AsyncClient, lines: io.StringIO
+    async def test_unexpected_error_gets_500_and_is_logged_without_its_message(
+        self, client: AsyncClient, log_output: io.StringIO
     ) -> None:
         correlation = str(uuid4())
-        answer = await client.get(f"{PREFIX}/fails/badly", headers={"X-Correlation-Id": correlation})
-        assert problem(answer, 500, "internal-error")["correlation"] == correlation
-        assert "900101300017" not in answer.text + lines.getvalue()
-        failure = json.loads(lines.getvalue().splitlines()[0])
+        response = await client.get(f"{PREFIX}/fails/badly", headers={"X-Correlation-Id": correlation})
+        assert assert_problem(response, 500, "internal-error")["correlation"] == correlation
+        assert "900101300017" not in response.text + log_output.getvalue()
+        failure = json.loads(log_output.getvalue().splitlines()[0])
         assert (failure["action"], failure["error"]) == ("request-failed", "builtins.RuntimeError")
         assert failure["correlation"] == correlation
         assert failure["at"][-1].endswith(" fail")
 
 
-class TestTheLogOfARequest:
-    async def test_says_nothing_of_those_who_ask_every_few_seconds_whether_all_is_well(
-        self, client: AsyncClient, lines: io.StringIO
-    ) -> None:
+class TestRequestLog:
+    async def test_successful_probes_are_not_logged(self, client: AsyncClient, log_output: io.StringIO) -> None:
         for path in ("/ready", f"{PREFIX}/health", "/metrics"):
             assert (await client.get(path)).status_code == 200
-        assert lines.getvalue() == ""
+        assert log_output.getvalue() == ""
 
-    async def test_has_the_route_and_not_the_address(self, client: AsyncClient, lines: io.StringIO) -> None:
+    async def test_request_log_has_route_template_not_url(self, client: AsyncClient, log_output: io.StringIO) -> None:
         await client.post(f"{PREFIX}/cases/900101300017/orders?q=900101300017", json=ORDER)
-        line = json.loads(lines.getvalue())
+        line = json.loads(log_output.getvalue())
         assert (line["method"], line["route"], line["status"]) == ("POST", f"{PREFIX}/cases/{{case}}/orders", 401)
-        assert "900101300017" not in lines.getvalue()
+        assert "900101300017" not in log_output.getvalue()
 
-    def test_fields_are_part_of_the_line(self, lines: io.StringIO) -> None:
+    def test_log_line_includes_its_fields(self, log_output: io.StringIO) -> None:
         log("case-registered", application=ACCOUNT)
-        assert json.loads(lines.getvalue())["application"] == str(ACCOUNT)
+        assert json.loads(log_output.getvalue())["application"] == str(ACCOUNT)
 
 
-class TestTheContextOfARequest:
+class TestRequestContext:
     async def test_a_trace_and_a_correlation_are_passed_on(self, client: AsyncClient) -> None:
         trace = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"
         correlation = str(uuid4())
         headers = {"traceparent": trace, "X-Correlation-Id": correlation}
-        answer = await client.get(f"{PREFIX}/context", headers=headers)
-        assert answer.json() == {"trace": trace, "correlation": correlation}
-        assert answer.headers["x-correlation-id"] == correlation
+        response = await client.get(f"{PREFIX}/context", headers=headers)
+        assert response.json() == {"trace": trace, "correlation": correlation}
+        assert response.headers["x-correlation-id"] == correlation
 
-    async def test_what_is_no_uuid_is_not_taken_as_correlation(self, client: AsyncClient) -> None:
-        answer = await client.get(f"{PREFIX}/context", headers={"X-Correlation-Id": "900101300017"})
-        assert UUID(answer.headers["x-correlation-id"])
+    async def test_correlation_id_that_is_not_a_uuid_is_replaced(self, client: AsyncClient) -> None:
+        response = await client.get(f"{PREFIX}/context", headers={"X-Correlation-Id": "900101300017"})
+        assert UUID(response.headers["x-correlation-id"])
 
-    async def test_without_a_trace_one_begins_of_which_nothing_is_recorded(self, client: AsyncClient) -> None:
+    async def test_request_without_trace_starts_an_unsampled_one(self, client: AsyncClient) -> None:
         trace = (await client.get(f"{PREFIX}/context")).json()["trace"]
         assert re.fullmatch("00-[0-9a-f]{32}-[0-9a-f]{16}-00", trace)
 
 
-class TestTheProbes:
+class TestProbes:
     @pytest.mark.parametrize("prefix", ["", PREFIX])
-    async def test_a_living_service_says_so(self, client: AsyncClient, prefix: str) -> None:
+    async def test_healthy_service_reports_alive_and_ready(self, client: AsyncClient, prefix: str) -> None:
         assert (await client.get(f"{prefix}/health")).json() == {"status": "alive"}
         assert (await client.get(f"{prefix}/ready")).json() == {"ready": True, "failing": {}}
 
-    async def test_a_failing_check_is_named(self) -> None:
+    async def test_readiness_names_the_failing_check(self) -> None:
         async def failing() -> dict[str, str]:
             return {"relay": "restarting"}
 
         app = make_app()
         app.state.readiness = failing
         async with AsyncClient(transport=ASGITransport(app), base_url="http://trial") as client:
-            answer = await client.get("/ready")
-        assert (answer.status_code, answer.json()["failing"]) == (503, {"relay": "restarting"})
+            response = await client.get("/ready")
+        assert (response.status_code, response.json()["failing"]) == (503, {"relay": "restarting"})
 
 
-class TestTheDescription:
-    async def test_it_is_openapi_3_1_with_problems(self, client: AsyncClient) -> None:
-        described = (await client.get(f"{PREFIX}/openapi.json")).json()
-        assert described["openapi"].startswith("3.1")
-        responses = described["paths"][f"{PREFIX}/cases/{{case}}/orders"]["post"]["responses"]
+class TestOpenApiDescription:
+    async def test_description_is_openapi_3_1_with_problem_responses(self, client: AsyncClient) -> None:
+        description = (await client.get(f"{PREFIX}/openapi.json")).json()
+        assert description["openapi"].startswith("3.1")
+        responses = description["paths"][f"{PREFIX}/cases/{{case}}/orders"]["post"]["responses"]
         assert sorted(responses) == ["200", "4XX", "5XX"]
         assert list(responses["4XX"]["content"]) == ["application/problem+json"]
-        assert {"Problem", "FieldProblem"} <= set(described["components"]["schemas"])
-        assert "HTTPValidationError" not in json.dumps(described)
+        assert {"Problem", "FieldProblem"} <= set(description["components"]["schemas"])
+        assert "HTTPValidationError" not in json.dumps(description)
 
 
-class TestWhenARouteForgetsSomething:
-    def test_nothing_is_forgotten_here(self) -> None:
+class TestRouteDeclarations:
+    def test_sample_routes_all_declare_role_and_key(self) -> None:
         assert routes_without_role(make_app()) == []
         assert commands_without_key(make_app()) == []
 

@@ -19,7 +19,14 @@ from shared.identity.roles import Role
 from shared.refusal import Refused
 from shared.tables.refusals import Unimportable
 from shared.texts.languages import LANGUAGES, choose_locale
-from shared.texts.texts import Text, field_text, fields, names, problem_text, problems
+from shared.texts.texts import (
+    Text,
+    field_error_text,
+    load_display_names,
+    load_field_error_texts,
+    load_problem_texts,
+    problem_text,
+)
 
 
 class Cat(BaseModel):
@@ -30,7 +37,7 @@ class Dog(BaseModel):
     kind: Literal["dog"]
 
 
-class Everything(BaseModel):
+class AllConstraints(BaseModel):
     """A field for each text that shows something of the error."""
 
     short: str = Field(min_length=2)
@@ -48,7 +55,7 @@ class Everything(BaseModel):
     pet: Cat | Dog = Field(discriminator="kind")
 
 
-WRONG = {
+INVALID_VALUES = {
     "short": "a",
     "long": "abc",
     "shape": "b",
@@ -63,7 +70,7 @@ WRONG = {
     "money": "0.001",
     "pet": {"kind": "cow"},
 }
-OF_NO_FIELD = {
+REFUSALS_WITHOUT_FIELD = {
     *("InvalidInput", "FormNotMet"),  # each error has its own
     "FarFromNow",  # said where it is raised
     *("CodeNotAccepted", "PasswordCodeNotAccepted"),  # whichever of three it is, nobody is told
@@ -73,63 +80,63 @@ OF_NO_FIELD = {
     *("OtherKindOfOrganisation", "SaidTwice", "MisplacedFact"),  # a fact among many, which they name
 }
 ROOT = Path(__file__).parents[2]
-NAMES = sorted(file.stem for file in (ROOT / "shared/texts/names").glob("*.yaml"))
+NAME_KINDS = sorted(file.stem for file in (ROOT / "shared/texts/names").glob("*.yaml"))
 
 
-def refusals() -> set[type[Refused]]:
+def find_all_refusals() -> set[type[Refused]]:
     for folder in ("services", "shared", "reglament"):
         for module in sorted((ROOT / folder).rglob("*.py")):
             import_module(".".join(module.relative_to(ROOT).with_suffix("").parts).removesuffix(".__init__"))
-    return {Refused, *below(Refused)}
+    return {Refused, *iter_subclasses(Refused)}
 
 
-def below(kind: type[Refused]) -> Iterator[type[Refused]]:
+def iter_subclasses(kind: type[Refused]) -> Iterator[type[Refused]]:
     for inner in kind.__subclasses__():
         if inner.__module__.startswith(("services.", "shared.", "reglament.")):
             yield inner
-        yield from below(inner)
+        yield from iter_subclasses(inner)
 
 
-def placeholders(text: Text | None) -> dict[str, set[str]]:
+def get_placeholders(text: Text | None) -> dict[str, set[str]]:
     if text is None:
         return {}
-    found: dict[str, set[str]] = {}
+    by_language: dict[str, set[str]] = {}
     for language in LANGUAGES:
-        found[language] = {name for _, name, _, _ in string.Formatter().parse(getattr(text, language)) if name}
-    return found
+        by_language[language] = {name for _, name, _, _ in string.Formatter().parse(getattr(text, language)) if name}
+    return by_language
 
 
-class TestEveryRefusal:
-    def test_has_a_code_of_its_own(self) -> None:
-        codes = [refusal.code() for refusal in refusals()]
+class TestRefusalDefinitions:
+    def test_refusal_codes_are_unique(self) -> None:
+        codes = [refusal.code() for refusal in find_all_refusals()]
         assert sorted(codes) == sorted(set(codes))
 
-    def test_has_a_text_and_every_text_has_a_refusal(self) -> None:
-        assert {refusal.code() for refusal in refusals()} == set(problems())
+    def test_refusals_and_texts_match_one_to_one(self) -> None:
+        assert {refusal.code() for refusal in find_all_refusals()} == set(load_problem_texts())
 
-    def test_says_why_in_its_docstring(self) -> None:
-        assert [refusal.__name__ for refusal in refusals() if not refusal.__doc__] == []
+    def test_every_refusal_has_a_docstring(self) -> None:
+        assert [refusal.__name__ for refusal in find_all_refusals() if not refusal.__doc__] == []
 
-    def test_declares_exactly_what_its_text_shows_in_each_language(self) -> None:
-        for refusal in refusals():
-            text = problems().get(refusal.code())
-            parts = [placeholders(part) for part in (text.title, text.detail, text.fix)] if text else []
+    def test_refusal_params_match_placeholders_in_each_language(self) -> None:
+        for refusal in find_all_refusals():
+            text = load_problem_texts().get(refusal.code())
+            parts = [get_placeholders(part) for part in (text.title, text.detail, text.fix)] if text else []
             for language in LANGUAGES if text else ():
-                shown = set().union(*(part.get(language, set()) for part in parts))
-                assert set(refusal.takes) == shown, (refusal.code(), language)
+                placeholder_names = set().union(*(part.get(language, set()) for part in parts))
+                assert set(refusal.param_names) == placeholder_names, (refusal.code(), language)
 
-    def test_of_a_wrong_input_names_the_field_that_a_page_marks(self) -> None:
+    def test_input_refusals_name_the_field_to_highlight(self) -> None:
         """One that is a ValueError is raised by the field itself."""
-        of_input = {r for r in refusals() if r.status == 422 and not issubclass(r, ValueError)}
-        wrong = {r.__name__ for r in of_input if not r.field and not issubclass(r, Unimportable)}
-        assert wrong == OF_NO_FIELD
+        of_input = {r for r in find_all_refusals() if r.status == 422 and not issubclass(r, ValueError)}
+        without_field = {r.__name__ for r in of_input if not r.field and not issubclass(r, Unimportable)}
+        assert without_field == REFUSALS_WITHOUT_FIELD
 
-    def test_takes_exactly_what_it_declares(self) -> None:
+    def test_refusal_rejects_undeclared_params(self) -> None:
         with pytest.raises(TypeError):
             Refused(surprise=1)
 
 
-BETWEEN_PROGRAMS = {
+DEVELOPER_ERROR_CODES = {
     "bad-after",
     "bad-cursor",
     "bad-version",
@@ -141,82 +148,94 @@ BETWEEN_PROGRAMS = {
     "unknown-route",
 }
 """Refusals that no page brings about: they tell a programmer what was sent wrongly. So do these of fields:"""
-NO_JSON = {"json", "object", "identifier"}
-OUR_WORDS = re.compile(r"(?<![A-Za-z.])[a-z]{2,}|[A-Z][a-z]+-[A-Z]|JSON|UUID|SHA|API")
+DEVELOPER_FIELD_ERRORS = {"json", "object", "identifier"}
+TECHNICAL_WORD_PATTERN = re.compile(r"(?<![A-Za-z.])[a-z]{2,}|[A-Z][a-z]+-[A-Z]|JSON|UUID|SHA|API")
 """In Kazakh and Russian whatever is written in small Latin letters is a name of ours: a field, a code, an address; so are
 headers. Names of programs and endings of files are people's."""
 
 
-class TestEverySentenceForPeople:
-    def test_has_no_name_that_only_programs_know(self) -> None:
-        told = [(t.title, t.detail, t.fix) for code, t in problems().items() if code not in BETWEEN_PROGRAMS]
-        told += [(text.what, text.how) for code, text in fields().items() if code not in NO_JSON]
-        sentences = [getattr(part, language) for parts in told for part in parts if part for language in ("kk", "ru")]
-        assert [said for said in sentences if OUR_WORDS.search(re.sub(r"{[^}]*}", "", said))] == []
+class TestUserFacingTexts:
+    def test_user_facing_texts_contain_no_technical_names(self) -> None:
+        text_parts = [
+            (t.title, t.detail, t.fix) for code, t in load_problem_texts().items() if code not in DEVELOPER_ERROR_CODES
+        ]
+        text_parts += [
+            (text.what, text.how)
+            for code, text in load_field_error_texts().items()
+            if code not in DEVELOPER_FIELD_ERRORS
+        ]
+        sentences = [
+            getattr(part, language) for parts in text_parts for part in parts if part for language in ("kk", "ru")
+        ]
+        assert [
+            sentence for sentence in sentences if TECHNICAL_WORD_PATTERN.search(re.sub(r"{[^}]*}", "", sentence))
+        ] == []
 
 
-class TestEveryText:
-    def test_is_its_own_in_each_language(self) -> None:
-        texts = [part for text in problems().values() for part in (text.title, text.detail, text.fix) if part]
-        texts += [part for text in fields().values() for part in (text.what, text.how)]
+class TestTextCatalog:
+    def test_every_text_differs_in_each_language(self) -> None:
+        texts = [part for text in load_problem_texts().values() for part in (text.title, text.detail, text.fix) if part]
+        texts += [part for text in load_field_error_texts().values() for part in (text.what, text.how)]
         assert [text for text in texts if len({text.kk, text.ru, text.en}) < 3] == []
 
-    def test_of_a_field_shows_the_same_in_each_language(self) -> None:
-        for text in fields().values():
+    def test_field_texts_have_the_same_placeholders_in_each_language(self) -> None:
+        for text in load_field_error_texts().values():
             for part in (text.what, text.how):
-                assert len({frozenset(shown) for shown in placeholders(part).values()}) == 1
+                assert len({frozenset(placeholder_names) for placeholder_names in get_placeholders(part).values()}) == 1
 
-    def test_of_a_field_can_be_said_with_what_the_error_tells(self) -> None:
+    def test_field_texts_can_be_filled_from_the_validation_error(self) -> None:
         with pytest.raises(ValidationError) as raised:
-            Everything.model_validate(WRONG)
+            AllConstraints.model_validate(INVALID_VALUES)
         errors = raised.value.errors()
-        assert len(errors) == len(WRONG)
+        assert len(errors) == len(INVALID_VALUES)
         for error in errors:
             for language in LANGUAGES:
-                assert "{" not in "".join(field_text(error["type"], language, error.get("ctx", {})))
+                assert "{" not in "".join(field_error_text(error["type"], language, error.get("ctx", {})))
 
-    def test_no_two_texts_stand_for_one_kind_of_wrong_field(self) -> None:
-        types = [error_type for text in fields().values() for error_type in text.types]
+    def test_each_field_error_type_has_only_one_text(self) -> None:
+        types = [error_type for text in load_field_error_texts().values() for error_type in text.types]
         assert sorted(types) == sorted(set(types))
 
-    @pytest.mark.parametrize("kind", NAMES)
-    def test_names_load(self, kind: str) -> None:
-        assert names(kind)
+    @pytest.mark.parametrize("kind", NAME_KINDS)
+    def test_every_names_file_loads(self, kind: str) -> None:
+        assert load_display_names(kind)
 
     def test_every_role_and_every_warning_has_a_name(self) -> None:
-        assert set(names("roles")) == set(Role)
-        assert set(names("number-warnings")) == set(NumberWarning)
+        assert set(load_display_names("roles")) == set(Role)
+        assert set(load_display_names("number-warnings")) == set(NumberWarning)
 
 
-class TestWhatATextShows:
-    def test_codes_by_their_names(self) -> None:
+class TestTextParameters:
+    def test_codes_are_shown_by_their_translated_names(self) -> None:
         ended = {"outcome": "refused", "ended_at": "2019-12-10T18:30:00+06:00"}
         assert problem_text("case-ended", "ru", ended).detail == (
             "Завершено: 10 декабря 2019\u202fг., 18:30. Исход: Дан мотивированный ответ об отказе."
         )
 
-    def test_people_who_have_no_name_here_by_their_number(self) -> None:
-        told = problem_text("opinions-missing", "en", {"experts": ["an-id", "another"]})
-        assert told.detail == "Opinions still to come: 2."
+    def test_people_without_names_are_shown_as_a_count(self) -> None:
+        text_parts = problem_text("opinions-missing", "en", {"experts": ["an-id", "another"]})
+        assert text_parts.detail == "Opinions still to come: 2."
 
-    def test_roles_by_their_names(self) -> None:
-        told = problem_text("wrong-role", "ru", {"roles": (Role.HEAD, Role.EXECUTOR)})
-        assert told.detail == "Нужные роли: руководитель услугодателя, ответственный исполнитель."
+    def test_roles_are_shown_by_their_translated_names(self) -> None:
+        text_parts = problem_text("wrong-role", "ru", {"roles": (Role.HEAD, Role.EXECUTOR)})
+        assert text_parts.detail == "Нужные роли: руководитель услугодателя, ответственный исполнитель."
 
-    def test_an_instant_in_the_civil_time_that_it_came_with(self) -> None:
-        told = problem_text("stale", "en", {"current": datetime(2019, 3, 14, 18, 30, tzinfo=UTC)})
-        assert told.detail == "Its version is now 14 March 2019, 18:30 UTC."
+    def test_utc_time_is_shown_with_its_zone(self) -> None:
+        text_parts = problem_text("stale", "en", {"current": datetime(2019, 3, 14, 18, 30, tzinfo=UTC)})
+        assert text_parts.detail == "Its version is now 14 March 2019, 18:30 UTC."
 
-    def test_an_instant_by_the_clock_of_a_place_without(self) -> None:
-        told = problem_text("stale", "en", {"current": datetime(2019, 3, 14, 18, 30, tzinfo=ZoneInfo("Asia/Almaty"))})
-        assert told.detail == "Its version is now 14 March 2019, 18:30."
-
-
-def test_every_public_fact_has_a_name_for_people() -> None:
-    assert set(names("events")) == {topic.fact.name() for topic in TOPICS}
+    def test_local_time_is_shown_without_a_zone(self) -> None:
+        text_parts = problem_text(
+            "stale", "en", {"current": datetime(2019, 3, 14, 18, 30, tzinfo=ZoneInfo("Asia/Almaty"))}
+        )
+        assert text_parts.detail == "Its version is now 14 March 2019, 18:30."
 
 
-class TestWhenARequestNamesLanguages:
+def test_every_integration_event_has_a_display_name() -> None:
+    assert set(load_display_names("events")) == {topic.fact.name() for topic in TOPICS}
+
+
+class TestAcceptLanguage:
     @pytest.mark.parametrize(
         ("header", "language"),
         [
@@ -234,5 +253,5 @@ class TestWhenARequestNamesLanguages:
             (";;,,;q=", "kk"),
         ],
     )
-    def test_the_best_liked_of_ours_is_taken(self, header: str | None, language: str) -> None:
+    def test_most_preferred_supported_language_is_chosen(self, header: str | None, language: str) -> None:
         assert choose_locale(header) == language

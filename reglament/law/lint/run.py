@@ -7,92 +7,109 @@ from typing import Any
 import typer
 
 from reglament.demo import worked_cases
-from reglament.law.input import shown, valid
-from reglament.law.lint import show
-from reglament.law.lint.evaluation import evaluations
+from reglament.law.input import fault_to_json, load_or_exit
+from reglament.law.lint import formatting
+from reglament.law.lint.evaluation import lint_evaluations
 from reglament.output import print_json, print_lines
 from services.intake.lint import coverage
-from services.intake.lint.calls import closes_after_work
+from services.intake.lint.calls import find_calls_closing_after_hours
 from services.intake.lint.finding import ProcedureText
-from services.intake.lint.notes import taken_over
-from services.intake.lint.report import Report, report, texts
+from services.intake.lint.notes import find_copied_lines
+from services.intake.lint.report import LintReport, lint_procedure, load_procedure_texts
 from shared.procedure.editions import (
     FileFault,
     InvalidRegulation,
-    acts_in,
-    every,
-    folders,
+    check_no_conflicts,
+    find_act_folders,
+    find_all_act_folders,
     load_act,
-    must_be_distinct,
+    load_collecting_errors,
 )
 
-UNDECLARED = 1
+EXIT_UNDECLARED = 1
 
 
-def lint(folder: Path | None, covering: bool, as_json: bool) -> int:
+def lint(folder: Path | None, show_coverage: bool, as_json: bool) -> int:
     """Returns the exit code."""
-    acts = valid(lambda: list(acts_in(folder) if folder else folders()), as_json)
-    by_act = valid(lambda: _texts(acts), as_json)
-    read = [text for _, text in by_act]
-    evaluated = valid(lambda: evaluations(acts), as_json)
-    of_procedures = [report(text) for text in read]
-    reports = [*of_procedures, *evaluated]
+    acts = load_or_exit(lambda: list(find_act_folders(folder) if folder else find_all_act_folders()), as_json)
+    by_act = load_or_exit(lambda: _load_procedure_texts(acts), as_json)
+    procedure_texts = [text for _, text in by_act]
+    evaluation_reports = load_or_exit(lambda: lint_evaluations(acts), as_json)
+    procedure_reports = [lint_procedure(text) for text in procedure_texts]
+    reports = [*procedure_reports, *evaluation_reports]
     undeclared = sum(len(r.undeclared) for r in reports)
-    if covering:
-        missing = _coverage(read, of_procedures, as_json)
-        return UNDECLARED if missing or undeclared else 0
-    astray = [(text.code, *where) for text in read for where in coverage.astray(text)]
-    beside = [str(wrong) for wrong in _beside(by_act)] if folder else []
-    late = [f"{text.code}: {fault.what}" for text in read for fault in closes_after_work(text)]
-    taken = [note for act in acts for note in taken_over(act)]
+    if show_coverage:
+        missing = _print_coverage(procedure_texts, procedure_reports, as_json)
+        return EXIT_UNDECLARED if missing or undeclared else 0
+    bad_citations = [(text.code, *where) for text in procedure_texts for where in coverage.find_invalid_citations(text)]
+    conflicts = [str(fault) for fault in _find_conflicts_with_installed_acts(by_act)] if folder else []
+    late = [
+        f"{text.code}: {fault.message}" for text in procedure_texts for fault in find_calls_closing_after_hours(text)
+    ]
+    unreviewed_notes = [note for act in acts for note in find_copied_lines(act)]
     if as_json:
-        found = {"procedures": [r.shown() for r in of_procedures], "evaluations": [r.shown() for r in evaluated]}
-        told = {"undeclared": undeclared, "astray": astray, "beside": beside, "late": late}
-        print_json({**found, **told, "taken_over": [shown(note) for note in taken]})
+        found = {
+            "procedures": [r.to_dict() for r in procedure_reports],
+            "evaluations": [r.to_dict() for r in evaluation_reports],
+        }
+        told = {"undeclared": undeclared, "astray": bad_citations, "beside": conflicts, "late": late}
+        print_json({**found, **told, "taken_over": [fault_to_json(note) for note in unreviewed_notes]})
     else:
-        print_lines(line for r in reports for line in show.lines(r))
-        print_lines(f"{code}: {fact} is at {paragraph}, which the act doesn't have" for code, fact, paragraph in astray)
-        print_lines([*late, *show.taken(taken)])
-        typer.echo("".join(f"beside the acts at hand: {told}\n" for told in beside), err=True, nl=False)
-    return UNDECLARED if undeclared or astray or taken else 0
+        print_lines(line for r in reports for line in formatting.format_report(r))
+        print_lines(
+            f"{code}: {event} is at {paragraph}, which the act doesn't have" for code, event, paragraph in bad_citations
+        )
+        print_lines([*late, *formatting.format_unreviewed_notes(unreviewed_notes)])
+        typer.echo("".join(f"beside the acts at hand: {told}\n" for told in conflicts), err=True, nl=False)
+    return EXIT_UNDECLARED if undeclared or bad_citations or unreviewed_notes else 0
 
 
-def _texts(acts: list[Path]) -> list[tuple[Path, ProcedureText]]:
+def _load_procedure_texts(acts: list[Path]) -> list[tuple[Path, ProcedureText]]:
     """Each procedure of these acts beside its folder, with worked cases that can be played."""
-    found = every(partial(texts, act) for act in acts)
+    found = load_collecting_errors(partial(load_procedure_texts, act) for act in acts)
     by_act = list(zip(acts, found, strict=True))
-    must_be_distinct((act, t.edition) for act, read in by_act for t in read)
-    every(partial(worked_cases.check, act, [t.edition for t in read]) for act, read in by_act)
-    return [(act, text) for act, read in by_act for text in read]
+    check_no_conflicts((act, t.edition) for act, procedure_texts in by_act for t in procedure_texts)
+    load_collecting_errors(
+        partial(worked_cases.validate_worked_cases, act, [t.edition for t in procedure_texts])
+        for act, procedure_texts in by_act
+    )
+    return [(act, text) for act, procedure_texts in by_act for text in procedure_texts]
 
 
-def _beside(by_act: list[tuple[Path, ProcedureText]]) -> list[FileFault]:
+def _find_conflicts_with_installed_acts(by_act: list[tuple[Path, ProcedureText]]) -> list[FileFault]:
     """What keeps these acts, which are sound alone, from running with those at hand."""
-    ours = {act.resolve() for act, _ in by_act}
+    linted_folders = {act.resolve() for act, _ in by_act}
     try:
-        at_hand = [(act, p.edition) for act in folders() if act.resolve() not in ours for p in load_act(act)]
-        must_be_distinct([*at_hand, *((act, text.edition) for act, text in by_act)])
-    except InvalidRegulation as bad:
-        return bad.errors
+        installed = [
+            (act, p.edition)
+            for act in find_all_act_folders()
+            if act.resolve() not in linted_folders
+            for p in load_act(act)
+        ]
+        check_no_conflicts([*installed, *((act, text.edition) for act, text in by_act)])
+    except InvalidRegulation as error:
+        return error.errors
     return []
 
 
-def _coverage(read: list[ProcedureText], reports: list[Report], as_json: bool) -> bool:
+def _print_coverage(procedure_texts: list[ProcedureText], reports: list[LintReport], as_json: bool) -> bool:
     """Shows what stands where; whether anything is missing, in either direction."""
-    by_text = list(zip(read, reports, strict=True))
+    by_text = list(zip(procedure_texts, reports, strict=True))
     if as_json:
-        print_json([_covered(text, found) for text, found in by_text])
+        print_json([_coverage_to_json(text, found) for text, found in by_text])
     else:
-        print_lines(line for text, found in by_text for line in show.coverage_lines(text, found))
-    return any(not c.facts for text in read for c in coverage.covered(text)) or any(map(coverage.astray, read))
+        print_lines(line for text, found in by_text for line in formatting.format_coverage(text, found))
+    return any(not c.entries for text in procedure_texts for c in coverage.list_sub_item_coverage(text)) or any(
+        map(coverage.find_invalid_citations, procedure_texts)
+    )
 
 
-def _covered(text: ProcedureText, found: Report) -> dict[str, Any]:
-    items = coverage.covered(text)
+def _coverage_to_json(text: ProcedureText, lint_report: LintReport) -> dict[str, Any]:
+    items = coverage.list_sub_item_coverage(text)
     return {
         "procedure": text.code,
-        "sub_items": [{"about": c.about, "paragraph": c.paragraph, "facts": c.facts} for c in items],
-        "missing": [c.paragraph for c in items if not c.facts],
-        "astray": [{"fact": f, "paragraph": p} for f, p in coverage.astray(text)],
-        "undeclared": [f.key for f in found.undeclared],
+        "sub_items": [{"about": c.about, "paragraph": c.paragraph, "facts": c.entries} for c in items],
+        "missing": [c.paragraph for c in items if not c.entries],
+        "astray": [{"fact": f, "paragraph": p} for f, p in coverage.find_invalid_citations(text)],
+        "undeclared": [f.key for f in lint_report.undeclared],
     }

@@ -5,7 +5,13 @@ from typing import Any, NamedTuple
 
 from pydantic import BaseModel
 
-from reglament.law.procedures.wording import LEAVES, WHOM, WORDS, name_of, plain
+from reglament.law.procedures.wording import (
+    AFFECTED_BY_FIELD,
+    FIELD_PHRASES,
+    SCALAR_MODELS,
+    format_value,
+    get_item_name,
+)
 from shared.procedure.act import Edition
 from shared.procedure.format import Action, Procedure
 
@@ -13,91 +19,103 @@ from shared.procedure.format import Action, Procedure
 class EditionChange(NamedTuple):
     """`whom`: a role of the procedure, or the applicant."""
 
-    whom: str
-    says: str
+    affects: str
+    description: str
 
 
-def changes(old: Edition, new: Edition) -> list[EditionChange]:
+def compare_editions(old: Edition, new: Edition) -> list[EditionChange]:
     """The act's, then the procedure's, in the order of the format."""
     return [
-        *(EditionChange("everybody", says) for says in differences("the act", old.act, new.act)),
+        *(EditionChange("everybody", description) for description in diff_models("the act", old.act, new.act)),
         *(
             change
             for name in Procedure.model_fields
-            for change in _of_the_procedure(name, old.procedure, new.procedure)
+            for change in _diff_procedure_field(name, old.procedure, new.procedure)
         ),
     ]
 
 
-def _of_the_procedure(name: str, old: Procedure, new: Procedure) -> Iterator[EditionChange]:
-    was, now = getattr(old, name), getattr(new, name)
+def _diff_procedure_field(name: str, old: Procedure, new: Procedure) -> Iterator[EditionChange]:
+    old_value, new_value = getattr(old, name), getattr(new, name)
     if name == "actions":
-        actors = {a.code: str(a.actor) for a in (*was, *now)}
+        actors = {a.code: str(a.actor) for a in (*old_value, *new_value)}
         yield from (
-            EditionChange(actors.get(code, "everybody"), says)
-            for code, says in _items("the procedure", "action", was, now)
+            EditionChange(actors.get(code, "everybody"), description)
+            for code, description in _diff_list("the procedure", "action", old_value, new_value)
         )
     else:
         yield from (
-            EditionChange(WHOM.get(name, "everybody"), says)
-            for says in _field("the procedure", Procedure, name, was, now)
+            EditionChange(AFFECTED_BY_FIELD.get(name, "everybody"), description)
+            for description in _diff_field("the procedure", Procedure, name, old_value, new_value)
         )
 
 
-def differences(at: str, old: BaseModel, new: BaseModel) -> Iterator[str]:
+def diff_models(owner: str, old: BaseModel, new: BaseModel) -> Iterator[str]:
     for name in type(new).model_fields:
-        yield from _field(at, type(new), name, getattr(old, name), getattr(new, name))
+        yield from _diff_field(owner, type(new), name, getattr(old, name), getattr(new, name))
 
 
-def _field(at: str, model: type[BaseModel], name: str, was: Any, now: Any) -> Iterator[str]:
-    words = WORDS[model][name]
-    if was == now:
+def _diff_field(owner: str, model: type[BaseModel], name: str, old_value: Any, new_value: Any) -> Iterator[str]:
+    phrase = FIELD_PHRASES[model][name]
+    if old_value == new_value:
         return
-    if _is_record(was) and _is_record(now):
-        yield from differences(f"{words} of {at}", was, now)
-    elif _are_records((*was, *now) if isinstance(was, tuple) and isinstance(now, tuple) else ()):
-        yield from (says for _, says in _items(at, words, was, now))
-    elif isinstance(was, dict) and isinstance(now, dict):
-        yield from _entries(f"{words} of {at}", was, now)
-    elif _is_record(was) or _is_record(now):
-        yield f"{at} {'has' if now else 'no longer has'} {words}: {plain(now or was)}"
+    if _is_record(old_value) and _is_record(new_value):
+        yield from diff_models(f"{phrase} of {owner}", old_value, new_value)
+    elif _are_records(
+        (*old_value, *new_value) if isinstance(old_value, tuple) and isinstance(new_value, tuple) else ()
+    ):
+        yield from (description for _, description in _diff_list(owner, phrase, old_value, new_value))
+    elif isinstance(old_value, dict) and isinstance(new_value, dict):
+        yield from _diff_dict(f"{phrase} of {owner}", old_value, new_value)
+    elif _is_record(old_value) or _is_record(new_value):
+        yield f"{owner} {'has' if new_value else 'no longer has'} {phrase}: {format_value(new_value or old_value)}"
     else:
-        yield f"{at} {words} {plain(now)}, not {plain(was)}"
+        yield f"{owner} {phrase} {format_value(new_value)}, not {format_value(old_value)}"
 
 
-def _items(at: str, noun: str, was: Sequence[BaseModel], now: Sequence[BaseModel]) -> Iterator[tuple[str, str]]:
+def _diff_list(
+    owner: str, noun: str, old_value: Sequence[BaseModel], new_value: Sequence[BaseModel]
+) -> Iterator[tuple[str, str]]:
     """By the name of each: those that went, came, changed; or that all are there in another order."""
-    before, after = {name_of(i): i for i in was}, {name_of(i): i for i in now}
-    yield from ((code, f"{noun} {_called(i)} of {at} is gone") for code, i in before.items() if code not in after)
+    before, after = {get_item_name(i): i for i in old_value}, {get_item_name(i): i for i in new_value}
     yield from (
-        (code, f"{noun} {_called(i)} of {at} is new: {plain(i)}") for code, i in after.items() if code not in before
+        (code, f"{noun} {_format_item_label(i)} of {owner} is gone") for code, i in before.items() if code not in after
+    )
+    yield from (
+        (code, f"{noun} {_format_item_label(i)} of {owner} is new: {format_value(i)}")
+        for code, i in after.items()
+        if code not in before
     )
     for code in (code for code in after if code in before):
-        where = _called(after[code]) if isinstance(after[code], Action) else f"{noun} {_called(after[code])} of {at}"
-        yield from ((code, says) for says in differences(where, before[code], after[code]))
+        where = (
+            _format_item_label(after[code])
+            if isinstance(after[code], Action)
+            else f"{noun} {_format_item_label(after[code])} of {owner}"
+        )
+        yield from ((code, description) for description in diff_models(where, before[code], after[code]))
     if before.keys() == after.keys() and list(before) != list(after):
-        yield "", f"the order of each {noun} of {at} is {', '.join(after)}, not {', '.join(before)}"
+        yield "", f"the order of each {noun} of {owner} is {', '.join(after)}, not {', '.join(before)}"
 
 
-def _entries(at: str, was: dict[str, Any], now: dict[str, Any]) -> Iterator[str]:
-    for key in dict.fromkeys((*was, *now)):
-        before, after = was.get(key), now.get(key)
+def _diff_dict(owner: str, old_value: dict[str, Any], new_value: dict[str, Any]) -> Iterator[str]:
+    for key in dict.fromkeys((*old_value, *new_value)):
+        before, after = old_value.get(key), new_value.get(key)
         if isinstance(before, dict) and isinstance(after, dict):
-            yield from _entries(f"{key} of {at}", before, after)
+            yield from _diff_dict(f"{key} of {owner}", before, after)
         elif isinstance(before, BaseModel) and isinstance(after, BaseModel):
-            yield from differences(f"{key} of {at}", before, after)
+            yield from diff_models(f"{key} of {owner}", before, after)
         elif before != after:
-            yield f"{key} of {at} is {plain(after)}, not {plain(before)}"
+            yield f"{key} of {owner} is {format_value(after)}, not {format_value(before)}"
 
 
-def _called(item: BaseModel) -> str:
+def _format_item_label(item: BaseModel) -> str:
     """`check (§5.2)`."""
     paragraph = getattr(item, "paragraph", None)
-    return f"{name_of(item)} ({paragraph})" if paragraph and isinstance(item, Action) else name_of(item)
+    return f"{get_item_name(item)} ({paragraph})" if paragraph and isinstance(item, Action) else get_item_name(item)
 
 
 def _is_record(value: Any) -> bool:
-    return isinstance(value, BaseModel) and not isinstance(value, LEAVES)
+    return isinstance(value, BaseModel) and not isinstance(value, SCALAR_MODELS)
 
 
 def _are_records(values: Sequence[Any]) -> bool:

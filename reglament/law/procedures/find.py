@@ -2,29 +2,29 @@
 
 from pathlib import Path
 
-from reglament.law.input import Unknown
+from reglament.law.input import InvalidArgument
 from services.intake.lint.finding import ProcedureText
 from shared.procedure.act import Edition
-from shared.procedure.editions import folders, load_act, load_all, load_file
+from shared.procedure.editions import find_all_act_folders, load_act, load_all_editions, load_file
 
 
-def text(name: str) -> ProcedureText:
+def find_procedure_text(name: str) -> ProcedureText:
     """The procedure among its sisters, as lint reads it. Raises Unknown, InvalidRegulation."""
-    wanted, path = edition(name), Path(name)
-    acts = [path.parent] if path.suffix == ".yaml" else folders()
-    beside = (p.edition for act in acts for p in load_act(act))
-    sisters = (e.procedure for e in beside if e.act.code == wanted.act.code and e.code != wanted.code)
-    return ProcedureText(wanted.act, wanted.procedure, tuple(sisters))
+    wanted, path = find_edition(name), Path(name)
+    acts = [path.parent] if path.suffix == ".yaml" else find_all_act_folders()
+    editions = (p.edition for act in acts for p in load_act(act))
+    siblings = (e.procedure for e in editions if e.act.code == wanted.act.code and e.code != wanted.code)
+    return ProcedureText(wanted.act, wanted.procedure, tuple(siblings))
 
 
-def edition(name: str) -> Edition:
+def find_edition(name: str) -> Edition:
     """`act/procedure`, or the path of a procedure's file beside its act.yaml. Raises Unknown, InvalidRegulation."""
     path = Path(name)
     if path.suffix == ".yaml":
         if not path.is_file():
-            raise Unknown(f"{name}: there is no such file")
+            raise InvalidArgument(f"{name}: there is no such file")
         return load_file(path).edition
-    known = load_all()
-    if name not in known:
-        raise Unknown(f"no procedure {name}; there are: {', '.join(sorted(known))}")
-    return known[name].edition
+    published = load_all_editions()
+    if name not in published:
+        raise InvalidArgument(f"no procedure {name}; there are: {', '.join(sorted(published))}")
+    return published[name].edition

@@ -6,20 +6,31 @@ from typing import Any
 
 from pydantic import BaseModel
 
-from services.intake.lint.terms_in_words import spell_moment, spell_term
+from services.intake.lint.phrases import describe_moment, describe_time_limit
 from shared.calendar.term import Term
-from shared.procedure import act, body, calls, contradictions, format, gives, messages, portal, terms, text
+from shared.procedure import (
+    act,
+    benefits,
+    body,
+    calls,
+    contradictions,
+    format,
+    messages,
+    portal,
+    text_details,
+    time_limit_changes,
+)
 from shared.procedure.basics import After, Moment, Names, Sourced
 
-LEAVES = (Term, Moment, After, portal.Way)
+SCALAR_MODELS = (Term, Moment, After, portal.Way)
 """Told as one value."""
 
-SOURCE = {"paragraph": "stands at", "assumed": "is assumed:"}
-CODED = {"code": "is called", "title": "the title"}
-WORDS: dict[type[BaseModel], dict[str, str]] = {
-    act.Office: {**SOURCE, "title": "is called", "per_unit": "is there in each unit:"},
+SOURCE_PHRASES = {"paragraph": "stands at", "assumed": "is assumed:"}
+CODE_AND_TITLE_PHRASES = {"code": "is called", "title": "the title"}
+FIELD_PHRASES: dict[type[BaseModel], dict[str, str]] = {
+    act.Office: {**SOURCE_PHRASES, "title": "is called", "per_unit": "is there in each unit:"},
     act.Act: {
-        **CODED,
+        **CODE_AND_TITLE_PHRASES,
         "number": "has the number",
         "adopted": "was adopted on",
         "registered": "the registration",
@@ -36,14 +47,14 @@ WORDS: dict[type[BaseModel], dict[str, str]] = {
     },
     act.Registered: {"day": "is of", "number": "has the number"},
     act.InForce: {"since": "begins on", "until": "ends before", "assumed": "is assumed:"},
-    text.Section: {
+    text_details.Section: {
         "procedure": "is of",
         "about": "lists",
         "paragraph": "stands at",
         "items": "has so many sub-items:",
     },
     format.Procedure: {
-        **CODED,
+        **CODE_AND_TITLE_PHRASES,
         "provider": "the provider",
         "channels": "is open by",
         "applicants": "is open to",
@@ -72,13 +83,13 @@ WORDS: dict[type[BaseModel], dict[str, str]] = {
         "messages": "the messages",
         "demonstration": "the demonstration",
     },
-    format.Provider: {**SOURCE, **CODED, "number_prefix": "begins numbers with"},
-    format.Form: {**SOURCE, "project": "what is asked", "standard_annexes": "the annexes of the Standard"},
-    format.Document: {**SOURCE, **CODED, "required": "has to be handed in:"},
-    format.Ground: {**SOURCE, **CODED, "shown_by": "can be named after"},
-    gives.Means: {**SOURCE, "months": "counts so many months:", "at_most": "the threshold"},
-    gives.Threshold: {"percent": "is so many per cent:", "of": "is of the figure"},
-    gives.Gives: {
+    format.Provider: {**SOURCE_PHRASES, **CODE_AND_TITLE_PHRASES, "number_prefix": "begins numbers with"},
+    format.Form: {**SOURCE_PHRASES, "project": "what is asked", "standard_annexes": "the annexes of the Standard"},
+    format.Document: {**SOURCE_PHRASES, **CODE_AND_TITLE_PHRASES, "required": "has to be handed in:"},
+    format.Ground: {**SOURCE_PHRASES, **CODE_AND_TITLE_PHRASES, "shown_by": "can be named after"},
+    benefits.Means: {**SOURCE_PHRASES, "months": "counts so many months:", "at_most": "the threshold"},
+    benefits.Threshold: {"percent": "is so many per cent:", "of": "is of the figure"},
+    benefits.Gives: {
         "what": "what is given",
         "once_a_year": "the limit to once a year",
         "budget": "the budget",
@@ -86,10 +97,10 @@ WORDS: dict[type[BaseModel], dict[str, str]] = {
         "stops": "ground to stop",
         "recovery": "the return of what was overpaid",
     },
-    gives.Stop: {**SOURCE, **CODED, "for_good": "stopping for good"},
-    gives.What: {
-        **SOURCE,
-        **CODED,
+    benefits.Stop: {**SOURCE_PHRASES, **CODE_AND_TITLE_PHRASES, "for_good": "stopping for good"},
+    benefits.What: {
+        **SOURCE_PHRASES,
+        **CODE_AND_TITLE_PHRASES,
         "mci": "is so many MCI:",
         "tenge": "is so many tenge:",
         "valid": "is valid for",
@@ -109,7 +120,7 @@ WORDS: dict[type[BaseModel], dict[str, str]] = {
         "secretary_signs": "the secretary's signature",
     },
     body.BodyRules: {
-        **SOURCE,
+        **SOURCE_PHRASES,
         "quorum": "the quorum",
         "recused_count_for_quorum": "count who is recused for the quorum:",
         "abstention": "allow to abstain:",
@@ -118,30 +129,30 @@ WORDS: dict[type[BaseModel], dict[str, str]] = {
         "acting_chair": "have for an absent chair",
     },
     body.Quorum: {"more_than": "is more than"},
-    body.Signers: {**SOURCE, "who": "are of the members"},
-    Sourced: SOURCE,
-    format.Expertise: {**SOURCE, "criteria": "criterion"},
-    format.Criterion: {**CODED, "most": "gives at most"},
-    calls.Calls: {**SOURCE, "announced": "call"},
+    body.Signers: {**SOURCE_PHRASES, "who": "are of the members"},
+    Sourced: SOURCE_PHRASES,
+    format.Expertise: {**SOURCE_PHRASES, "criteria": "criterion"},
+    format.Criterion: {**CODE_AND_TITLE_PHRASES, "most": "gives at most"},
+    calls.Calls: {**SOURCE_PHRASES, "announced": "call"},
     calls.Call: {"code": "is called", "opens": "opens at", "closes": "closes at"},
     act.ProviderHours: {
-        **SOURCE,
+        **SOURCE_PHRASES,
         "week": "has the days",
         "hours": "has the hours",
         "pause": "has the break",
     },
-    terms.Corrections: {
-        **SOURCE,
+    time_limit_changes.Corrections: {
+        **SOURCE_PHRASES,
         "during": "are asked for during",
         "role": "are asked for by",
         "term": "are due within",
         "times": "are asked for so often:",
     },
-    terms.Suspension: {**SOURCE, "role": "is up to"},
-    terms.Extension: {**SOURCE, "role": "is up to", "actions": "the longest terms"},
-    text.Participants: {"paragraph": "stands at", "listed": "names"},
+    time_limit_changes.Suspension: {**SOURCE_PHRASES, "role": "is up to"},
+    time_limit_changes.Extension: {**SOURCE_PHRASES, "role": "is up to", "actions": "the longest terms"},
+    text_details.Participants: {"paragraph": "stands at", "listed": "names"},
     portal.PortalStep: {
-        **CODED,
+        **CODE_AND_TITLE_PHRASES,
         "paragraph": "stands at",
         "kind": "is a",
         "where": "is taken at",
@@ -150,8 +161,8 @@ WORDS: dict[type[BaseModel], dict[str, str]] = {
         "ends": "ends the way with",
     },
     format.Action: {
-        **SOURCE,
-        **CODED,
+        **SOURCE_PHRASES,
+        **CODE_AND_TITLE_PHRASES,
         "actor": "is of",
         "term": "has",
         "runs_from": "runs from",
@@ -162,15 +173,15 @@ WORDS: dict[type[BaseModel], dict[str, str]] = {
         "result": "the result",
         "steps": "step",
     },
-    text.OtherTerm: {"outcome": "is for", "term": "is", "runs_from": "runs from"},
-    text.Place: {
+    text_details.OtherTerm: {"outcome": "is for", "term": "is", "runs_from": "runs from"},
+    text_details.Place: {
         "paragraph": "stands at",
         "term": "prints",
         "other_terms": "term by outcome",
         "actor": "names",
         "runs_from": "runs from",
     },
-    text.ActionResult: {"paragraph": "stands at", "starts": "starts"},
+    text_details.ActionResult: {"paragraph": "stands at", "starts": "starts"},
     format.Step: {
         "code": "is called",
         "kind": "is of the kind",
@@ -185,10 +196,10 @@ WORDS: dict[type[BaseModel], dict[str, str]] = {
         "automatic": "is taken by itself:",
         "assumed": "is assumed:",
     },
-    format.Total: {**SOURCE, "term": "is", "runs_from": "runs from"},
-    text.Given: {**SOURCE, "papers": "is", "form": "is given as"},
-    format.End: {**SOURCE, "after": "comes after", "outcome": "is"},
-    format.Withdrawal: {**SOURCE, "until": "is shut by"},
+    format.Total: {**SOURCE_PHRASES, "term": "is", "runs_from": "runs from"},
+    text_details.Given: {**SOURCE_PHRASES, "papers": "is", "form": "is given as"},
+    format.End: {**SOURCE_PHRASES, "after": "comes after", "outcome": "is"},
+    format.Withdrawal: {**SOURCE_PHRASES, "until": "is shut by"},
     format.Contradiction: {
         "code": "is called",
         "shows": "explains",
@@ -197,13 +208,13 @@ WORDS: dict[type[BaseModel], dict[str, str]] = {
         "in_use": "is read as",
         "why": "the reason of the reading in use",
     },
-    contradictions.Reading: {**SOURCE, "value": "is called", "says": "the text"},
+    contradictions.Reading: {**SOURCE_PHRASES, "value": "is called", "says": "the text"},
     messages.MessageText: {"title": "the title", "text": "the text"},
     format.Demonstration: {"starts_on": "starts on"},
     Names: {"kk": "in Kazakh is", "ru": "in Russian is", "en": "in English is"},
 }
 
-WHOM = {
+AFFECTED_BY_FIELD = {
     **dict.fromkeys(("channels", "applicants", "form", "documents", "refusal_grounds", "calls", "portal"), "applicant"),
     **dict.fromkeys(("total", "result", "given", "ends", "withdrawal"), "applicant"),
     "body": "commission",
@@ -212,38 +223,38 @@ WHOM = {
 """Whom a change of this part of the procedure concerns; an action's concerns its actor, anything else everybody."""
 
 
-def name_of(item: BaseModel) -> str:
+def get_item_name(item: BaseModel) -> str:
     """By what an entry of a list is known: its code, or what distinguishes it from the others."""
     if isinstance(item, format.End):
-        return f"{item.outcome} after {plain(item.after)}"
-    if isinstance(item, text.Section):
+        return f"{item.outcome} after {format_value(item.after)}"
+    if isinstance(item, text_details.Section):
         return f"of {item.about} at {item.paragraph}"
     return str(next(getattr(item, key) for key in ("code", "value", "outcome", "paragraph") if hasattr(item, key)))
 
 
-def plain(value: Any) -> str:
+def format_value(value: Any) -> str:
     """A value as it is told."""
     if value is None or value == ():
         return "nothing"
     if isinstance(value, bool):
         return "yes" if value else "no"
     if isinstance(value, Term):
-        return spell_term(value)
+        return describe_time_limit(value)
     if isinstance(value, Moment):
-        return spell_moment(value)
+        return describe_moment(value)
     if isinstance(value, Enum):
         return str(value.value)
     if isinstance(value, tuple):
-        return ", ".join(map(plain, value))
+        return ", ".join(map(format_value, value))
     if isinstance(value, Names):
         return value.en
-    if isinstance(value, BaseModel) and not isinstance(value, LEAVES):
-        return _summary(value)
+    if isinstance(value, BaseModel) and not isinstance(value, SCALAR_MODELS):
+        return _summarise_item(value)
     return json.dumps(value, ensure_ascii=False) if isinstance(value, dict | list) else str(value)
 
 
-def _summary(item: BaseModel) -> str:
+def _summarise_item(item: BaseModel) -> str:
     """An entry that came: what it says, but its code."""
-    told = {name: getattr(item, name) for name in type(item).model_fields if name in item.model_fields_set}
-    verbs = WORDS[type(item)]
-    return "; ".join(f"{verbs[name]} {plain(v)}" for name, v in told.items() if name not in ("code", "value"))
+    fields = {name: getattr(item, name) for name in type(item).model_fields if name in item.model_fields_set}
+    verbs = FIELD_PHRASES[type(item)]
+    return "; ".join(f"{verbs[name]} {format_value(v)}" for name, v in fields.items() if name not in ("code", "value"))

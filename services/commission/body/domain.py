@@ -10,7 +10,7 @@ from pydantic import BaseModel, ConfigDict
 
 from services.commission.body.refusals import AppointedAlready, NotSeated, OtherBody, RelievedBeforeAppointed, SeatTaken
 from shared.contracts.personal import Personal
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class Seat(StrEnum):
@@ -22,7 +22,7 @@ class Seat(StrEnum):
     SECRETARY = "secretary"
 
 
-VOTING = (Seat.MEMBER, Seat.CHAIR, Seat.DEPUTY)
+VOTING_SEATS = (Seat.MEMBER, Seat.CHAIR, Seat.DEPUTY)
 
 
 class Composition(BaseModel):
@@ -46,7 +46,7 @@ class Tenure(BaseModel):
     since: date
     until: date | None = None
 
-    def on(self, day: date) -> bool:
+    def is_held_on(self, day: date) -> bool:
         return self.since <= day and (self.until is None or day < self.until)
 
     def overlaps(self, since: date) -> bool:
@@ -54,7 +54,7 @@ class Tenure(BaseModel):
         return self.until is None or max(since, self.since) < self.until
 
 
-class Fixed(NamedTuple):
+class CalendarEntry(NamedTuple):
     """A sitting in the body's calendar; the number is the protocol's too."""
 
     number: str
@@ -64,7 +64,7 @@ class Fixed(NamedTuple):
 class Body(Aggregate):
     """A competition commission or council of one provider, with its dated membership."""
 
-    kept = True
+    is_cached = True
 
     class Formed(Aggregate.Created):
         body: UUID
@@ -82,7 +82,7 @@ class Body(Aggregate):
         seat: Seat
         until: date
 
-    class SittingFixed(Aggregate.Event):
+    class SittingDateSet(Aggregate.Event):
         """A sitting stands in the calendar: first with its number of the year, then perhaps on another day."""
 
         sitting: UUID
@@ -98,65 +98,65 @@ class Body(Aggregate):
         self.body, self.kind, self.provider = body, kind, provider
         self.tenures: list[Tenure] = []
         self.names: dict[UUID, Personal] = {}
-        self.sittings: dict[UUID, Fixed] = {}
+        self.sittings: dict[UUID, CalendarEntry] = {}
 
     # -- rules
 
     def appoint(self, account: UUID, seat: Seat, since: date, name: Personal | None = None) -> None:
         """Give the seat from that day on. One holds chair, deputy and secretary at a time. Raises SeatTaken, or
         AppointedAlready for one who holds it from another day on."""
-        held = [t for t in self.tenures if t.seat == seat and t.overlaps(since)]
-        if own := next((t for t in held if t.account == account), None):
-            if own.since != since:
-                raise AppointedAlready(since=own.since)
+        tenures = [t for t in self.tenures if t.seat == seat and t.overlaps(since)]
+        if own_tenure := next((t for t in tenures if t.account == account), None):
+            if own_tenure.since != since:
+                raise AppointedAlready(since=own_tenure.since)
             return
-        if seat is not Seat.MEMBER and held:
+        if seat is not Seat.MEMBER and tenures:
             raise SeatTaken
         self._appointed(account, seat, since, name)
 
     def relieve(self, account: UUID, seat: Seat, until: date) -> None:
         """End the seat; `until` is the first day without it. Raises NotSeated, RelievedBeforeAppointed."""
-        held = next((t for t in reversed(self.tenures) if (t.account, t.seat) == (account, seat)), None)
-        if held is None or (held.until is not None and held.until != until):
+        tenure = next((t for t in reversed(self.tenures) if (t.account, t.seat) == (account, seat)), None)
+        if tenure is None or (tenure.until is not None and tenure.until != until):
             raise NotSeated
-        if until < held.since:
-            raise RelievedBeforeAppointed(since=held.since)
-        if held.until is None:
+        if until < tenure.since:
+            raise RelievedBeforeAppointed(since=tenure.since)
+        if tenure.until is None:
             self._relieved(account, seat, until)
 
-    def must_decide(self, kind: str, provider: str) -> None:
+    def require_competence(self, kind: str, provider: str) -> None:
         """Raises OtherBody when the procedure gives the decision to another body."""
         if (kind, provider) != (self.kind, self.provider):
             raise OtherBody
 
-    def fix_sitting(self, sitting: UUID, day: date) -> None:
+    def set_sitting_date(self, sitting: UUID, day: date) -> None:
         """Note the day of a sitting; a new one gets the next number of that year."""
-        fixed = self.sittings.get(sitting)
-        if fixed is None:
-            before = sum(other.number.endswith(f"/{day.year}") for other in self.sittings.values())
-            self._sitting_fixed(sitting, f"{before + 1}/{day.year}", day)
-        elif fixed.day != day:
-            self._sitting_fixed(sitting, fixed.number, day)
+        entry = self.sittings.get(sitting)
+        if entry is None:
+            count_in_year = sum(other.number.endswith(f"/{day.year}") for other in self.sittings.values())
+            self._sitting_date_set(sitting, f"{count_in_year + 1}/{day.year}", day)
+        elif entry.day != day:
+            self._sitting_date_set(sitting, entry.number, day)
 
     # -- reading
 
-    def sittings_from(self, day: date) -> list[UUID]:
-        return [sitting for sitting, fixed in self.sittings.items() if fixed.day >= day]
+    def list_sittings_from(self, day: date) -> list[UUID]:
+        return [sitting for sitting, entry in self.sittings.items() if entry.day >= day]
 
-    def on(self, day: date) -> Composition:
+    def get_composition(self, day: date) -> Composition:
         """The body as composed on that day."""
-        held = [t for t in self.tenures if t.on(day)]
-        single = {t.seat: t.account for t in held if t.seat is not Seat.MEMBER}
+        tenures = [t for t in self.tenures if t.is_held_on(day)]
+        holder_by_seat = {t.seat: t.account for t in tenures if t.seat is not Seat.MEMBER}
         return Composition(
-            members=tuple(dict.fromkeys(t.account for t in held if t.seat in VOTING)),
-            chair=single.get(Seat.CHAIR),
-            deputy=single.get(Seat.DEPUTY),
-            secretary=single.get(Seat.SECRETARY),
+            members=tuple(dict.fromkeys(t.account for t in tenures if t.seat in VOTING_SEATS)),
+            chair=holder_by_seat.get(Seat.CHAIR),
+            deputy=holder_by_seat.get(Seat.DEPUTY),
+            secretary=holder_by_seat.get(Seat.SECRETARY),
         )
 
-    def kept_by(self, account: UUID, day: date) -> bool:
+    def is_secretary(self, account: UUID, day: date) -> bool:
         """Whether this is the body's secretary on that day."""
-        return self.on(day).secretary == account
+        return self.get_composition(day).secretary == account
 
     # -- state
 
@@ -173,14 +173,14 @@ class Body(Aggregate):
             for t in self.tenures
         ]
 
-    @event(SittingFixed)
-    def _sitting_fixed(self, sitting: UUID, number: str, day: date) -> None:
-        self.sittings[sitting] = Fixed(number, day)
+    @event(SittingDateSet)
+    def _sitting_date_set(self, sitting: UUID, number: str, day: date) -> None:
+        self.sittings[sitting] = CalendarEntry(number, day)
 
 
 STORED: dict[str, type[DomainEvent]] = {
     "body.formed": Body.Formed,
     "body.appointed": Body.Appointed,
     "body.relieved": Body.Relieved,
-    "body.sitting-fixed": Body.SittingFixed,
+    "body.sitting-fixed": Body.SittingDateSet,
 }

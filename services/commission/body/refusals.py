@@ -10,7 +10,7 @@ class SeatTaken(Refused):
 class AppointedAlready(Refused):
     """The person holds this seat from another day on; nothing is appointed twice."""
 
-    takes = ("since",)
+    param_names = ("since",)
 
 
 class NotSeated(Refused):
@@ -22,7 +22,7 @@ class RelievedBeforeAppointed(Refused):
 
     status = 422
     field = "/until"
-    takes = ("since",)
+    param_names = ("since",)
 
 
 class OtherBody(Refused):

@@ -5,35 +5,43 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, File, Form, Request, Response, UploadFile
 
-from services.commission.access import OF_PROVIDER, PREFIX, must_serve
-from services.commission.circumstance import by_hand, handlers, registry, upload
+from services.commission.access import PREFIX, PROVIDER_ROLES, require_provider_official
+from services.commission.circumstance import handlers, manual_stops, registry, upload
 from services.commission.circumstance.commands import LiftCircumstance, TellCircumstance
 from services.commission.circumstance.refusals import WrongRegistry
-from services.commission.entitlement.api import ByExecutor, Key, Reader
+from services.commission.entitlement.api import ByExecutor, EntitlementId, Reader
 from services.commission.entitlement.commands import ResumePayments, StopPayments
 from shared.tables.check import WrongTable
-from shared.tables.xlsx import XLSX
-from shared.web.language import Spoken
-from shared.web.openapi import file
-from shared.web.overload import Turns
-from shared.web.performing import Accepted
-from shared.web.tables import wrong_cells
+from shared.tables.xlsx import XLSX_MEDIA_TYPE
+from shared.web.command_execution import Accepted
+from shared.web.language import RequestLanguage
+from shared.web.load_shedding import ConcurrencyLimit
+from shared.web.openapi import describe_file_response
+from shared.web.table_uploads import build_cell_errors_response
 
 LARGER_BODIES = {f"{PREFIX}/payments/[^/]+/circumstances/tables": 60}
-TURNS = Turns(2, wait=10)
+UPLOAD_SLOTS = ConcurrencyLimit(2, retry_after_seconds=10)
 
 router = APIRouter(prefix=PREFIX + "/payments/{provider}/circumstances", tags=["payments"])
-of_one = APIRouter(prefix=PREFIX + "/entitlements/{entitlement}", tags=["entitlements"])
+entitlement_router = APIRouter(prefix=PREFIX + "/entitlements/{entitlement}", tags=["entitlements"])
 
 
-@router.post("", status_code=201, summary="Tell that somebody died, or left: all that they are given stops")
-async def tell(provider: str, request: Request, by: ByExecutor, command: TellCircumstance) -> Accepted:
-    entry = registry.Entry(iin=command.number, since=command.since)
-    return await by.perform(handlers.tell, request.app.state.secret, provider, command.ground, [entry])
+@router.post(
+    "", name="tell", status_code=201, summary="Tell that somebody died, or left: all that they are given stops"
+)
+async def report_circumstance(provider: str, request: Request, by: ByExecutor, command: TellCircumstance) -> Accepted:
+    entry = registry.RegistryEntry(iin=command.number, since=command.since)
+    return await by.execute(handlers.record_circumstances, request.app.state.secret, provider, command.ground, [entry])
 
 
-@router.post("/tables", status_code=201, summary="The same of all in a registry's table", dependencies=[Depends(TURNS)])
-async def tell_all(
+@router.post(
+    "/tables",
+    name="tell_all",
+    status_code=201,
+    summary="The same of all in a registry's table",
+    dependencies=[Depends(UPLOAD_SLOTS)],
+)
+async def import_registry(
     provider: str,
     request: Request,
     by: ByExecutor,
@@ -41,28 +49,36 @@ async def tell_all(
     table: Annotated[UploadFile, File()],
 ) -> Accepted:
     try:
-        return await upload.take(by, provider, ground, table)
+        return await upload.import_registry_table(by, provider, ground, table)
     except WrongTable as wrong:
-        return wrong_cells(request, WrongRegistry(problems=len(wrong.checked.problems)), wrong)  # type: ignore[return-value]
+        return build_cell_errors_response(request, WrongRegistry(problems=len(wrong.checked.problems)), wrong)  # type: ignore[return-value]
 
 
 @router.post("/lifted", status_code=201, summary="Tell that it was a mistake, or is so no longer")
 async def lift(provider: str, request: Request, by: ByExecutor, command: LiftCircumstance) -> Accepted:
-    return await by.perform(handlers.lift, request.app.state.secret, provider, command)
+    return await by.execute(handlers.lift_circumstance, request.app.state.secret, provider, command)
 
 
-@router.get("/template.xlsx", summary="An empty table to fill in", response_class=Response, responses=file(XLSX))
-async def empty_table(provider: str, caller: Reader, language: Spoken) -> Response:
-    must_serve(caller, provider, *OF_PROVIDER)
-    made = await asyncio.to_thread(registry.empty, language)
-    return Response(made, media_type=XLSX, headers={"Content-Disposition": "attachment; filename=registry.xlsx"})
+@router.get(
+    "/template.xlsx",
+    name="empty_table",
+    summary="An empty table to fill in",
+    response_class=Response,
+    responses=describe_file_response(XLSX_MEDIA_TYPE),
+)
+async def download_registry_template(provider: str, caller: Reader, language: RequestLanguage) -> Response:
+    require_provider_official(caller, provider, *PROVIDER_ROLES)
+    content = await asyncio.to_thread(registry.build_empty_template, language)
+    return Response(
+        content, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": "attachment; filename=registry.xlsx"}
+    )
 
 
-@of_one.post("/stop", status_code=201, summary="Stop the payments from the month in which the ground arose")
-async def stop(entitlement: Key, by: ByExecutor, command: StopPayments) -> Accepted:
-    return await by.perform(by_hand.stop, entitlement, command)
+@entitlement_router.post("/stop", status_code=201, summary="Stop the payments from the month in which the ground arose")
+async def stop(entitlement: EntitlementId, by: ByExecutor, command: StopPayments) -> Accepted:
+    return await by.execute(manual_stops.stop_payments, entitlement, command)
 
 
-@of_one.post("/resumption", status_code=201, summary="Take back a stop that was a mistake")
-async def resume(entitlement: Key, by: ByExecutor, command: ResumePayments) -> Accepted:
-    return await by.perform(by_hand.resume, entitlement, command)
+@entitlement_router.post("/resumption", status_code=201, summary="Take back a stop that was a mistake")
+async def resume(entitlement: EntitlementId, by: ByExecutor, command: ResumePayments) -> Accepted:
+    return await by.execute(manual_stops.resume_payments, entitlement, command)

@@ -4,20 +4,20 @@ from typing import Literal
 
 from pydantic import Field
 
-from services.commission.entitlement.commands import Ground, Number
+from services.commission.entitlement.commands import GroundCode, IinOrBin
 from shared.web.commands import Command, Day, Text
 
 
 class TellCircumstance(Command):
     """`ground`: one on which a procedure of the provider stops what it gives; `since`: the day on which it arose."""
 
-    number: Number
-    ground: Ground
+    number: IinOrBin
+    ground: GroundCode
     since: Day
 
 
 class LiftCircumstance(Command):
-    number: Number
-    ground: Ground
+    number: IinOrBin
+    ground: GroundCode
     why: Literal["mistaken", "no-longer-so"] = Field(description="Only after a mistake what was stopped goes on")
     reason: Text

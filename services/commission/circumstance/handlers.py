@@ -3,78 +3,80 @@
 from collections.abc import AsyncIterator, Sequence
 
 from services.commission.circumstance.commands import LiftCircumstance
-from services.commission.circumstance.registry import Entry
-from services.commission.entitlement.changing import changing, recipients
+from services.commission.circumstance.registry import RegistryEntry
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.earlier import must_be_alone
-from services.commission.entitlement.payee import payee_of
-from services.commission.entitlement.payer import Payer, payer_of
-from services.commission.entitlement.paying import as_executor, with_case
+from services.commission.entitlement.earlier_grants import require_no_overlapping_grant
+from services.commission.entitlement.payee import get_payee
+from services.commission.entitlement.payer import Payer, load_payer
+from services.commission.entitlement.payment_handlers import act_as_executor, load_entitlement_with_case
 from services.commission.entitlement.recipient import Circumstance, Recipient
 from services.commission.entitlement.refusals import NotArisenYet
-from services.commission.people.shares import share_of, stop_where_known
+from services.commission.entitlement.updates import load_recipients, updating_entitlement
+from services.commission.people.shares import load_share, stop_for_circumstances
 from shared.case.case import Case
 from shared.case.refusals import UnknownGround
-from shared.identity.digests import mark_of
-from shared.kernel.work import UnitOfWork
-from shared.web.commands import Acting
+from shared.identity.digests import compute_person_pseudonym
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext
 
 
-async def tell(
-    work: UnitOfWork, acting: Acting, secret: bytes, provider: str, ground: str, entries: Sequence[Entry]
+async def record_circumstances(
+    work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, ground: str, entries: Sequence[RegistryEntry]
 ) -> str:
     """Also of those who have nothing yet: a list may name them later. The same again changes nothing. Raises NotArisenYet."""
-    today = (await open_for(work, acting, provider, ground)).today
+    today = (await load_payer_for_ground(work, acting, provider, ground)).today
     if any(entry.since > today for entry in entries):
         raise NotArisenYet
-    marks = [mark_of(secret, entry.iin) for entry in entries]
-    known = await recipients(work, provider, marks)
+    marks = [compute_person_pseudonym(secret, entry.iin) for entry in entries]
+    recipients_by_mark = await load_recipients(work, provider, marks)
     for mark, entry in zip(marks, entries, strict=True):
-        await stop_all(work, known[mark], Circumstance(ground, entry.since, acting.account))
+        await stop_all_entitlements(work, recipients_by_mark[mark], Circumstance(ground, entry.since, acting.account))
     return provider
 
 
-async def stop_all(work: UnitOfWork, recipient: Recipient, circumstance: Circumstance) -> None:
-    if recipient.tell(circumstance, work.now):
+async def stop_all_entitlements(work: UnitOfWork, recipient: Recipient, circumstance: Circumstance) -> None:
+    if recipient.record_circumstance(circumstance, work.now):
         work.save(recipient)
-        async for case, entitlement in _held(work, recipient):
-            await stop_where_known(work, case, entitlement, [circumstance])
+        async for case, entitlement in _iter_entitlements(work, recipient):
+            await stop_for_circumstances(work, case, entitlement, [circumstance])
 
 
-async def lift(work: UnitOfWork, acting: Acting, secret: bytes, provider: str, command: LiftCircumstance) -> str:
+async def lift_circumstance(
+    work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, command: LiftCircumstance
+) -> str:
     """Raises NotStopped, GivenBackAlready, BudgetSpent, MonthsGivenAnew."""
-    await open_for(work, acting, provider, command.ground)
-    mark, mistaken = mark_of(secret, command.number), command.why == "mistaken"
-    recipient = (await recipients(work, provider, [mark]))[mark]
-    lifted = recipient.lift(command.ground, mistaken, acting.account, work.now)
+    await load_payer_for_ground(work, acting, provider, command.ground)
+    mark, mistaken = compute_person_pseudonym(secret, command.number), command.why == "mistaken"
+    recipient = (await load_recipients(work, provider, [mark]))[mark]
+    lifted = recipient.lift_circumstance(command.ground, mistaken, acting.account, work.now)
     work.save(recipient)
     if mistaken:
-        await resume_all(work, recipient, lifted._replace(by=acting.account), command.reason)
+        await resume_all_entitlements(work, recipient, lifted._replace(by=acting.account), command.reason)
     return provider
 
 
-async def resume_all(work: UnitOfWork, recipient: Recipient, mistake: Circumstance, reason: str) -> None:
+async def resume_all_entitlements(work: UnitOfWork, recipient: Recipient, mistake: Circumstance, reason: str) -> None:
     """What it stopped; its `by` is who takes it back."""
-    async for case, entitlement in _held(work, recipient):
-        if stop := entitlement.stop_for(mistake.ground, mistake.since):
-            async with changing(work, entitlement):
-                entitlement.resume(stop, payee_of(case, entitlement).sealed(reason), mistake.by, work.now)
-            await must_be_alone(work, case, entitlement)
+    async for case, entitlement in _iter_entitlements(work, recipient):
+        if stop := entitlement.find_stop(mistake.ground, mistake.since):
+            async with updating_entitlement(work, entitlement):
+                entitlement.resume(stop, get_payee(case, entitlement).as_personal_data(reason), mistake.by, work.now)
+            await require_no_overlapping_grant(work, case, entitlement)
 
 
-async def open_for(work: UnitOfWork, acting: Acting, provider: str, ground: str) -> Payer:
+async def load_payer_for_ground(work: UnitOfWork, acting: ActorContext, provider: str, ground: str) -> Payer:
     """Raises NotYourProvider, NotFound, UnknownGround."""
-    as_executor(work, acting, provider)
-    payer = await payer_of(work, provider)
-    if ground not in payer.grounds:
+    act_as_executor(work, acting, provider)
+    payer = await load_payer(work, provider)
+    if ground not in payer.stop_grounds:
         raise UnknownGround
     return payer
 
 
-async def _held(work: UnitOfWork, recipient: Recipient) -> AsyncIterator[tuple[Case, Entitlement]]:
+async def _iter_entitlements(work: UnitOfWork, recipient: Recipient) -> AsyncIterator[tuple[Case, Entitlement]]:
     """By their own applications, and by lists."""
-    own = [await with_case(work, application) for application in sorted(recipient.applications)]
-    listed = [await share_of(work, on, recipient.mark) for on in recipient.lists]
+    own = [await load_entitlement_with_case(work, application) for application in sorted(recipient.applications)]
+    listed = [await load_share(work, list_id, recipient.mark) for list_id in recipient.lists]
     for case, entitlement in own + listed:
-        if not payee_of(case, entitlement).erased:
+        if not get_payee(case, entitlement).erased:
             yield case, entitlement

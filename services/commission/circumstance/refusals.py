@@ -16,7 +16,7 @@ class WrongRegistry(Refused):
 
     status = 422
     field = "/table"
-    takes = ("problems",)
+    param_names = ("problems",)
 
 
 class OfAnotherGround(Unimportable):

@@ -11,73 +11,85 @@ import yaml
 from services.commission.circumstance.refusals import OfAnotherGround, TooLongAgo
 from services.commission.entitlement.payer import Payer
 from services.commission.entitlement.refusals import NotArisenYet
-from shared.procedure.basics import Data, Names
+from shared.procedure.basics import Names, RegulationModel
 from shared.tables import cells, people
 from shared.tables import check as tables
-from shared.tables.columns import Column, Table, plain
+from shared.tables.columns import Column, Table, normalize_heading
 from shared.tables.rows import Row
-from shared.tables.template import template
+from shared.tables.template import build_template
 from shared.texts.languages import Language
-from shared.web.commands import FIRST_DAY
+from shared.web.commands import EARLIEST_DATE
 
-_NAME = Names(kk="Мәліметтер", ru="Сведения", en="Registry")
+_SHEET_NAME = Names(kk="Мәліметтер", ru="Сведения", en="Registry")
 
 
-class Entry(Data):
+class RegistryEntry(RegulationModel):
     iin: str
     since: date
 
 
-class _Said(Data):
+class _DateColumnConfig(RegulationModel):
     day: Column
     for_good: tuple[str, ...]
     passing: tuple[str, ...]
 
 
 @cache
-def _said() -> _Said:
-    return _Said.model_validate(yaml.safe_load(Path(__file__).with_name("columns.yaml").read_text("utf-8")))
+def _load_date_column_config() -> _DateColumnConfig:
+    return _DateColumnConfig.model_validate(yaml.safe_load(Path(__file__).with_name("columns.yaml").read_text("utf-8")))
 
 
 @cache
-def the_table() -> Table:
-    of_people, said = people.the_table(), _said()
-    since = said.day.model_copy(update={"also": said.day.also + said.for_good + said.passing})
-    iin, *others = of_people.columns
+def get_registry_table() -> Table:
+    people_table, config = people.people_table(), _load_date_column_config()
+    since = config.day.model_copy(update={"also": config.day.also + config.for_good + config.passing})
+    iin, *others = people_table.columns
     unread = {"reads": "", "required": False, "offered": False, "hint": others[-1].hint}
     columns = (iin, since, *(column.model_copy(update=unread) for column in others))
-    return replace(of_people, columns=columns, readers={"iin": people.iin, "day": cells.day})
+    return replace(people_table, columns=columns, readers={"iin": people.iin, "day": cells.day})
 
 
-def against(payer: Payer, ground: str) -> tuple[str, ...]:
+def get_conflicting_headings(payer: Payer, ground: str) -> tuple[str, ...]:
     """Headings of a table that is of another ground; none where the provider's acts don't tell the two kinds apart."""
-    if not payer.for_good:
+    if not payer.permanent_grounds:
         return ()
-    return _said().passing if ground in payer.for_good else _said().for_good
+    return (
+        _load_date_column_config().passing if ground in payer.permanent_grounds else _load_date_column_config().for_good
+    )
 
 
-def check(
-    file: Path, today: date, unfit: Sequence[str], into: Path, progress: tables.Progress = tables.silent
+def check_registry_table(
+    file: Path,
+    today: date,
+    conflicting_headings: Sequence[str],
+    into: Path,
+    progress: tables.ProgressCallback = tables.ignore_progress,
 ) -> tables.CheckedTable:
     """`unfit`: as `against` says."""
-    return tables.check(file, the_table(), partial(_entry_in, today, [*map(plain, unfit)]), into, progress)
+    return tables.check_table(
+        file,
+        get_registry_table(),
+        partial(_parse_entry, today, [*map(normalize_heading, conflicting_headings)]),
+        into,
+        progress,
+    )
 
 
-def _entry_in(today: date, unfit: Sequence[str], row: Row) -> Entry | None:
+def _parse_entry(today: date, conflicting_headings: Sequence[str], row: Row) -> RegistryEntry | None:
     """Raises OfAnotherGround."""
-    heading = plain(row.found.above(row.address("since")) or "")
-    if any(wording in heading for wording in unfit):
+    heading = normalize_heading(row.headings.heading_above(row.address("since")) or "")
+    if any(wording in heading for wording in conflicting_headings):
         raise OfAnotherGround
-    if not people.is_meant(row):
+    if not people.is_person_row(row):
         return None
-    said = row.values([column for column in the_table().columns if column.reads])
-    if (since := said.get("since", today)) > today:
-        row.refuse("since", NotArisenYet())
-    elif since < FIRST_DAY:
-        row.refuse("since", TooLongAgo())
-    return None if row.wrong else Entry(**said)
+    values = row.read_values([column for column in get_registry_table().columns if column.reads])
+    if (since := values.get("since", today)) > today:
+        row.add_error("since", NotArisenYet())
+    elif since < EARLIEST_DATE:
+        row.add_error("since", TooLongAgo())
+    return None if row.errors else RegistryEntry(**values)
 
 
 @cache
-def empty(language: Language) -> bytes:
-    return template(the_table(), _NAME, language, {})
+def build_empty_template(language: Language) -> bytes:
+    return build_template(get_registry_table(), _SHEET_NAME, language, {})

@@ -9,37 +9,43 @@ from tempfile import TemporaryDirectory
 from fastapi import UploadFile
 
 from services.commission.circumstance import handlers
-from services.commission.circumstance.registry import Entry, against, check
-from shared.kernel.answers import answered
-from shared.kernel.trial import Tried
-from shared.tables.check import WrongTable, in_parts, kept
-from shared.tables.check_process import check_apart
-from shared.web.performing import Accepted, node_of
-from shared.web.sent import By
-from shared.web.tables import received
+from services.commission.circumstance.registry import RegistryEntry, check_registry_table, get_conflicting_headings
+from shared.kernel.commands.dry_run import DryRunSucceeded
+from shared.kernel.commands.idempotency import find_previous_result
+from shared.tables.check import WrongTable, iter_batches, read_checked_rows
+from shared.tables.check_process import check_in_subprocess
+from shared.web.command_execution import Accepted, get_node
+from shared.web.command_request import CommandRequest
+from shared.web.table_uploads import save_upload
 
-PART = 100
+ROWS_PER_BATCH = 100
 
 
-async def take(by: By, provider: str, ground: str, sent: UploadFile) -> Accepted:
+async def import_registry_table(by: CommandRequest, provider: str, ground: str, upload: UploadFile) -> Accepted:
     """Each part once under the sending's key. Raises KeyReused, WrongTable, CheckFailed, and what telling refuses with."""
-    node = node_of(by.request)
-    payer = await handlers.open_for(await node.work(by.who), by.acting, provider, ground)
-    if by.key_if_earnest is None:
-        raise Tried(changes=True)
-    tell = partial(handlers.tell, secret=by.request.app.state.secret, provider=provider, ground=ground)
-    if await answered(node.log, by.key):
-        return await by.perform(tell, entries=[])
+    node = get_node(by.request)
+    payer = await handlers.load_payer_for_ground(
+        await node.begin_work(by.event_actor), by.actor_context, provider, ground
+    )
+    if by.optional_key is None:
+        raise DryRunSucceeded(would_write=True)
+    record = partial(
+        handlers.record_circumstances, secret=by.request.app.state.secret, provider=provider, ground=ground
+    )
+    if await find_previous_result(node.store, by.idempotency_key):
+        return await by.execute(record, entries=[])
     with TemporaryDirectory(prefix="reglament-registry-") as folder:
         file, rows = Path(folder) / "table.xlsx", Path(folder) / "rows"
-        await asyncio.to_thread(received, sent.file, file)
-        checked = await check_apart(partial(check, file, payer.today, against(payer, ground), rows))
+        await asyncio.to_thread(save_upload, upload.file, file)
+        checked = await check_in_subprocess(
+            partial(check_registry_table, file, payer.today, get_conflicting_headings(payer, ground), rows)
+        )
         if checked.problems:
             raise WrongTable(checked)
-        parts = in_parts(kept(rows, Entry), PART)
-        last = next(parts)
-        for number, following in enumerate(parts):
-            key = replace(by.key, key=f"{by.key.key}:{number}")
-            await node.perform(partial(tell, acting=by.acting, entries=last), by.who, key)
-            last = following
-    return await by.perform(tell, entries=last)
+        batches = iter_batches(read_checked_rows(rows, RegistryEntry), ROWS_PER_BATCH)
+        last = next(batches)
+        for number, next_batch in enumerate(batches):
+            key = replace(by.idempotency_key, key=f"{by.idempotency_key.key}:{number}")
+            await node.execute(partial(record, acting=by.actor_context, entries=last), by.event_actor, key)
+            last = next_batch
+    return await by.execute(record, entries=last)

@@ -2,20 +2,20 @@
 
 from pydantic import Field
 
-from shared.web.commands import Command, Digest, Signature, Stated, Text
+from shared.web.commands import BackdatableCommand, Command, Digest, Signature, Text
 
 
-class SignContract(Stated):
+class SignContract(BackdatableCommand):
     party: str = Field(max_length=64, examples=["financial-agency"])
     digest: Digest
     signature: Signature | None = None
 
 
-class RecordPaperSignature(Stated):
+class RecordPaperSignature(BackdatableCommand):
     digest: Digest
 
 
-class DeclineContract(Stated):
+class DeclineContract(BackdatableCommand):
     reason: Text | None = None
 
 

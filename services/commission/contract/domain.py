@@ -21,7 +21,7 @@ from services.commission.contract.refusals import (
 from shared.contracts.canonical import canonical
 from shared.contracts.common import Digest
 from shared.contracts.personal import Personal
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.procedure.kinds import APPLICANT, PARTY_ROLES
 
 
@@ -46,7 +46,7 @@ class Terms(BaseModel):
         return canonical(self.model_dump(mode="json"))
 
     @property
-    def says(self) -> dict[str, object]:
+    def summary(self) -> dict[str, object]:
         """What whoever signs reads of it, by the fields of the command."""
         parties = tuple(PARTY_ROLES[party] for party in self.parties)
         return {"number": self.number, "parties": parties, "amount": self.amount, "protocol": self.protocol_number}
@@ -64,7 +64,7 @@ class Signature(BaseModel):
 class Contract(Aggregate):
     """Parties sign one text in any order; the applicant may decline, the head may close what stays unsigned."""
 
-    class Drawn(Aggregate.Created):
+    class Drafted(Aggregate.Created):
         terms: Terms
         text: str
         digest: Digest
@@ -91,9 +91,9 @@ class Contract(Aggregate):
 
     @staticmethod
     def create_id(terms: Terms) -> str:
-        return contract_of(terms.application)
+        return contract_stream_id(terms.application)
 
-    @event(Drawn)
+    @event(Drafted)
     def __init__(
         self,
         terms: Terms,
@@ -109,7 +109,7 @@ class Contract(Aggregate):
         self.signatures: dict[str, Signature] = {}
         self.signed_at: dict[str, datetime] = {}
         self.in_force = False
-        self.over: Literal["declined", "closed"] | None = None
+        self.end_state: Literal["declined", "closed"] | None = None
 
     # -- rules
 
@@ -142,9 +142,9 @@ class Contract(Aggregate):
 
     def close(self, reason: Personal, due: datetime | None, at: datetime) -> None:
         """The head closes what is still unsigned after the term's end. `due` None: there is no term to end."""
-        if self.over == "closed":
+        if self.end_state == "closed":
             return
-        self._must_be_open()
+        self._require_open()
         if due is None or at <= due:
             raise TermNotOver(due=due or "-")
         self._closed(reason, at)
@@ -152,8 +152,8 @@ class Contract(Aggregate):
     # -- inside
 
     def _decline(self, reason: Personal | None, at: datetime) -> None:
-        if self.over != "declined":
-            self._must_be_open()
+        if self.end_state != "declined":
+            self._require_open()
             self._declined(reason, at)
 
     def _sign(self, party: str, signature: Signature, digest: str, at: datetime) -> None:
@@ -163,13 +163,13 @@ class Contract(Aggregate):
             raise ContractTextChanged
         if party in self.signatures:
             return
-        self._must_be_open()
+        self._require_open()
         self._signed(party, signature, at)
         if set(self.signatures) == set(self.terms.parties):
             self._came_into_force(at)
 
-    def _must_be_open(self) -> None:
-        if self.over:
+    def _require_open(self) -> None:
+        if self.end_state:
             raise ContractOver
         if self.in_force:
             raise ContractInForce
@@ -186,20 +186,20 @@ class Contract(Aggregate):
 
     @event(Declined)
     def _declined(self, reason: Personal | None, at: datetime) -> None:
-        self.over = "declined"
+        self.end_state = "declined"
 
     @event(Closed)
     def _closed(self, reason: Personal, at: datetime) -> None:
-        self.over = "closed"
+        self.end_state = "closed"
 
 
-def contract_of(application: UUID) -> str:
+def contract_stream_id(application: UUID) -> str:
     """The stream of an application's contract."""
     return f"contract:{application}"
 
 
 STORED: dict[str, type[DomainEvent]] = {
-    "contract.drawn": Contract.Drawn,
+    "contract.drawn": Contract.Drafted,
     "contract.signed": Contract.Signed,
     "contract.came-into-force": Contract.CameIntoForce,
     "contract.declined": Contract.Declined,

@@ -5,8 +5,8 @@ from datetime import datetime
 from uuid import UUID
 
 from services.commission.contract.domain import Contract
-from services.commission.steps import stated
-from shared.case.read_case import case_read
+from services.commission.steps import complete_or_restate_step
+from shared.case.loading import get_loaded_case
 from shared.contracts.commission import (
     CaseClosed,
     ContractDeclined,
@@ -16,38 +16,42 @@ from shared.contracts.commission import (
 )
 from shared.contracts.common import PublicFact, StepDone
 from shared.contracts.personal import known_codes
-from shared.kernel.events import DomainEvent
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.aggregate import DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.kinds import PARTY_ROLES
 
 
 def publish(event: DomainEvent, contract: Contract, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
-    return [(str(contract.terms.application), fact) for fact in _said(event, contract, work)]
+    return [(str(contract.terms.application), event) for event in _translate_event(event, contract, work)]
 
 
-def _said(event: DomainEvent, contract: Contract, work: UnitOfWork) -> Iterable[PublicFact]:
+def _translate_event(event: DomainEvent, contract: Contract, work: UnitOfWork) -> Iterable[PublicFact]:
     match event:
-        case Contract.Drawn(at=at):
+        case Contract.Drafted(at=at):
             yield ContractDrawn(happened_at=at, parties=contract.terms.parties, digest=contract.digest)
         case Contract.Signed(party=party, signature=signature, at=at) if not contract.in_force:
-            step = _signature(contract, party, at, work)
+            step = _build_signature_step(contract, party, at, work)
             yield ContractPartySigned(happened_at=at, step=step, digest=contract.digest, scan=signature.scan)
         case Contract.CameIntoForce(at=at):
-            yield _signed_by_all(contract, event, work)
+            yield _build_contract_signed(contract, event, work)
         case Contract.Declined(reason=reason, at=at):
-            yield ContractDeclined(happened_at=at, ends="declined", rests_on=_custody(contract, work), reason=reason)
+            yield ContractDeclined(
+                happened_at=at, ends="declined", rests_on=_get_custody_dependencies(contract, work), reason=reason
+            )
         case Contract.Closed(reason=reason, at=at):
-            yield CaseClosed(happened_at=at, ends="closed", rests_on=_custody(contract, work), reason=reason)
+            yield CaseClosed(
+                happened_at=at, ends="closed", rests_on=_get_custody_dependencies(contract, work), reason=reason
+            )
 
 
-def _custody(contract: Contract, work: UnitOfWork) -> tuple[UUID, ...]:
-    return case_read(work, contract.terms.application).rests_on_custody
+def _get_custody_dependencies(contract: Contract, work: UnitOfWork) -> tuple[UUID, ...]:
+    return get_loaded_case(work, contract.terms.application).custody_dependencies
 
 
-def _signed_by_all(contract: Contract, event: Contract.CameIntoForce, work: UnitOfWork) -> ContractSigned:
+def _build_contract_signed(contract: Contract, event: Contract.CameIntoForce, work: UnitOfWork) -> ContractSigned:
     """The last signature, with which the contract is in force: told as one fact."""
     party, signature = list(contract.signatures.items())[-1]
-    step = _signature(contract, party, event.at, work)
+    step = _build_signature_step(contract, party, event.at, work)
     return ContractSigned(
         happened_at=event.at,
         step=step,
@@ -58,7 +62,9 @@ def _signed_by_all(contract: Contract, event: Contract.CameIntoForce, work: Unit
     )
 
 
-def _signature(contract: Contract, party: str, at: datetime, work: UnitOfWork) -> StepDone:
+def _build_signature_step(contract: Contract, party: str, at: datetime, work: UnitOfWork) -> StepDone:
     """One party's answer, by the role in which that party signs."""
-    step = stated(case_read(work, contract.terms.application), "sign-contract", at=at, part=party)
+    step = complete_or_restate_step(
+        get_loaded_case(work, contract.terms.application), "sign-contract", at=at, part=party
+    )
     return step.model_copy(update={"role": PARTY_ROLES.get(party, step.role)})

@@ -5,89 +5,93 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request, Response
 
-from services.commission.access import OF_PROVIDER, PREFIX, must_serve
+from services.commission.access import PREFIX, PROVIDER_ROLES, require_provider_official
 from services.commission.determination import handlers
 from services.commission.determination.commands import GrantInstead, GrantService, RefuseInstead, RefuseService
-from services.commission.determination.correcting import determinations
+from services.commission.determination.corrections import list_determinations
 from services.commission.determination.domain import Determination
 from shared.case.case import Case
-from shared.case.officials import name_of
-from shared.case.read_case import case_of
-from shared.case.readers import has_to_do_with
-from shared.case.representation import speaks
+from shared.case.loading import load_case
+from shared.case.officials import load_official_name
+from shared.case.read_access import is_involved_official
+from shared.case.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationDetermined
-from shared.identity.roles import OFFICIALS, Role
+from shared.documents.decisions import build_decision, build_refusal
+from shared.documents.issuing import document_location
+from shared.documents.rendering import PdfDocument
+from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller
-from shared.kernel.work import UnitOfWork
-from shared.papers.decisions import decision, refusal
-from shared.papers.drawing import Paper
-from shared.papers.press import place_of
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 from shared.web.access import allow
-from shared.web.papers import PDF, drawn, only_specimens
-from shared.web.performing import Accepted
-from shared.web.sent import By, by, note_opening, reading
+from shared.web.command_execution import Accepted
+from shared.web.command_request import CommandRequest, begin_read_work, command_from, log_data_access
+from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_and_serve_pdf
 
 router = APIRouter(prefix=PREFIX + "/determinations/{application}", tags=["determinations"])
-ByOfficial = Annotated[By, by(*OFFICIALS)]
-Reader = Annotated[Caller, Depends(allow(*OFFICIALS, Role.APPLICANT, Role.AUDITOR))]
+ByOfficial = Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)]
+Reader = Annotated[Caller, Depends(allow(*OFFICIAL_ROLES, Role.APPLICANT, Role.AUDITOR))]
 
 
 @router.post("/grant", status_code=201, summary="Grant what was applied for")
 async def grant(application: UUID, by: ByOfficial, command: GrantService) -> Accepted:
-    return await by.perform(handlers.grant, application, command, by.press)
+    return await by.execute(handlers.grant, application, command, by.document_press)
 
 
 @router.post("/refusal", status_code=201, summary="Refuse on a ground of the procedure")
 async def refuse(application: UUID, by: ByOfficial, command: RefuseService) -> Accepted:
-    return await by.perform(handlers.refuse, application, command, by.press)
+    return await by.execute(handlers.refuse, application, command, by.document_press)
 
 
 @router.post("/corrections/grant", status_code=201, summary="Grant in the place of a slip, until the applicant is told")
 async def grant_instead(application: UUID, by: ByOfficial, command: GrantInstead) -> Accepted:
-    return await by.perform(handlers.grant, application, command, by.press)
+    return await by.execute(handlers.grant, application, command, by.document_press)
 
 
 @router.post(
     "/corrections/refusal", status_code=201, summary="Refuse in the place of a slip, until the applicant is told"
 )
 async def refuse_instead(application: UUID, by: ByOfficial, command: RefuseInstead) -> Accepted:
-    return await by.perform(handlers.refuse, application, command, by.press)
+    return await by.execute(handlers.refuse, application, command, by.document_press)
 
 
-@router.get("/paper", summary="What was determined, to print", **PDF)
-async def paper(application: UUID, request: Request, caller: Reader) -> Response:
-    work = await reading(request, caller)
-    case = await case_of(work, application)
-    if not speaks(case, caller.account, work.now):
-        must_have_to_do(case, caller)
-        await note_opening(request, caller, [application])
-    elif not told(case):
+@router.get("/paper", name="paper", summary="What was determined, to print", **PDF_ROUTE_OPTIONS)
+async def download_decision(application: UUID, request: Request, caller: Reader) -> Response:
+    work = await begin_read_work(request, caller)
+    case = await load_case(work, application)
+    if not can_act_for_applicant(case, caller.account, work.now):
+        require_involved_official(case, caller)
+        await log_data_access(request, caller, [application])
+    elif not is_visible_to_applicant(case):
         raise NotFound
-    place = place_of("determination", application, drawing=len(determinations(case)))
-    return await drawn(request, await determined(request, work, case), place)
+    place = document_location("determination", application, version=len(list_determinations(case)))
+    return await issue_and_serve_pdf(request, await build_determination_paper(request, work, case), place)
 
 
-def must_have_to_do(case: Case, caller: Caller) -> None:
+def require_involved_official(case: Case, caller: Caller) -> None:
     """An office reads the decision too: it may have made it, or give it out. Raises NotYourProvider."""
-    if not has_to_do_with(case, caller):
-        must_serve(caller, case.registered.provider, *OF_PROVIDER)
+    if not is_involved_official(case, caller):
+        require_provider_official(caller, case.registered.provider, *PROVIDER_ROLES)
 
 
-def told(case: Case) -> bool:
+def is_visible_to_applicant(case: Case) -> bool:
     """Whether the applicant may know it already."""
     return case.progress.ended is not None
 
 
-async def determined(request: Request, work: UnitOfWork, case: Case) -> Paper:
+async def build_determination_paper(request: Request, work: UnitOfWork, case: Case) -> PdfDocument:
     """For whoever may read it. Raises NotFound."""
-    said = case.newest(ApplicationDetermined)
-    if said is None:
+    latest = case.get_latest_event(ApplicationDetermined)
+    if latest is None:
         raise NotFound
-    determination = await work.load(Determination, Determination.create_id(case.application, len(determinations(case))))
-    official, at = await name_of(work, determination.by), said.happened_at
-    reasons = said.reasons.text if said.reasons else None
-    if said.ground is None:
-        goods = said.in_kind.text if said.in_kind else None
-        return decision(case, reasons, said.gives, goods, official, at, only_specimens(request))
-    return refusal(case, handlers.STEP, said.ground, reasons, official, at, only_specimens(request))
+    determination = await work.load(
+        Determination, Determination.create_id(case.application, len(list_determinations(case)))
+    )
+    official, at = await load_official_name(work, determination.by), latest.happened_at
+    reasons = latest.reasons.text if latest.reasons else None
+    if latest.ground is None:
+        goods = latest.in_kind.text if latest.in_kind else None
+        return build_decision(case, reasons, latest.gives, goods, official, at, is_demo_installation(request))
+    return build_refusal(
+        case, handlers.DETERMINE_STEP, latest.ground, reasons, official, at, is_demo_installation(request)
+    )

@@ -3,10 +3,10 @@
 from pydantic import Field
 
 from services.commission.entitlement.commands import Count, Tenge
-from shared.web.commands import Signature, Stated, Text
+from shared.web.commands import BackdatableCommand, Signature, Text
 
 
-class GrantService(Stated):
+class GrantService(BackdatableCommand):
     """`what`, `count`: which of the things that the procedure gives, and how much of it, where no body said so before;
     `in_kind`: the goods that are given for the money. `renews`: where the applicant has a right that can be renewed, the
     number of its application, or `separate`. `total`: in tenge, as it was shown; nothing is granted that comes to
@@ -21,7 +21,7 @@ class GrantService(Stated):
     signature: Signature | None = None
 
 
-class RefuseService(Stated):
+class RefuseService(BackdatableCommand):
     """`ground`: a code of the procedure's data. `reasons` are told to the applicant."""
 
     ground: str = Field(max_length=64, examples=["unsafe"])

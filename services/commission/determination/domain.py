@@ -10,7 +10,7 @@ from eventsourcing.domain import event
 
 from shared.contracts.commission import Giving
 from shared.contracts.personal import Personal
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 Outcome = Literal["granted", "refused"]
 

@@ -6,128 +6,153 @@ from typing import Any
 from uuid import UUID
 
 from services.commission.determination.commands import GrantInstead, GrantService, RefuseInstead, RefuseService
-from services.commission.determination.correcting import determinations, to_correct, undetermined
+from services.commission.determination.corrections import (
+    copy_without_determinations,
+    get_correctable_determination,
+    list_determinations,
+)
 from services.commission.determination.domain import Determination
 from services.commission.determination.refusals import SumChanged, WhichRightIsRenewed
-from services.commission.entitlement.handlers import give, take_back
-from services.commission.entitlement.reckoning import proposed
+from services.commission.entitlement.calculation import validate_proposal
+from services.commission.entitlement.handlers import grant_benefit, revoke_benefit
 from services.commission.entitlement.refusals import AmountPrinted, FoundUnneeded, NotInKind, UnknownHelp
-from services.commission.entitlement.renewal import Right, renewable
-from services.commission.people.giving import give_to_all
+from services.commission.entitlement.renewal import RenewableRight, find_renewable_rights
+from services.commission.people.granting import grant_list_benefit
 from shared.case.case import Case
-from shared.case.grounds import must_be_a_ground
-from shared.case.officials import name_of
-from shared.case.read_case import case_of
+from shared.case.loading import load_case
+from shared.case.officials import load_official_name
+from shared.case.refusal_grounds import require_applicable_ground
 from shared.contracts.commission import ApplicationDecided, Giving, Proposed
 from shared.contracts.personal import Personal
-from shared.kernel.work import UnitOfWork
-from shared.papers.decisions import decision, refusal
-from shared.papers.drawing import Paper
-from shared.papers.press import Press, place_of
-from shared.procedure.gives import Gives
-from shared.web.commands import Acting, Stated
+from shared.documents.decisions import build_decision, build_refusal
+from shared.documents.issuing import DocumentIssuer, document_location
+from shared.documents.rendering import PdfDocument
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.benefits import Gives
+from shared.web.commands import ActorContext, BackdatableCommand
 
-STEP = "determine"
-SEPARATE = "separate"
+DETERMINE_STEP = "determine"
+SEPARATE_RIGHT = "separate"
 """Said of a right that renews none."""
-Instead = GrantInstead | RefuseInstead
+CorrectionCommand = GrantInstead | RefuseInstead
 
 
-async def grant(work: UnitOfWork, acting: Acting, application: UUID, command: GrantService, press: Press) -> str:
+async def grant(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: GrantService, press: DocumentIssuer
+) -> str:
     """Raises what `give` does, FoundUnneeded, NotInKind, WhichRightIsRenewed, and SumChanged unless it was decided on
     another day, whose figure counts."""
-    at, case, official = await _open(work, acting, application, command)
-    gives, in_kind = await _given(work, case, command, at), _about(case, command.in_kind)
+    at, case, official = await _begin_determination(work, acting, application, command)
+    gives, in_kind = await _grant_benefit(work, case, command, at), _as_personal_data(case, command.in_kind)
     if gives and command.at is None and command.total not in (None, Decimal(gives.total)):
         raise SumChanged(total=gives.total)
-    paper = decision(case, command.reasons, gives, command.in_kind, official, at, press.specimens)
-    said = await _signed(work, case, command, paper, press)
+    paper = build_decision(case, command.reasons, gives, command.in_kind, official, at, press.specimens)
+    common_fields = await _store_signed_document(work, case, command, paper, press)
     work.save(
-        Determination(application, "granted", None, by=acting.account, at=at, gives=gives, in_kind=in_kind, **said)
+        Determination(
+            application, "granted", None, by=acting.account, at=at, gives=gives, in_kind=in_kind, **common_fields
+        )
     )
     return case.subject
 
 
-async def refuse(work: UnitOfWork, acting: Acting, application: UUID, command: RefuseService, press: Press) -> str:
+async def refuse(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: RefuseService, press: DocumentIssuer
+) -> str:
     """Raises UnknownGround."""
-    at, case, official = await _open(work, acting, application, command)
-    must_be_a_ground(case, command.ground)
-    paper = refusal(case, STEP, command.ground, command.reasons, official, at, press.specimens)
-    said = await _signed(work, case, command, paper, press)
-    work.save(Determination(application, "refused", command.ground, by=acting.account, at=at, **said))
+    at, case, official = await _begin_determination(work, acting, application, command)
+    require_applicable_ground(case, command.ground)
+    paper = build_refusal(case, DETERMINE_STEP, command.ground, command.reasons, official, at, press.specimens)
+    common_fields = await _store_signed_document(work, case, command, paper, press)
+    work.save(Determination(application, "refused", command.ground, by=acting.account, at=at, **common_fields))
     return case.subject
 
 
-async def _open(
-    work: UnitOfWork, acting: Acting, application: UUID, stated: Stated
+async def _begin_determination(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: BackdatableCommand
 ) -> tuple[datetime, Case, str | None]:
     """When it is decided, on what, and by whom; a correction first takes back what was given. Raises AlreadyDone,
     StepNotOpenYet, CaseEnded, NotYourProvider, AssignedToAnother, and what `to_correct` does."""
-    at, case = stated.instant(work), await case_of(work, application)
-    step = case.step_of_kind(STEP)
-    acting.caller.must(step.role, provider=case.office_of(step))
-    slip = to_correct(case, step) if isinstance(stated, Instead) else None
-    (undetermined(case) if slip else case).open_for(step.code, acting.caller, at, work.now)
-    await acting.does(work, case, step, at)
-    if slip:
-        case.must_follow(slip.happened_at, at, case.action_of(step.code))
-        if slip.gives and case.procedure.gives:
-            await take_back(work, case, case.procedure.gives, slip.happened_at)
-    return at, case, await name_of(work, acting.account)
+    at, case = command.resolve_time(work), await load_case(work, application)
+    step = case.get_current_step(DETERMINE_STEP)
+    acting.caller.require_provider_role(step.role, provider=case.get_step_office(step))
+    mistaken = get_correctable_determination(case, step) if isinstance(command, CorrectionCommand) else None
+    (copy_without_determinations(case) if mistaken else case).require_open_step(step.code, acting.caller, at, work.now)
+    await acting.act_for_step(work, case, step, at)
+    if mistaken:
+        case.require_not_before(mistaken.happened_at, at, case.get_step_action(step.code))
+        if mistaken.gives and case.procedure.gives:
+            await revoke_benefit(work, case, case.procedure.gives, mistaken.happened_at)
+    return at, case, await load_official_name(work, acting.account)
 
 
-async def _signed(
-    work: UnitOfWork, case: Case, command: GrantService | RefuseService, paper: Paper, press: Press
+async def _store_signed_document(
+    work: UnitOfWork, case: Case, command: GrantService | RefuseService, paper: PdfDocument, press: DocumentIssuer
 ) -> dict[str, Any]:
     """What a grant and a refusal say alike, once the paper is kept."""
-    drawing = len(determinations(case)) + 1
-    place = place_of("determination", case.application, drawing=drawing)
-    kept = await press.keep_signed(work, case, paper, place, command.signature)
-    correction = _about(case, command.correction) if isinstance(command, Instead) else None
-    return {"reasons": _about(case, command.reasons), "code": kept.code, "drawing": drawing, "correction": correction}
+    drawing = len(list_determinations(case)) + 1
+    place = document_location("determination", case.application, version=drawing)
+    stored = await press.store_and_sign(work, case, paper, place, command.signature)
+    correction = _as_personal_data(case, command.correction) if isinstance(command, CorrectionCommand) else None
+    return {
+        "reasons": _as_personal_data(case, command.reasons),
+        "code": stored.code,
+        "drawing": drawing,
+        "correction": correction,
+    }
 
 
-async def _given(work: UnitOfWork, case: Case, command: GrantService, at: datetime) -> Giving | None:
+async def _grant_benefit(work: UnitOfWork, case: Case, command: GrantService, at: datetime) -> Giving | None:
     gives = case.procedure.gives
-    said = _agreed(case, gives, command) if gives else None
-    if command.in_kind and not (gives and said and gives.in_kind and not gives.known(said.what).valid):
+    benefit = _resolve_benefit(case, gives, command) if gives else None
+    if command.in_kind and not (gives and benefit and gives.in_kind and not gives.get_benefit(benefit.what).valid):
         raise NotInKind
-    if gives is None or said is None:
+    if gives is None or benefit is None:
         return None
     if case.procedure.people:
-        return await give_to_all(work, case, gives, said)
-    return await give(work, case, gives, said, at, await _renewed(work, case, said, command.renews))
+        return await grant_list_benefit(work, case, gives, benefit)
+    return await grant_benefit(
+        work, case, gives, benefit, at, await _find_renewed_right(work, case, benefit, command.renews)
+    )
 
 
-async def _renewed(work: UnitOfWork, case: Case, said: Proposed, number: str | None) -> Right | None:
+async def _find_renewed_right(
+    work: UnitOfWork, case: Case, benefit: Proposed, number: str | None
+) -> RenewableRight | None:
     """Raises WhichRightIsRenewed."""
-    rights = {right.number: right for right in await renewable(work, case) if right.what == said.what}
-    if (rights or number) and number not in (*rights, SEPARATE):
+    rights = {
+        right.number: right for right in await find_renewable_rights(work, case) if right.benefit_code == benefit.what
+    }
+    if (rights or number) and number not in (*rights, SEPARATE_RIGHT):
         raise WhichRightIsRenewed(numbers=list(rights))
-    return rights.get(number or SEPARATE)
+    return rights.get(number or SEPARATE_RIGHT)
 
 
-def _agreed(case: Case, gives: Gives, command: GrantService) -> Proposed:
+def _resolve_benefit(case: Case, gives: Gives, command: GrantService) -> Proposed:
     """What a list is for, or a body found to be needed, is confirmed as it is; else whoever decides says what is given. Raises
     FoundUnneeded, UnknownHelp, AmountPrinted, and what `proposed` does."""
     if not (case.procedure.people or case.procedure.body):
-        return proposed(gives, command.what, command.count)
-    said = proposed(gives, case.registered.what, None) if case.procedure.people else found_by_body(case)
-    if said is None:
+        return validate_proposal(gives, command.what, command.count)
+    benefit = (
+        validate_proposal(gives, case.registered.what, None)
+        if case.procedure.people
+        else get_benefit_proposed_by_body(case)
+    )
+    if benefit is None:
         raise FoundUnneeded
-    if command.what not in (None, said.what):
+    if command.what not in (None, benefit.what):
         raise UnknownHelp
-    if command.count not in (None, Decimal(said.count)):
-        raise AmountPrinted(count=said.count)
-    return said
+    if command.count not in (None, Decimal(benefit.count)):
+        raise AmountPrinted(count=benefit.count)
+    return benefit
 
 
-def found_by_body(case: Case) -> Proposed | None:
+def get_benefit_proposed_by_body(case: Case) -> Proposed | None:
     """None: it concluded that there is no need."""
-    counting = [f for f in case.progress.counting if isinstance(f.body, ApplicationDecided)]
-    newest = max(counting, key=lambda f: f.version, default=None)
+    decisions = [f for f in case.progress.effective_events if isinstance(f.body, ApplicationDecided)]
+    newest = max(decisions, key=lambda f: f.version, default=None)
     return newest.body.gives if newest and isinstance(newest.body, ApplicationDecided) else None
 
 
-def _about(case: Case, text: str | None) -> Personal | None:
+def _as_personal_data(case: Case, text: str | None) -> Personal | None:
     return Personal(person=case.person, text=text) if text else None

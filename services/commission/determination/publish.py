@@ -2,22 +2,22 @@
 
 from collections.abc import Iterable
 
-from services.commission.determination.correcting import undetermined
+from services.commission.determination.corrections import copy_without_determinations
 from services.commission.determination.domain import Determination
-from services.commission.determination.handlers import STEP
-from shared.case.read_case import case_read
+from services.commission.determination.handlers import DETERMINE_STEP
+from shared.case.loading import get_loaded_case
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.common import PublicFact
 from shared.contracts.personal import known_codes
-from shared.kernel.events import DomainEvent
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.aggregate import DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, _: Determination, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     match event:
         case Determination.Determined(application=application, outcome=outcome, at=at):
-            case = undetermined(case_read(work, application))
-            step = case.completes(case.step_of_kind(STEP).code, outcome=outcome, at=at)
+            case = copy_without_determinations(get_loaded_case(work, application))
+            step = case.build_step_done(case.get_current_step(DETERMINE_STEP).code, outcome=outcome, at=at)
             paper = "decision" if outcome == "granted" else "refusal"
             yield (
                 str(application),

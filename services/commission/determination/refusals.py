@@ -16,10 +16,10 @@ class WhichRightIsRenewed(Refused):
 
     status = 422
     field = "/renews"
-    takes = ("numbers",)
+    param_names = ("numbers",)
 
 
 class SumChanged(Refused):
     """A figure, or what is given, has changed since whoever decides read the sum."""
 
-    takes = ("total",)
+    param_names = ("total",)

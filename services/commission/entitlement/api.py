@@ -5,8 +5,8 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Path, Request
 
-from services.commission.access import OF_PROVIDER, PREFIX, ByHead, must_serve
-from services.commission.entitlement import handlers, paying
+from services.commission.access import PREFIX, PROVIDER_ROLES, ByHead, require_provider_official
+from services.commission.entitlement import handlers, payment_handlers
 from services.commission.entitlement.budget import Budget
 from services.commission.entitlement.commands import (
     NameAccount,
@@ -16,52 +16,58 @@ from services.commission.entitlement.commands import (
     SetBudget,
     UndoReturn,
 )
-from services.commission.entitlement.shown import BudgetShown, budget_shown
+from services.commission.entitlement.schemas import BudgetShown, build_budget_response
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow
-from shared.web.performing import Accepted
-from shared.web.sent import By, by, reading
+from shared.web.command_execution import Accepted
+from shared.web.command_request import CommandRequest, begin_read_work, command_from
 
 router = APIRouter(prefix=PREFIX + "/budgets/{provider}/{year}", tags=["budgets"])
-granted = APIRouter(prefix=PREFIX + "/entitlements/{entitlement}", tags=["entitlements"])
-ByExecutor = Annotated[By, by(Role.EXECUTOR)]
-Key = Annotated[UUID, Path(description="The application; of somebody on a list as `ShareChanged` names it")]
+entitlement_router = APIRouter(prefix=PREFIX + "/entitlements/{entitlement}", tags=["entitlements"])
+ByExecutor = Annotated[CommandRequest, command_from(Role.EXECUTOR)]
+EntitlementId = Annotated[UUID, Path(description="The application; of somebody on a list as `ShareChanged` names it")]
 Year = Annotated[int, Path(ge=2000, le=2098)]
-Reader = Annotated[Caller, Depends(allow(*OF_PROVIDER, Role.AUDITOR))]
+Reader = Annotated[Caller, Depends(allow(*PROVIDER_ROLES, Role.AUDITOR))]
 
 
 @router.put("", summary="Set what a provider can give in a year")
 async def set_budget(provider: str, year: Year, by: ByHead, command: SetBudget) -> Accepted:
-    return await by.perform(handlers.set_budget, provider, year, command)
+    return await by.execute(handlers.set_budget, provider, year, command)
 
 
-@router.get("", summary="What a provider can give in a year, and what is left")
-async def budget(provider: str, year: Year, request: Request, caller: Reader) -> BudgetShown:
-    must_serve(caller, provider, *OF_PROVIDER)
-    return budget_shown(await (await reading(request, caller)).load(Budget, Budget.create_id(provider, year)))
+@router.get("", name="budget", summary="What a provider can give in a year, and what is left")
+async def get_budget(provider: str, year: Year, request: Request, caller: Reader) -> BudgetShown:
+    require_provider_official(caller, provider, *PROVIDER_ROLES)
+    return build_budget_response(
+        await (await begin_read_work(request, caller)).load(Budget, Budget.create_id(provider, year))
+    )
 
 
-@granted.post("/payments", status_code=201, summary="Record that all that is due was paid")
-async def pay(entitlement: Key, by: ByExecutor, command: RecordPayment) -> Accepted:
-    return await by.perform(paying.pay, entitlement, command)
+@entitlement_router.post("/payments", status_code=201, summary="Record that all that is due was paid")
+async def pay(entitlement: EntitlementId, by: ByExecutor, command: RecordPayment) -> Accepted:
+    return await by.execute(payment_handlers.record_payment, entitlement, command)
 
 
-@granted.post("/sent-back", status_code=201, summary="Record that the bank sent a payment back")
-async def send_back(entitlement: Key, by: ByExecutor, command: RecordSentBack) -> Accepted:
-    return await by.perform(paying.send_back, entitlement, command)
+@entitlement_router.post(
+    "/sent-back", name="send_back", status_code=201, summary="Record that the bank sent a payment back"
+)
+async def record_bank_return(entitlement: EntitlementId, by: ByExecutor, command: RecordSentBack) -> Accepted:
+    return await by.execute(payment_handlers.record_sent_back, entitlement, command)
 
 
-@granted.post("/returns", status_code=201, summary="Record that overpaid money came back")
-async def give_back(entitlement: Key, by: ByExecutor, command: RecordReturn) -> Accepted:
-    return await by.perform(paying.give_back, entitlement, command)
+@entitlement_router.post("/returns", name="give_back", status_code=201, summary="Record that overpaid money came back")
+async def record_repayment(entitlement: EntitlementId, by: ByExecutor, command: RecordReturn) -> Accepted:
+    return await by.execute(payment_handlers.record_repayment, entitlement, command)
 
 
-@granted.post("/returns/undone", status_code=201, summary="Take back the last return, which was entered wrongly")
-async def undo_return(entitlement: Key, by: ByExecutor, command: UndoReturn) -> Accepted:
-    return await by.perform(paying.undo_return, entitlement, command)
+@entitlement_router.post(
+    "/returns/undone", status_code=201, summary="Take back the last return, which was entered wrongly"
+)
+async def undo_return(entitlement: EntitlementId, by: ByExecutor, command: UndoReturn) -> Accepted:
+    return await by.execute(payment_handlers.undo_repayment, entitlement, command)
 
 
-@granted.put("/account", summary="Say into which account it is paid")
-async def name_account(entitlement: Key, by: ByExecutor, command: NameAccount) -> Accepted:
-    return await by.perform(paying.name_account, entitlement, command)
+@entitlement_router.put("/account", name="name_account", summary="Say into which account it is paid")
+async def set_bank_account(entitlement: EntitlementId, by: ByExecutor, command: NameAccount) -> Accepted:
+    return await by.execute(payment_handlers.set_bank_account, entitlement, command)

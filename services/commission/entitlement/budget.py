@@ -9,7 +9,7 @@ from uuid import UUID
 from eventsourcing.domain import event
 
 from services.commission.entitlement.refusals import BudgetSpent, LessThanReserved
-from shared.kernel.events import Aggregate
+from shared.kernel.commands.aggregate import Aggregate
 
 
 class Budget(Aggregate):
@@ -46,7 +46,7 @@ class Budget(Aggregate):
         self.year, self.amount, self.reserved = year, Decimal(amount), Decimal(0)
 
     @property
-    def left(self) -> Decimal:
+    def remaining(self) -> Decimal:
         return self.amount - self.reserved
 
     def change(self, amount: Decimal, by: UUID, at: datetime) -> None:
@@ -58,12 +58,12 @@ class Budget(Aggregate):
 
     def reserve(self, application: UUID, needed: Decimal) -> None:
         """Raises BudgetSpent."""
-        if needed > self.left:
-            raise BudgetSpent(year=self.year, left=f"{self.left:.2f}", needed=f"{needed:.2f}")
+        if needed > self.remaining:
+            raise BudgetSpent(year=self.year, left=f"{self.remaining:.2f}", needed=f"{needed:.2f}")
         self._reserved(application, f"{needed:.2f}")
 
-    def free(self, application: UUID, sum_: Decimal) -> None:
-        self._freed(application, f"{sum_:.2f}")
+    def release(self, application: UUID, amount: Decimal) -> None:
+        self._freed(application, f"{amount:.2f}")
 
     @event(Freed)
     def _freed(self, application: UUID, sum: str) -> None:

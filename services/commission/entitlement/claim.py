@@ -6,7 +6,7 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from shared.kernel.events import Aggregate
+from shared.kernel.commands.aggregate import Aggregate
 
 
 class Claim(Aggregate):
@@ -33,12 +33,12 @@ class Claim(Aggregate):
 
     @event(Taken)
     def __init__(self, procedure: str, what: str, year: int, mark: str, application: UUID, number: str) -> None:
-        self.application, self.number, self.held = application, number, True
+        self.application, self.number, self.is_held = application, number, True
 
     @event(Released)
     def release(self) -> None:
-        self.held = False
+        self.is_held = False
 
     @event(TakenAgain)
     def take(self, application: UUID, number: str) -> None:
-        self.application, self.number, self.held = application, number, True
+        self.application, self.number, self.is_held = application, number, True

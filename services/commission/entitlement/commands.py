@@ -5,19 +5,24 @@ from typing import Annotated
 
 from pydantic import AfterValidator, BeforeValidator, Field
 
-from shared.identity.number import DIGITS, parse_iin
-from shared.web.commands import NO_THOUSANDS, Command, Day, Text
+from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_iin
+from shared.web.commands import REJECT_THOUSANDS_SEPARATORS, Command, Day, Text
 
 
-def _with_a_point(written: object) -> object:
+def _normalize_decimal_comma(value: object) -> object:
     """21,5 is 21.5: the acts themselves print it so."""
-    return written.replace(",", ".") if isinstance(written, str) else written
+    return value.replace(",", ".") if isinstance(value, str) else value
 
 
 Count = Annotated[
-    Decimal, BeforeValidator(_with_a_point), Field(gt=0, max_digits=12, decimal_places=2, examples=["60"]), NO_THOUSANDS
+    Decimal,
+    BeforeValidator(_normalize_decimal_comma),
+    Field(gt=0, max_digits=12, decimal_places=2, examples=["60"]),
+    REJECT_THOUSANDS_SEPARATORS,
 ]
-Tenge = Annotated[Decimal, Field(ge=0, max_digits=17, decimal_places=2, examples=["4000000.00"]), NO_THOUSANDS]
+Tenge = Annotated[
+    Decimal, Field(ge=0, max_digits=17, decimal_places=2, examples=["4000000.00"]), REJECT_THOUSANDS_SEPARATORS
+]
 
 
 class SetBudget(Command):
@@ -26,11 +31,11 @@ class SetBudget(Command):
     amount: Tenge
 
 
-Ground = Annotated[str, Field(max_length=64, examples=["moved-away"])]
-Number = Annotated[
+GroundCode = Annotated[str, Field(max_length=64, examples=["moved-away"])]
+IinOrBin = Annotated[
     str,
     AfterValidator(parse_iin),
-    Field(description="IIN or BIN", examples=["900101300017"], json_schema_extra={"pattern": DIGITS}),
+    Field(description="IIN or BIN", examples=["900101300017"], json_schema_extra={"pattern": TWELVE_DIGITS_PATTERN}),
 ]
 
 
@@ -48,14 +53,14 @@ class RecordSentBack(Command):
 class StopPayments(Command):
     """`ground`: a code of the procedure's data; `since`: the day on which it arose."""
 
-    ground: Ground
+    ground: GroundCode
     since: Day
 
 
 class ResumePayments(Command):
     """The earliest stop on this `ground` was a mistake."""
 
-    ground: Ground
+    ground: GroundCode
     reason: Text
 
 

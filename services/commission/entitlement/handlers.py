@@ -4,27 +4,33 @@ from datetime import date, datetime
 from decimal import Decimal
 
 from services.commission.entitlement.budget import Budget
-from services.commission.entitlement.changing import changing, heed
+from services.commission.entitlement.calculation import calculate_benefit
 from services.commission.entitlement.claim import Claim
 from services.commission.entitlement.commands import SetBudget
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.earlier import Earlier, claims_of, counted_from, given_before, note_with_all
-from services.commission.entitlement.reckoning import giving
+from services.commission.entitlement.earlier_grants import (
+    EarlierGrant,
+    find_earlier_grants,
+    get_benefit_start,
+    get_claim_streams,
+    register_with_beneficiaries,
+)
 from services.commission.entitlement.refusals import GivenAlready, NoBudget
-from services.commission.entitlement.renewal import Right
-from shared.calendar.due import DAY
+from services.commission.entitlement.renewal import RenewableRight
+from services.commission.entitlement.updates import apply_circumstances, updating_entitlement
+from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
-from shared.case.figures import entered_for
+from shared.case.figures import load_entered_figures
 from shared.contracts.commission import Giving, Proposed
 from shared.identity.roles import Role
-from shared.kernel.work import UnitOfWork
-from shared.procedure.gives import Gives
-from shared.web.commands import Acting
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.benefits import Gives
+from shared.web.commands import ActorContext
 
 
-async def set_budget(work: UnitOfWork, acting: Acting, provider: str, year: int, command: SetBudget) -> str:
-    acting.caller.must(Role.HEAD, provider=provider)
-    acting.writes(work, Role.HEAD, provider=provider)
+async def set_budget(work: UnitOfWork, acting: ActorContext, provider: str, year: int, command: SetBudget) -> str:
+    acting.caller.require_provider_role(Role.HEAD, provider=provider)
+    acting.act_as(work, Role.HEAD, provider=provider)
     stream = Budget.create_id(provider, year)
     if budget := await work.find(Budget, stream):
         budget.change(command.amount, acting.account, work.now)
@@ -34,90 +40,102 @@ async def set_budget(work: UnitOfWork, acting: Acting, provider: str, year: int,
     return stream
 
 
-async def give(
-    work: UnitOfWork, case: Case, gives: Gives, said: Proposed, at: datetime, renewed: Right | None
+async def grant_benefit(
+    work: UnitOfWork, case: Case, gives: Gives, proposal: Proposed, at: datetime, renewed: RenewableRight | None
 ) -> Giving:
     """In one commit with the determination, so that two at once can't both win. `at`: when it is decided, which may have been
     on paper last year. Raises GivenAlready, NoBudget, BudgetSpent, MissingFigure."""
-    day, what = case.calendar.day_of(at), gives.known(said.what)
-    before, entered = await given_before(work, case, what), await entered_for(work, case.edition.act.code)
-    given = giving(gives, said, counted_from(case, before), renewed.last + DAY if renewed else day, entered=entered)
-    given = given.model_copy(update={"renews": renewed and renewed.number})
-    _must_be_new(gives, given, before, day.year)
+    day, definition = case.calendar.local_date(at), gives.get_benefit(proposal.what)
+    earlier_grants, entered = (
+        await find_earlier_grants(work, case, definition),
+        await load_entered_figures(work, case.edition.act.code),
+    )
+    benefit = calculate_benefit(
+        gives,
+        proposal,
+        get_benefit_start(case, earlier_grants),
+        renewed.last_day + ONE_DAY if renewed else day,
+        entered=entered,
+    )
+    benefit = benefit.model_copy(update={"renews": renewed and renewed.number})
+    _require_not_granted_yet(gives, benefit, earlier_grants, day.year)
     if gives.once_a_year:
-        await _claim(work, case, gives, given, day.year)
-    await reserve(work, case, gives, given, day.year)
+        await _take_claims(work, case, gives, benefit, day.year)
+    await reserve_in_budget(work, case, gives, benefit, day.year)
     if entitlement := await work.find(Entitlement, Entitlement.create_id(case.application)):
-        entitlement.give_anew(given, budget_of(case, day.year))
-        if stopped := Decimal(given.total) - entitlement.cost:
-            await free(work, case, gives, stopped, day.year)
+        entitlement.regrant(benefit, get_budget_stream(case, day.year))
+        if stopped_amount := Decimal(benefit.total) - entitlement.cost:
+            await release_in_budget(work, case, gives, stopped_amount, day.year)
     else:
-        entitlement = Entitlement(case.application, given, at, budget_of(case, day.year))
+        entitlement = Entitlement(case.application, benefit, at, get_budget_stream(case, day.year))
     work.save(entitlement)
-    if applicant := await note_with_all(work, case, what):
-        await heed(work, case, entitlement, applicant.circumstances)
-    return given
+    if applicant := await register_with_beneficiaries(work, case, definition):
+        await apply_circumstances(work, case, entitlement, applicant.circumstances)
+    return benefit
 
 
-async def take_back(work: UnitOfWork, case: Case, gives: Gives, at: datetime) -> None:
+async def revoke_benefit(work: UnitOfWork, case: Case, gives: Gives, at: datetime) -> None:
     """All that `give` did for the determination of that instant."""
     entitlement = await work.load(Entitlement, Entitlement.create_id(case.application))
-    async with changing(work, entitlement):
+    async with updating_entitlement(work, entitlement):
         entitlement.annul()
     if gives.once_a_year:
-        for stream in claims_of(case, gives.known(entitlement.gives.what), case.calendar.day_of(at).year).values():
+        for stream in get_claim_streams(
+            case, gives.get_benefit(entitlement.gives.what), case.calendar.local_date(at).year
+        ).values():
             claim = await work.load(Claim, stream)
             claim.release()
             work.save(claim)
 
 
-def budget_of(case: Case, year: int) -> str | None:
+def get_budget_stream(case: Case, year: int) -> str | None:
     """Its stream, where the text keeps within one."""
     gives = case.procedure.gives
     return Budget.create_id(case.registered.provider, year) if gives and gives.budget else None
 
 
-async def reserve(work: UnitOfWork, case: Case, gives: Gives, given: Giving, year: int) -> None:
+async def reserve_in_budget(work: UnitOfWork, case: Case, gives: Gives, benefit: Giving, year: int) -> None:
     """In the provider's budget of the year, where the text keeps within one. Raises NoBudget, BudgetSpent."""
     if gives.budget is None:
         return
     budget = await work.find(Budget, Budget.create_id(case.registered.provider, year))
     if budget is None:
         raise NoBudget(year=year, paragraph=gives.budget.paragraph)
-    budget.reserve(case.application, Decimal(given.total))
+    budget.reserve(case.application, Decimal(benefit.total))
     work.save(budget)
 
 
-async def free(work: UnitOfWork, case: Case, gives: Gives, sum_: Decimal, year: int) -> None:
+async def release_in_budget(work: UnitOfWork, case: Case, gives: Gives, amount: Decimal, year: int) -> None:
     """What was reserved so and isn't given."""
     if gives.budget is None:
         return
     budget = await work.load(Budget, Budget.create_id(case.registered.provider, year))
-    budget.free(case.application, sum_)
+    budget.release(case.application, amount)
     work.save(budget)
 
 
-def _must_be_new(gives: Gives, given: Giving, before: list[Earlier], year: int) -> None:
+def _require_not_granted_yet(gives: Gives, benefit: Giving, earlier_grants: list[EarlierGrant], year: int) -> None:
     """Raises GivenAlready: this year, under whichever act, or for all the months that it would be for."""
-    what = gives.known(given.what)
-    if gives.once_a_year and (same := next((one for one in before if one.year == year), None)):
-        raise GivenAlready(number=same.number, what=what.title, paragraph=gives.once_a_year.paragraph)
-    if what.every and not given.payments:
+    definition = gives.get_benefit(benefit.what)
+    if gives.once_a_year and (same := next((grant for grant in earlier_grants if grant.year == year), None)):
+        raise GivenAlready(number=same.number, what=definition.title, paragraph=gives.once_a_year.paragraph)
+    if definition.every and not benefit.payments:
         raise GivenAlready(
-            number=max(before, key=lambda one: max(one.covers, default=date.min)).number, what=what.title
+            number=max(earlier_grants, key=lambda grant: max(grant.covered_months, default=date.min)).number,
+            what=definition.title,
         )
 
 
-async def _claim(work: UnitOfWork, case: Case, gives: Gives, given: Giving, year: int) -> None:
-    what, registered = gives.known(given.what), case.registered
-    named = claims_of(case, what, year)
+async def _take_claims(work: UnitOfWork, case: Case, gives: Gives, benefit: Giving, year: int) -> None:
+    definition, registered = gives.get_benefit(benefit.what), case.registered
+    claim_streams = get_claim_streams(case, definition, year)
     assert gives.once_a_year
-    await work.expect((), named.values())
-    for mark, stream in named.items():
+    await work.prefetch((), claim_streams.values())
+    for mark, stream in claim_streams.items():
         if (claim := await work.find(Claim, stream)) is None:
-            claim = Claim(registered.procedure, what.code, year, mark, case.application, registered.number)
-        elif claim.held:
-            raise GivenAlready(number=claim.number, what=what.title, paragraph=gives.once_a_year.paragraph)
+            claim = Claim(registered.procedure, definition.code, year, mark, case.application, registered.number)
+        elif claim.is_held:
+            raise GivenAlready(number=claim.number, what=definition.title, paragraph=gives.once_a_year.paragraph)
         else:
             claim.take(case.application, registered.number)
         work.save(claim)

@@ -21,18 +21,24 @@ class Payee(NamedTuple):
     def erased(self) -> bool:
         return not self.number
 
-    def sealed(self, text: str) -> Personal:
+    def as_personal_data(self, text: str) -> Personal:
         return Personal(person=self.person, text=text)
 
 
-def payee_of(case: Case, entitlement: Entitlement) -> Payee:
-    account, applicant = plain(entitlement.account), case.registered.applicant
+def get_payee(case: Case, entitlement: Entitlement) -> Payee:
+    account, applicant = text_or_empty(entitlement.account), case.registered.applicant
     if entitlement.share:
-        one = entitlement.share.of
-        return Payee(one.person, plain(one.number), plain(one.name), account, plain(one.address))
-    name = case.corrected.get("applicant.name") or plain(applicant.name)
-    return Payee(case.person, plain(applicant.number), name, account, "")
+        listed_person = entitlement.share.of
+        return Payee(
+            listed_person.person,
+            text_or_empty(listed_person.number),
+            text_or_empty(listed_person.name),
+            account,
+            text_or_empty(listed_person.address),
+        )
+    name = case.corrected_fields.get("applicant.name") or text_or_empty(applicant.name)
+    return Payee(case.person, text_or_empty(applicant.number), name, account, "")
 
 
-def plain(value: Personal | None) -> str:
+def text_or_empty(value: Personal | None) -> str:
     return (value.text if value else None) or ""

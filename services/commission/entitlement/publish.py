@@ -3,26 +3,26 @@
 from collections.abc import Iterable
 
 from services.commission.entitlement.domain import Entitlement
-from shared.case.read_case import case_read
-from shared.case.standing import in_kind
+from shared.case.loading import get_loaded_case
+from shared.case.payment_status import is_granted_in_kind
 from shared.contracts.commission import GrantStopped, MoneyReturned, PaymentMade, PaymentSentBack
 from shared.contracts.common import PublicFact
 from shared.contracts.money import GrantResumed, ShareChanged
 from shared.contracts.people import part_of
-from shared.kernel.events import DomainEvent
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.aggregate import DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, entitlement: Entitlement, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     """Of somebody on a list it is told in their part: the case is the organisation's."""
-    if (said := _said(event, entitlement)) is None:
+    if (integration_event := _translate_event(event, entitlement)) is None:
         return
     if entitlement.share is None:
-        yield str(entitlement.application), said
+        yield str(entitlement.application), integration_event
         return
-    case = case_read(work, entitlement.application)
+    case = get_loaded_case(work, entitlement.application)
     changed = ShareChanged(
-        happened_at=said.happened_at,
+        happened_at=integration_event.happened_at,
         application=entitlement.application,
         part=entitlement.share.part,
         number=case.registered.number,
@@ -30,27 +30,27 @@ def publish(event: DomainEvent, entitlement: Entitlement, work: UnitOfWork) -> I
         person=entitlement.share.of.person,
         entitlement=entitlement.key,
         sum=entitlement.gives.sum,
-        goods=in_kind(case),
-        paid_at=entitlement.paid_at if entitlement.paid else None,
-        sent_back=entitlement.paid_at is not None and not entitlement.paid,
-        standing=entitlement.standing,
+        goods=is_granted_in_kind(case),
+        paid_at=entitlement.paid_at if entitlement.paid_months else None,
+        sent_back=entitlement.paid_at is not None and not entitlement.paid_months,
+        standing=entitlement.payment_status,
     )
     yield part_of(entitlement.application, entitlement.share.part), changed
 
 
-def _said(event: DomainEvent, entitlement: Entitlement) -> PublicFact | None:
-    now = entitlement.standing
+def _translate_event(event: DomainEvent, entitlement: Entitlement) -> PublicFact | None:
+    status = entitlement.payment_status
     match event:
         case Entitlement.Paid(months=months, at=at):
-            return PaymentMade(happened_at=at, months=months, sum=f"{entitlement.sum_of(months):.2f}")
+            return PaymentMade(happened_at=at, months=months, sum=f"{entitlement.calculate_sum(months):.2f}")
         case Entitlement.SentBack(month=month, at=at):
-            return PaymentSentBack(happened_at=at, month=month, sum=entitlement.gives.sum, owed=now.owed)
+            return PaymentSentBack(happened_at=at, month=month, sum=entitlement.gives.sum, owed=status.owed)
         case Entitlement.Stopped(at=at) | Entitlement.Resumed(at=at) | Entitlement.ReturnUndone(at=at) if (
-            now.ground and now.since
+            status.ground and status.since
         ):
-            return GrantStopped(happened_at=at, ground=now.ground, since=now.since, owed=now.owed)
+            return GrantStopped(happened_at=at, ground=status.ground, since=status.since, owed=status.owed)
         case Entitlement.Resumed(at=at):
             return GrantResumed(happened_at=at)
-        case Entitlement.Returned(sum=sum_, at=at):
-            return MoneyReturned(happened_at=at, sum=sum_, owed=now.owed)
+        case Entitlement.Returned(sum=amount, at=at):
+            return MoneyReturned(happened_at=at, sum=amount, owed=status.owed)
     return None

@@ -9,7 +9,7 @@ from uuid import UUID
 from eventsourcing.domain import event
 
 from services.commission.entitlement.refusals import NotStopped
-from shared.kernel.events import Aggregate
+from shared.kernel.commands.aggregate import Aggregate
 
 
 class Circumstance(NamedTuple):
@@ -20,7 +20,7 @@ class Circumstance(NamedTuple):
     by: UUID
 
 
-class OnList(NamedTuple):
+class ListMembership(NamedTuple):
     application: UUID
     part: int
     number: str
@@ -32,31 +32,31 @@ class Recipient(Aggregate):
     """Known by their `mark` alone. Whoever gives them something writes here, as does whoever tells of a circumstance: so neither
     passes the other by."""
 
-    class Met(Aggregate.Created):
+    class Registered(Aggregate.Created):
         provider: str
         mark: str
 
     class Entitled(Aggregate.Event):
         application: UUID
 
-    class Included(Aggregate.Event):
+    class IncludedInHousehold(Aggregate.Event):
         """In the household that somebody else's application got something for."""
 
         application: UUID
 
     class Listed(Aggregate.Event):
-        on: OnList
+        on: ListMembership
 
-    class Missed(Aggregate.Event):
+    class PaymentMissed(Aggregate.Event):
         """A single sum didn't reach them."""
 
         entitlement: UUID
 
-    class Told(Aggregate.Event):
+    class CircumstanceRecorded(Aggregate.Event):
         circumstance: Circumstance
         at: datetime
 
-    class Lifted(Aggregate.Event):
+    class CircumstanceLifted(Aggregate.Event):
         """It never was so, or isn't any more."""
 
         circumstance: Circumstance
@@ -68,44 +68,51 @@ class Recipient(Aggregate):
     def create_id(provider: str, mark: str) -> str:
         return f"recipient:{provider}:{mark}"
 
-    @event(Met)
+    @event(Registered)
     def __init__(self, provider: str, mark: str) -> None:
         self.mark = mark
         self.applications: set[UUID] = set()
         self.households: set[UUID] = set()
-        self.lists: list[OnList] = []
+        self.lists: list[ListMembership] = []
         self.circumstances: list[Circumstance] = []
 
-    def list_for(self, procedure: str, day: date) -> OnList | None:
+    def find_list_membership(self, procedure: str, day: date) -> ListMembership | None:
         """`procedure`: its code without the act's, since the act that follows gives for the same day."""
-        return next((on for on in self.lists if (on.procedure.rpartition("/")[2], on.day) == (procedure, day)), None)
+        return next(
+            (
+                membership
+                for membership in self.lists
+                if (membership.procedure.rpartition("/")[2], membership.day) == (procedure, day)
+            ),
+            None,
+        )
 
-    def known(self, ground: str) -> list[Circumstance]:
-        return [one for one in self.circumstances if one.ground == ground]
+    def list_circumstances(self, ground: str) -> list[Circumstance]:
+        return [recorded for recorded in self.circumstances if recorded.ground == ground]
 
-    def tell(self, circumstance: Circumstance, at: datetime) -> bool:
+    def record_circumstance(self, circumstance: Circumstance, at: datetime) -> bool:
         """Whether it is news."""
-        news = all(one.since != circumstance.since for one in self.known(circumstance.ground))
-        if news:
-            self._told(circumstance, at)
-        return news
+        is_new = all(recorded.since != circumstance.since for recorded in self.list_circumstances(circumstance.ground))
+        if is_new:
+            self._circumstance_recorded(circumstance, at)
+        return is_new
 
-    def lift(self, ground: str, mistaken: bool, by: UUID, at: datetime) -> Circumstance:
+    def lift_circumstance(self, ground: str, mistaken: bool, by: UUID, at: datetime) -> Circumstance:
         """A mistake is what was told last on this ground, which is returned; over is all of it. Raises NotStopped."""
-        if not (known := self.known(ground)):
+        if not (on_ground := self.list_circumstances(ground)):
             raise NotStopped
-        for one in known[-1:] if mistaken else known:
-            self._lifted(one, mistaken, by, at)
-        return known[-1]
+        for recorded in on_ground[-1:] if mistaken else on_ground:
+            self._circumstance_lifted(recorded, mistaken, by, at)
+        return on_ground[-1]
 
-    def take_back(self, ground: str, since: date, by: UUID, at: datetime) -> None:
+    def retract_circumstance(self, ground: str, since: date, by: UUID, at: datetime) -> None:
         """As a mistake, if it was told."""
-        for one in self.known(ground):
-            if one.since == since:
-                self._lifted(one, True, by, at)
+        for recorded in self.list_circumstances(ground):
+            if recorded.since == since:
+                self._circumstance_lifted(recorded, True, by, at)
 
-    @event(Included)
-    def include(self, application: UUID) -> None:
+    @event(IncludedInHousehold)
+    def include_in_household(self, application: UUID) -> None:
         self.households.add(application)
 
     @event(Entitled)
@@ -113,17 +120,17 @@ class Recipient(Aggregate):
         self.applications.add(application)
 
     @event(Listed)
-    def list_in(self, on: OnList) -> None:
+    def add_to_list(self, on: ListMembership) -> None:
         self.lists.append(on)
 
-    def miss(self, entitlement: UUID) -> None:
+    def record_missed_payment(self, entitlement: UUID) -> None:
         """Only so that whoever tells of a circumstance at the same moment looks at it again."""
-        self.trigger_event(self.Missed, entitlement=entitlement)
+        self.trigger_event(self.PaymentMissed, entitlement=entitlement)
 
-    @event(Told)
-    def _told(self, circumstance: Circumstance, at: datetime) -> None:
+    @event(CircumstanceRecorded)
+    def _circumstance_recorded(self, circumstance: Circumstance, at: datetime) -> None:
         self.circumstances.append(circumstance)
 
-    @event(Lifted)
-    def _lifted(self, circumstance: Circumstance, mistaken: bool, by: UUID, at: datetime) -> None:
+    @event(CircumstanceLifted)
+    def _circumstance_lifted(self, circumstance: Circumstance, mistaken: bool, by: UUID, at: datetime) -> None:
         self.circumstances.remove(circumstance)

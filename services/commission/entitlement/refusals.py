@@ -15,7 +15,7 @@ class AmountMissing(Refused):
 
     status = 422
     field = "/count"
-    takes = ("most",)
+    param_names = ("most",)
 
 
 class MoreThanAllowed(Refused):
@@ -23,7 +23,7 @@ class MoreThanAllowed(Refused):
 
     status = 422
     field = "/count"
-    takes = ("most",)
+    param_names = ("most",)
 
 
 class AmountPrinted(Refused):
@@ -31,7 +31,7 @@ class AmountPrinted(Refused):
 
     status = 422
     field = "/count"
-    takes = ("count",)
+    param_names = ("count",)
 
 
 class NothingProposed(Refused):
@@ -49,13 +49,13 @@ class FoundUnneeded(Refused):
 class GivenAlready(Refused):
     """Somebody whom it is for was given the same this year, in the application `number`."""
 
-    takes = ("number", "what")
+    param_names = ("number", "what")
 
 
 class MonthsGivenAnew(Refused):
     """Months that the stop took away were given by the later application `number`."""
 
-    takes = ("number",)
+    param_names = ("number",)
 
 
 class NotInKind(Refused):
@@ -68,15 +68,15 @@ class NotInKind(Refused):
 class NoBudget(Refused):
     """The provider has no budget for the year yet."""
 
-    takes = ("year",)
-    waits = True
+    param_names = ("year",)
+    is_temporary = True
 
 
 class BudgetSpent(Refused):
     """The rest of the year's budget is less than that; `left` in tenge."""
 
-    takes = ("year", "left", "needed")
-    waits = True
+    param_names = ("year", "left", "needed")
+    is_temporary = True
 
 
 class LessThanReserved(Refused):
@@ -84,7 +84,7 @@ class LessThanReserved(Refused):
 
     status = 422
     field = "/amount"
-    takes = ("reserved",)
+    param_names = ("reserved",)
 
 
 class NothingDue(Refused):
@@ -94,7 +94,7 @@ class NothingDue(Refused):
 class NotToldYet(Refused):
     """The applicant hasn't been told of the decision, or the fact of it is still on its way."""
 
-    wait = 1
+    default_retry_after = 1
 
 
 class NeverPaid(Refused):
@@ -107,7 +107,7 @@ class NeverPaid(Refused):
 class StoppedAlready(Refused):
     """It was stopped from this day on, or an earlier one."""
 
-    takes = ("since",)
+    param_names = ("since",)
 
 
 class NothingToStop(Refused):
@@ -122,7 +122,7 @@ class ReturnedTooMuch(Refused):
 
     status = 422
     field = "/sum"
-    takes = ("owed",)
+    param_names = ("owed",)
 
 
 class NotArisenYet(Refused):

@@ -3,40 +3,49 @@
 from datetime import date
 from typing import NamedTuple
 
-from services.commission.entitlement.changing import recipients
-from services.commission.entitlement.paying import with_case
+from services.commission.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.entitlement.updates import load_recipients
 from shared.case.case import Case
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-class Right(NamedTuple):
+class RenewableRight(NamedTuple):
     """`number`, `about`: of the application by which it was given."""
 
     number: str
-    about: str
-    what: str
-    last: date
+    title: str
+    benefit_code: str
+    last_day: date
 
 
-async def renewable(work: UnitOfWork, case: Case) -> list[Right]:
+async def find_renewable_rights(work: UnitOfWork, case: Case) -> list[RenewableRight]:
     """The applicant's rights in whose last days this application came, but for those that were stopped or renewed. They may
     be from an earlier act of the same provider."""
     gives, mark = case.procedure.gives, case.registered.applicant.mark
-    if not (gives and mark and any(what.renew for what in gives.what)):
+    if not (gives and mark and any(definition.renew for definition in gives.what)):
         return []
-    holder = (await recipients(work, case.registered.provider, [mark]))[mark]
-    found = [await with_case(work, application) for application in holder.applications - {case.application}]
-    held = [(old, one) for old, one in found if old.procedure.code == case.procedure.code and not one.annulled]
-    renewed, applied = {one.gives.renews for _, one in held}, case.calendar.day_of(case.registered.moments["receipt"])
+    holder = (await load_recipients(work, case.registered.provider, [mark]))[mark]
+    entitlements = [
+        await load_entitlement_with_case(work, application) for application in holder.applications - {case.application}
+    ]
+    active = [
+        (earlier_case, entitlement)
+        for earlier_case, entitlement in entitlements
+        if earlier_case.procedure.code == case.procedure.code and not entitlement.annulled
+    ]
+    renewed, applied = (
+        {entitlement.gives.renews for _, entitlement in active},
+        case.calendar.local_date(case.registered.moments["receipt"]),
+    )
     return sorted(
-        Right(
-            old.registered.number,
-            old.corrected.get("project.title") or old.registered.project.title,
-            one.gives.what,
-            one.last,
+        RenewableRight(
+            earlier_case.registered.number,
+            earlier_case.corrected_fields.get("project.title") or earlier_case.registered.project.title,
+            entitlement.gives.what,
+            entitlement.last_date,
         )
-        for old, one in held
-        if (one.gives.renew or date.max) <= applied <= one.last
-        and not one.stopped
-        and old.registered.number not in renewed
+        for earlier_case, entitlement in active
+        if (entitlement.gives.renew or date.max) <= applied <= entitlement.last_date
+        and not entitlement.stopped_since
+        and earlier_case.registered.number not in renewed
     )

@@ -6,97 +6,134 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Query, Request, Response
 from pydantic import Field
 
-from services.commission.access import OF_PROVIDER, PREFIX, must_serve
-from services.commission.entitlement.api import ByExecutor, Key, Reader
-from services.commission.entitlement.payee import plain
-from services.commission.entitlement.payer import payer_of, payers
-from services.commission.entitlement.paying import with_case
-from services.commission.payment import handlers, views
+from services.commission.access import PREFIX, PROVIDER_ROLES, require_provider_official
+from services.commission.entitlement.api import ByExecutor, EntitlementId, Reader
+from services.commission.entitlement.payee import text_or_empty
+from services.commission.entitlement.payer import load_payer, load_payers
+from services.commission.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.payment import handlers, projections
 from services.commission.payment.commands import DrawPayList
-from services.commission.payment.domain import DrawnList
-from services.commission.payment.shown import (
+from services.commission.payment.domain import IssuedPayList
+from services.commission.payment.schemas import (
     EntitlementShown,
     PayerShown,
     PaymentsShown,
-    entitlement_shown,
-    payer_shown,
-    payments_shown,
+    build_entitlement_response,
+    build_payer_response,
+    build_payments_response,
 )
-from services.commission.people.pay_list import drawn
+from services.commission.people.pay_list import render_pay_list
 from shared.pagination import Page, decode_cursor, encode_cursor
-from shared.tables.xlsx import XLSX
-from shared.web.after import Awaits
-from shared.web.language import Spoken
-from shared.web.openapi import file
-from shared.web.performing import Accepted
-from shared.web.sent import note_opening, reading
+from shared.tables.xlsx import XLSX_MEDIA_TYPE
+from shared.web.command_execution import Accepted
+from shared.web.command_request import begin_read_work, log_data_access
+from shared.web.language import RequestLanguage
+from shared.web.openapi import describe_file_response
+from shared.web.read_your_writes import ReadYourWrites
 
 router = APIRouter(prefix=PREFIX, tags=["payments"])
-FOLDED = [Depends(Awaits("entitlements"))]
-Skipped = Annotated[int, Field(ge=0, lt=2**31)]
+AWAIT_ENTITLEMENTS_PROJECTION = [Depends(ReadYourWrites("entitlements"))]
+CursorOffset = Annotated[int, Field(ge=0, lt=2**31)]
 
 
-@router.get("/payments", summary="Which of the providers that I work for pay, and what is due")
-async def mine(request: Request, caller: Reader, language: Spoken) -> list[PayerShown]:
-    work = await reading(request, caller)
-    served = [p for p in (await payers(work)).values() if any(caller.holds(r, provider=p.code) for r in OF_PROVIDER)]
-    return [await payer_shown(work, payer, language) for payer in served]
+@router.get("/payments", name="mine", summary="Which of the providers that I work for pay, and what is due")
+async def list_my_payers(request: Request, caller: Reader, language: RequestLanguage) -> list[PayerShown]:
+    work = await begin_read_work(request, caller)
+    served = [
+        p
+        for p in (await load_payers(work)).values()
+        if any(caller.has_role(r, provider=p.code) for r in PROVIDER_ROLES)
+    ]
+    return [await build_payer_response(work, payer, language) for payer in served]
 
 
-@router.get("/payments/{provider}", summary="What is due, the budgets, and the pay lists", dependencies=FOLDED)
-async def payments(provider: str, request: Request, caller: Reader, language: Spoken) -> PaymentsShown:
-    must_serve(caller, provider, *OF_PROVIDER)
-    work = await reading(request, caller)
-    return await payments_shown(work, await payer_of(work, provider), language)
+@router.get(
+    "/payments/{provider}",
+    name="payments",
+    summary="What is due, the budgets, and the pay lists",
+    dependencies=AWAIT_ENTITLEMENTS_PROJECTION,
+)
+async def get_payments_overview(
+    provider: str, request: Request, caller: Reader, language: RequestLanguage
+) -> PaymentsShown:
+    require_provider_official(caller, provider, *PROVIDER_ROLES)
+    work = await begin_read_work(request, caller)
+    return await build_payments_response(work, await load_payer(work, provider), language)
 
 
-@router.get("/payments/{provider}/entitlements", summary="Who is due, stopped, or owes", dependencies=FOLDED)
-async def entitlements(
+@router.get(
+    "/payments/{provider}/entitlements",
+    name="entitlements",
+    summary="Who is due, stopped, or owes",
+    dependencies=AWAIT_ENTITLEMENTS_PROJECTION,
+)
+async def list_entitlements(
     provider: str,
     request: Request,
     caller: Reader,
-    language: Spoken,
-    part: views.Part = "due",
+    language: RequestLanguage,
+    part: projections.EntitlementCategory = "due",
     cursor: str | None = None,
     limit: Annotated[int, Query(ge=1, le=200)] = 50,
 ) -> Page[EntitlementShown]:
-    must_serve(caller, provider, *OF_PROVIDER)
-    work, skip = await reading(request, caller), decode_cursor(cursor, tuple[Skipped])[0] if cursor else 0
-    today = (await payer_of(work, provider)).today
-    keys = await views.keys(work.log, provider, today, part, limit + 1, skip)
-    items = [entitlement_shown(*one, today, language) for one in await handlers.with_cases(work, keys[:limit])]
-    await note_opening(request, caller, {one.application for one in items})
+    require_provider_official(caller, provider, *PROVIDER_ROLES)
+    work, skip = await begin_read_work(request, caller), decode_cursor(cursor, tuple[CursorOffset])[0] if cursor else 0
+    today = (await load_payer(work, provider)).today
+    keys = await projections.query_entitlement_keys(work.store, provider, today, part, limit + 1, skip)
+    items = [
+        build_entitlement_response(*entry, today, language)
+        for entry in await handlers.load_entitlements_with_cases(work, keys[:limit])
+    ]
+    await log_data_access(request, caller, {entry.application for entry in items})
     return Page(items=items, next=encode_cursor(skip + limit) if len(keys) > limit else None)
 
 
-@router.get("/entitlements/{entitlement}", summary="What somebody was granted, and how it stands")
-async def one_entitlement(entitlement: Key, request: Request, caller: Reader, language: Spoken) -> EntitlementShown:
-    work = await reading(request, caller)
-    case, found = await with_case(work, entitlement)
-    must_serve(caller, case.registered.provider, *OF_PROVIDER)
-    await note_opening(request, caller, [case.application])
-    return entitlement_shown(case, found, case.calendar.day_of(work.now), language)
+@router.get(
+    "/entitlements/{entitlement}", name="one_entitlement", summary="What somebody was granted, and how it stands"
+)
+async def get_entitlement(
+    entitlement: EntitlementId, request: Request, caller: Reader, language: RequestLanguage
+) -> EntitlementShown:
+    work = await begin_read_work(request, caller)
+    case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
+    require_provider_official(caller, case.registered.provider, *PROVIDER_ROLES)
+    await log_data_access(request, caller, [case.application])
+    return build_entitlement_response(case, loaded_entitlement, case.calendar.local_date(work.now), language)
 
 
-@router.post("/payments/{provider}/pay-lists", status_code=201, summary="Pay all that is due, by one pay list")
-async def draw(provider: str, by: ByExecutor, command: DrawPayList) -> Accepted:
-    return await by.perform(handlers.draw, provider, command)
+@router.post(
+    "/payments/{provider}/pay-lists", name="draw", status_code=201, summary="Pay all that is due, by one pay list"
+)
+async def create_pay_list(provider: str, by: ByExecutor, command: DrawPayList) -> Accepted:
+    return await by.execute(handlers.issue_pay_list, provider, command)
 
 
 @router.get(
     "/payments/{provider}/pay-lists/{number}",
+    name="drawn_list",
     summary="A pay list as a table for the bank",
     response_class=Response,
-    responses=file(XLSX),
+    responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
-async def drawn_list(provider: str, number: int, request: Request, caller: Reader, language: Spoken) -> Response:
-    must_serve(caller, provider, *OF_PROVIDER)
-    work = await reading(request, caller)
-    found = await work.load(DrawnList, DrawnList.create_id((await payer_of(work, provider)).code, number))
-    await note_opening(request, caller, {line.application for line in found.lines})
+async def download_pay_list(
+    provider: str, number: int, request: Request, caller: Reader, language: RequestLanguage
+) -> Response:
+    require_provider_official(caller, provider, *PROVIDER_ROLES)
+    work = await begin_read_work(request, caller)
+    pay_list = await work.load(IssuedPayList, IssuedPayList.create_id((await load_payer(work, provider)).code, number))
+    await log_data_access(request, caller, {line.application for line in pay_list.lines})
     lines = [
-        (place, plain(line.number), plain(line.name), plain(line.account), line.sum, plain(line.address))
-        for place, line in enumerate(found.lines, 1)
+        (
+            position,
+            text_or_empty(line.number),
+            text_or_empty(line.name),
+            text_or_empty(line.account),
+            line.sum,
+            text_or_empty(line.address),
+        )
+        for position, line in enumerate(pay_list.lines, 1)
     ]
-    named = {"Content-Disposition": f"attachment; filename=pay-list-{number}.xlsx"}
-    return Response(await asyncio.to_thread(drawn, lines, language), media_type=XLSX, headers=named)
+    headers = {"Content-Disposition": f"attachment; filename=pay-list-{number}.xlsx"}
+    return Response(
+        await asyncio.to_thread(render_pay_list, lines, language), media_type=XLSX_MEDIA_TYPE, headers=headers
+    )

@@ -10,7 +10,7 @@ from eventsourcing.domain import event
 from pydantic import BaseModel, ConfigDict
 
 from shared.contracts.personal import Personal
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class PayLine(BaseModel):
@@ -24,8 +24,8 @@ class PayLine(BaseModel):
     sum: str
 
 
-class DrawnList(Aggregate):
-    class Drawn(Aggregate.Created):
+class IssuedPayList(Aggregate):
+    class Issued(Aggregate.Created):
         provider: str
         number: int
         lines: tuple[PayLine, ...]
@@ -34,19 +34,19 @@ class DrawnList(Aggregate):
     def create_id(provider: str, number: int) -> str:
         return f"pay-list:{provider}:{number}"
 
-    @event(Drawn)
+    @event(Issued)
     def __init__(self, provider: str, number: int, lines: tuple[PayLine, ...]) -> None:
         self.lines = lines
 
 
-class Booked(NamedTuple):
+class PayListSummary(NamedTuple):
     number: int
     people: int
     sum: str
     at: datetime
 
 
-class PayBook(Aggregate):
+class PayListRegister(Aggregate):
     """A provider's pay lists by their numbers, without anybody's name."""
 
     class Opened(Aggregate.Created):
@@ -64,15 +64,15 @@ class PayBook(Aggregate):
 
     @event(Opened)
     def __init__(self, provider: str) -> None:
-        self.lists: list[Booked] = []
+        self.lists: list[PayListSummary] = []
 
     @event(Entered)
     def enter(self, people: int, sum: str, by: UUID, at: datetime) -> None:
-        self.lists.append(Booked(len(self.lists) + 1, people, sum, at))
+        self.lists.append(PayListSummary(len(self.lists) + 1, people, sum, at))
 
 
 STORED: dict[str, type[DomainEvent]] = {
-    "pay-list.drawn": DrawnList.Drawn,
-    "pay-book.opened": PayBook.Opened,
-    "pay-book.entered": PayBook.Entered,
+    "pay-list.drawn": IssuedPayList.Issued,
+    "pay-book.opened": PayListRegister.Opened,
+    "pay-book.entered": PayListRegister.Entered,
 }

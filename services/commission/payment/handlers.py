@@ -5,46 +5,52 @@ from collections.abc import Sequence
 from decimal import Decimal
 from uuid import UUID
 
-from services.commission.entitlement.changing import changing
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.payee import payee_of
-from services.commission.entitlement.payer import payer_of
-from services.commission.entitlement.paying import as_executor, with_case
+from services.commission.entitlement.payee import get_payee
+from services.commission.entitlement.payer import load_payer
+from services.commission.entitlement.payment_handlers import act_as_executor, load_entitlement_with_case
 from services.commission.entitlement.refusals import NothingDue
-from services.commission.payment import views
+from services.commission.entitlement.updates import updating_entitlement
+from services.commission.payment import projections
 from services.commission.payment.commands import DrawPayList
-from services.commission.payment.domain import DrawnList, PayBook, PayLine
+from services.commission.payment.domain import IssuedPayList, PayLine, PayListRegister
 from shared.case.case import Case
-from shared.kernel.work import UnitOfWork
-from shared.web.commands import Acting
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext
 
 
-async def draw(work: UnitOfWork, acting: Acting, provider: str, command: DrawPayList) -> str:
+async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, command: DrawPayList) -> str:
     """Returns its number. Raises NothingDue."""
-    as_executor(work, acting, provider)
-    book, today, lines = await book_of(work, provider), (await payer_of(work, provider)).today, []
-    for case, entitlement in await with_cases(work, await views.keys(work.log, provider, today, "due", command.most)):
-        if (months := entitlement.due(today)) and not (payee := payee_of(case, entitlement)).erased:
-            async with changing(work, entitlement):
+    act_as_executor(work, acting, provider)
+    register, today, lines = await load_pay_list_register(work, provider), (await load_payer(work, provider)).today, []
+    for case, entitlement in await load_entitlements_with_cases(
+        work, await projections.query_entitlement_keys(work.store, provider, today, "due", command.most)
+    ):
+        if (months := entitlement.get_due_months(today)) and not (payee := get_payee(case, entitlement)).erased:
+            async with updating_entitlement(work, entitlement):
                 entitlement.pay(today, acting.account, work.now)
-            to = {name: payee.sealed(getattr(payee, name)) for name in ("number", "name", "account", "address")}
-            lines.append(PayLine(application=case.application, sum=f"{entitlement.sum_of(months):.2f}", **to))
+            payee_fields = {
+                name: payee.as_personal_data(getattr(payee, name)) for name in ("number", "name", "account", "address")
+            }
+            lines.append(
+                PayLine(application=case.application, sum=f"{entitlement.calculate_sum(months):.2f}", **payee_fields)
+            )
     if not lines:
         raise NothingDue
-    book.enter(len(lines), f"{sum(Decimal(line.sum) for line in lines):.2f}", acting.account, work.now)
-    work.save(book)
-    work.save(DrawnList(provider, len(book.lists), tuple(lines)))
-    return str(len(book.lists))
+    register.enter(len(lines), f"{sum(Decimal(line.sum) for line in lines):.2f}", acting.account, work.now)
+    work.save(register)
+    work.save(IssuedPayList(provider, len(register.lists), tuple(lines)))
+    return str(len(register.lists))
 
 
-async def book_of(work: UnitOfWork, provider: str) -> PayBook:
-    return await work.find(PayBook, PayBook.create_id(provider)) or PayBook(provider)
+async def load_pay_list_register(work: UnitOfWork, provider: str) -> PayListRegister:
+    return await work.find(PayListRegister, PayListRegister.create_id(provider)) or PayListRegister(provider)
 
 
-async def with_cases(work: UnitOfWork, keys: Sequence[UUID]) -> list[tuple[Case, Entitlement]]:
-    await work.expect(map(str, keys), map(Entitlement.create_id, keys))
-    found = []
+async def load_entitlements_with_cases(work: UnitOfWork, keys: Sequence[UUID]) -> list[tuple[Case, Entitlement]]:
+    await work.prefetch(map(str, keys), map(Entitlement.create_id, keys))
+    loaded = []
     for key in keys:
         await asyncio.sleep(0)  # a thousand take seconds, and others wait for this loop
-        found.append(await with_case(work, key))
-    return found
+        loaded.append(await load_entitlement_with_case(work, key))
+    return loaded

@@ -6,38 +6,50 @@ from uuid import UUID
 
 from fastapi import APIRouter, Request, Response
 
-from services.commission.access import OF_PROVIDER, PREFIX, must_serve
+from services.commission.access import PREFIX, PROVIDER_ROLES, require_provider_official
 from services.commission.entitlement.api import ByExecutor, Reader
 from services.commission.people import handlers
 from services.commission.people.commands import PayList, RecordShareSentBack
-from services.commission.people.pay_list import drawn, lines
-from shared.case.read_case import case_of
-from shared.identity.roles import OFFICIALS
-from shared.tables.xlsx import XLSX
-from shared.web.language import Spoken
-from shared.web.openapi import file
-from shared.web.performing import Accepted
-from shared.web.sent import By, by, note_opening, reading
+from services.commission.people.pay_list import load_pay_list_rows, render_pay_list
+from shared.case.loading import load_case
+from shared.identity.roles import OFFICIAL_ROLES
+from shared.tables.xlsx import XLSX_MEDIA_TYPE
+from shared.web.command_execution import Accepted
+from shared.web.command_request import CommandRequest, begin_read_work, command_from, log_data_access
+from shared.web.language import RequestLanguage
+from shared.web.openapi import describe_file_response
 
 router = APIRouter(prefix=PREFIX + "/lists/{application}", tags=["lists"])
 
 
 @router.post("/payment", status_code=201, summary="Pay the list, which settles the table for the bank")
-async def pay(application: UUID, by: Annotated[By, by(*OFFICIALS)], command: PayList) -> Accepted:
-    return await by.perform(handlers.pay, application, command)
+async def pay(
+    application: UUID, by: Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)], command: PayList
+) -> Accepted:
+    return await by.execute(handlers.pay_approved_list, application, command)
 
 
-@router.post("/sent-back", status_code=201, summary="Record that the bank sent somebody's payment back")
-async def send_back(application: UUID, request: Request, by: ByExecutor, command: RecordShareSentBack) -> Accepted:
-    return await by.perform(handlers.send_back, request.app.state.secret, application, command)
+@router.post(
+    "/sent-back", name="send_back", status_code=201, summary="Record that the bank sent somebody's payment back"
+)
+async def record_bank_return(
+    application: UUID, request: Request, by: ByExecutor, command: RecordShareSentBack
+) -> Accepted:
+    return await by.execute(handlers.record_share_sent_back, request.app.state.secret, application, command)
 
 
-@router.get("/pay-list.xlsx", summary="Who is to be paid how much", response_class=Response, responses=file(XLSX))
-async def pay_list(application: UUID, request: Request, caller: Reader, language: Spoken) -> Response:
-    work = await reading(request, caller)
-    case = await case_of(work, application)
-    must_serve(caller, case.registered.provider, *OF_PROVIDER)
-    await note_opening(request, caller, [application])
-    made = await asyncio.to_thread(drawn, await lines(work, case), language)
+@router.get(
+    "/pay-list.xlsx",
+    name="pay_list",
+    summary="Who is to be paid how much",
+    response_class=Response,
+    responses=describe_file_response(XLSX_MEDIA_TYPE),
+)
+async def download_pay_list(application: UUID, request: Request, caller: Reader, language: RequestLanguage) -> Response:
+    work = await begin_read_work(request, caller)
+    case = await load_case(work, application)
+    require_provider_official(caller, case.registered.provider, *PROVIDER_ROLES)
+    await log_data_access(request, caller, [application])
+    content = await asyncio.to_thread(render_pay_list, await load_pay_list_rows(work, case), language)
     name = f"attachment; filename=pay-list-{application}.xlsx"
-    return Response(made, media_type=XLSX, headers={"Content-Disposition": name})
+    return Response(content, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": name})

@@ -8,7 +8,7 @@ from uuid import UUID
 from eventsourcing.domain import event
 
 from shared.contracts.commission import Giving
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class GrantedPart(Aggregate):
@@ -45,7 +45,7 @@ class GrantedPart(Aggregate):
         self.application, self.part, self.granted, self.so_far = application, part, granted, so_far
 
 
-class PaidList(Aggregate):
+class ListPayment(Aggregate):
     """The payment of a list. Whoever is withheld from it is written here too, so that a stop and the payment never pass each
     other by."""
 
@@ -82,7 +82,7 @@ class PaidList(Aggregate):
 
 STORED: dict[str, type[DomainEvent]] = {
     "people.granted": GrantedPart.Granted,
-    "people.awaited": PaidList.Awaited,
-    "people.withheld": PaidList.Withheld,
-    "people.paid": PaidList.Paid,
+    "people.awaited": ListPayment.Awaited,
+    "people.withheld": ListPayment.Withheld,
+    "people.paid": ListPayment.Paid,
 }

@@ -3,62 +3,65 @@
 from decimal import Decimal
 from uuid import UUID
 
-from services.commission.entitlement.changing import changing, heed_known, recipients
-from services.commission.entitlement.payee import payee_of
-from services.commission.entitlement.paying import as_executor
+from services.commission.entitlement.payee import get_payee
+from services.commission.entitlement.payment_handlers import act_as_executor
+from services.commission.entitlement.updates import load_recipients, reapply_circumstances, updating_entitlement
 from services.commission.people.commands import PayList, RecordShareSentBack
 from services.commission.people.domain import GrantedPart
 from services.commission.people.refusals import NotPaidByList, StillGiving
-from services.commission.people.shares import payment_of, share_of
+from services.commission.people.shares import load_list_payment, load_share
 from shared.case.case import Case
-from shared.case.read_case import case_of
+from shared.case.loading import load_case
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.people import PeopleProposed
-from shared.identity.digests import mark_of
-from shared.kernel.work import UnitOfWork
-from shared.web.commands import Acting
+from shared.identity.digests import compute_person_pseudonym
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext
 
-STEP = "pay"
+PAY_STEP = "pay"
 
 
-async def pay(work: UnitOfWork, acting: Acting, application: UUID, command: PayList) -> str:
+async def pay_approved_list(work: UnitOfWork, acting: ActorContext, application: UUID, command: PayList) -> str:
     """Raises StillGiving, and what `Case.open_for` refuses with."""
-    at, case = command.instant(work), await case_of(work, application)
-    step = case.step_of_kind(STEP)
-    case.open_for(step.code, acting.caller, at, work.now)
-    await acting.does(work, case, step, at)
-    if (due := await to_be_paid(work, case)) is None:
+    at, case = command.resolve_time(work), await load_case(work, application)
+    step = case.get_current_step(PAY_STEP)
+    case.require_open_step(step.code, acting.caller, at, work.now)
+    await acting.act_for_step(work, case, step, at)
+    if (due := await calculate_list_payment(work, case)) is None:
         raise StillGiving
-    payment = await payment_of(work, case)
+    payment = await load_list_payment(work, case)
     payment.pay(*due, acting.account, at)
     work.save(payment)
     return str(application)
 
 
-async def to_be_paid(work: UnitOfWork, case: Case) -> tuple[int, str] | None:
+async def calculate_list_payment(work: UnitOfWork, case: Case) -> tuple[int, str] | None:
     """To how many people, and how much in all; None until everybody on the list was given it."""
-    listed, determined = case.newest(PeopleProposed), case.newest(ApplicationDetermined)
-    last = await work.find(GrantedPart, GrantedPart.create_id(case.application, listed.parts)) if listed else None
-    if last is None or determined is None or determined.gives is None:
+    listed, determined = case.get_latest_event(PeopleProposed), case.get_latest_event(ApplicationDetermined)
+    last_part = await work.find(GrantedPart, GrantedPart.create_id(case.application, listed.parts)) if listed else None
+    if last_part is None or determined is None or determined.gives is None:
         return None
-    people = last.so_far - len((await payment_of(work, case)).withheld)
+    people = last_part.so_far - len((await load_list_payment(work, case)).withheld)
     return people, f"{Decimal(determined.gives.sum) * people:.2f}"
 
 
-async def send_back(
-    work: UnitOfWork, acting: Acting, secret: bytes, application: UUID, command: RecordShareSentBack
+async def record_share_sent_back(
+    work: UnitOfWork, acting: ActorContext, secret: bytes, application: UUID, command: RecordShareSentBack
 ) -> str:
     """Returns the entitlement by which it is due again. Raises NotPaidByList."""
-    provider, mark = (await case_of(work, application)).registered.provider, mark_of(secret, command.number)
-    as_executor(work, acting, provider)
-    recipient = (await recipients(work, provider, [mark]))[mark]
-    on = next((on for on in recipient.lists if on.application == application), None)
-    if on is None:
+    provider, mark = (
+        (await load_case(work, application)).registered.provider,
+        compute_person_pseudonym(secret, command.number),
+    )
+    act_as_executor(work, acting, provider)
+    recipient = (await load_recipients(work, provider, [mark]))[mark]
+    membership = next((membership for membership in recipient.lists if membership.application == application), None)
+    if membership is None:
         raise NotPaidByList
-    case, share = await share_of(work, on, mark)
-    if (payee := payee_of(case, share)).erased or not share.paid:
+    case, share = await load_share(work, membership, mark)
+    if (payee := get_payee(case, share)).erased or not share.paid_months:
         raise NotPaidByList
-    async with changing(work, share):
-        share.send_back(share.paid[0], payee.sealed(command.reason), acting.account, work.now)
-    await heed_known(work, case, share)
+    async with updating_entitlement(work, share):
+        share.send_back(share.paid_months[0], payee.as_personal_data(command.reason), acting.account, work.now)
+    await reapply_circumstances(work, case, share)
     return str(share.key)

@@ -7,52 +7,62 @@ from openpyxl import Workbook
 from openpyxl.cell import Cell, WriteOnlyCell
 from openpyxl.worksheet.worksheet import Worksheet
 
-from services.commission.entitlement.payee import plain
+from services.commission.entitlement.payee import text_or_empty
 from services.commission.people.refusals import NotPaidYet
-from services.commission.people.shares import payment_of
+from services.commission.people.shares import load_list_payment
 from shared.case.case import Case
 from shared.contracts.people import PeopleGranted, PeopleListed, PeopleProposed, part_of
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
-from shared.texts.texts import names
+from shared.texts.texts import load_display_names
 
 COLUMNS = ("position", "number", "name", "bank-account", "sum", "address")
-WIDTHS = {"A": 6, "B": 15, "C": 40, "D": 24, "E": 14, "F": 50}
-Line = tuple[int, str, str, str, str, str]
+COLUMN_WIDTHS = {"A": 6, "B": 15, "C": 40, "D": 24, "E": 14, "F": 50}
+PayListRow = tuple[int, str, str, str, str, str]
 
 
-async def lines(work: UnitOfWork, case: Case) -> list[Line]:
+async def load_pay_list_rows(work: UnitOfWork, case: Case) -> list[PayListRow]:
     """Everybody who was paid, in the order of the list; what was erased is left empty. Raises NotPaidYet."""
-    listed, payment = case.newest(PeopleProposed), await payment_of(work, case)
+    listed, payment = case.get_latest_event(PeopleProposed), await load_list_payment(work, case)
     if listed is None or payment.paid_at is None:
         raise NotPaidYet
-    found: list[Line] = []
+    pay_rows: list[PayListRow] = []
     for part in range(1, listed.parts + 1):
-        rows = {row.type: row for row in await work.facts(part_of(case.application, part))}
-        given, people = work.read(PeopleGranted, rows[PeopleGranted.name()]), rows[PeopleListed.name()]
-        granted = set(given.granted) - payment.withheld
-        for one in work.read(PeopleListed, people).people:
-            if one.person in granted:
-                said = [plain(value) for value in (one.number, one.name, one.account, one.address)]
-                found.append((len(found) + 1, said[0], said[1], said[2], given.gives.sum, said[3]))
-    return found
+        rows = {row.type: row for row in await work.load_events(part_of(case.application, part))}
+        granted_part, people = work.parse_event(PeopleGranted, rows[PeopleGranted.name()]), rows[PeopleListed.name()]
+        granted = set(granted_part.granted) - payment.withheld
+        for listed_person in work.parse_event(PeopleListed, people).people:
+            if listed_person.person in granted:
+                fields = [
+                    text_or_empty(value)
+                    for value in (
+                        listed_person.number,
+                        listed_person.name,
+                        listed_person.account,
+                        listed_person.address,
+                    )
+                ]
+                pay_rows.append((len(pay_rows) + 1, fields[0], fields[1], fields[2], granted_part.gives.sum, fields[3]))
+    return pay_rows
 
 
-def drawn(found: list[Line], language: Language) -> bytes:
+def render_pay_list(pay_rows: list[PayListRow], language: Language) -> bytes:
     """As XLSX. Takes seconds for a long list: not for the event loop."""
     book = Workbook(write_only=True)
-    sheet = book.create_sheet(getattr(names("pay-list")["title"], language))
-    for column, width in WIDTHS.items():
+    sheet = book.create_sheet(getattr(load_display_names("pay-list")["title"], language))
+    for column, width in COLUMN_WIDTHS.items():
         sheet.column_dimensions[column].width = width
-    sheet.append([getattr(names("pay-list")[column], language) for column in COLUMNS])
-    for place, number, name, account, sum_, address in found:
-        sheet.append([_cell(sheet, value) for value in (place, number, name, account, Decimal(sum_), address)])
-    made = BytesIO()
-    book.save(made)
-    return made.getvalue()
+    sheet.append([getattr(load_display_names("pay-list")[column], language) for column in COLUMNS])
+    for position, number, name, account, amount, address in pay_rows:
+        sheet.append(
+            [_make_cell(sheet, value) for value in (position, number, name, account, Decimal(amount), address)]
+        )
+    buffer = BytesIO()
+    book.save(buffer)
+    return buffer.getvalue()
 
 
-def _cell(sheet: Worksheet, value: str | int | Decimal) -> Cell:
+def _make_cell(sheet: Worksheet, value: str | int | Decimal) -> Cell:
     """Text stays text, also when it begins like a formula; sums can be added up."""
     cell = WriteOnlyCell(sheet)
     cell.value = value

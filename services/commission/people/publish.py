@@ -2,21 +2,26 @@
 
 from collections.abc import Iterable
 
-from services.commission.people.domain import GrantedPart, PaidList
-from services.commission.people.handlers import STEP
-from shared.case.read_case import case_read
+from services.commission.people.domain import GrantedPart, ListPayment
+from services.commission.people.handlers import PAY_STEP
+from shared.case.loading import get_loaded_case
 from shared.contracts.common import PublicFact
 from shared.contracts.people import ListPaid, PeopleGranted, part_of
-from shared.kernel.events import DomainEvent
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.aggregate import DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def publish(event: DomainEvent, of: GrantedPart | PaidList, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
+def publish(
+    event: DomainEvent, aggregate: GrantedPart | ListPayment, work: UnitOfWork
+) -> Iterable[tuple[str, PublicFact]]:
     match event:
         case GrantedPart.Granted(application=application, part=part, at=at):
-            said = {name: getattr(event, name) for name in ("number", "day", "gives", "granted", "doubled", "so_far")}
-            yield part_of(application, part), PeopleGranted(happened_at=at, application=application, part=part, **said)
-        case PaidList.Paid(people=people, at=at):
-            case = case_read(work, of.application)
-            step = case.completes(case.step_of_kind(STEP).code, at=at)
+            fields = {name: getattr(event, name) for name in ("number", "day", "gives", "granted", "doubled", "so_far")}
+            yield (
+                part_of(application, part),
+                PeopleGranted(happened_at=at, application=application, part=part, **fields),
+            )
+        case ListPayment.Paid(people=people, at=at):
+            case = get_loaded_case(work, aggregate.application)
+            step = case.build_step_done(case.get_current_step(PAY_STEP).code, at=at)
             yield case.subject, ListPaid(happened_at=at, step=step, people=people, sum=event.sum)

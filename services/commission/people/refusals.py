@@ -6,8 +6,8 @@ from shared.refusal import Refused
 class StillGiving(Refused):
     """The list was approved a moment ago; who has it from another list already isn't known of everybody."""
 
-    wait = 1
-    waits = True
+    default_retry_after = 1
+    is_temporary = True
 
 
 class NobodyLeft(Refused):

@@ -3,40 +3,51 @@ from the bank has an entitlement of their own from then on."""
 
 from collections.abc import Sequence
 
-from services.commission.entitlement.changing import heed, stops
-from services.commission.entitlement.domain import Entitlement, Share
-from services.commission.entitlement.handlers import budget_of
-from services.commission.entitlement.recipient import Circumstance, OnList
-from services.commission.people.domain import PaidList
+from services.commission.entitlement.domain import Entitlement, ListShare
+from services.commission.entitlement.handlers import get_budget_stream
+from services.commission.entitlement.recipient import Circumstance, ListMembership
+from services.commission.entitlement.updates import apply_circumstances, is_stopped_by
+from services.commission.people.domain import ListPayment
 from shared.case.case import Case
-from shared.case.read_case import case_of
+from shared.case.loading import load_case
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.people import PeopleListed, part_of
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-async def share_of(work: UnitOfWork, on: OnList, mark: str) -> tuple[Case, Entitlement]:
+async def load_share(work: UnitOfWork, membership: ListMembership, mark: str) -> tuple[Case, Entitlement]:
     """Where they have none of their own yet, one that stands as the list does and isn't saved."""
-    case, rows = await case_of(work, on.application), await work.facts(part_of(on.application, on.part))
-    listed = work.read(PeopleListed, next(row for row in rows if row.type == PeopleListed.name()))
-    payment, determined = await payment_of(work, case), case.newest(ApplicationDetermined)
+    case, rows = (
+        await load_case(work, membership.application),
+        await work.load_events(part_of(membership.application, membership.part)),
+    )
+    listed = work.parse_event(PeopleListed, next(row for row in rows if row.type == PeopleListed.name()))
+    payment, determined = await load_list_payment(work, case), case.get_latest_event(ApplicationDetermined)
     assert determined
     assert determined.gives
-    share = Share(part=on.part, of=next(one for one in listed.people if one.mark == mark), paid_at=payment.paid_at)
+    share = ListShare(
+        part=membership.part,
+        of=next(listed_person for listed_person in listed.people if listed_person.mark == mark),
+        paid_at=payment.paid_at,
+    )
     gives = determined.gives.model_copy(update={"people": None, "total": determined.gives.sum, "payments": 1})
-    own = await work.find(Entitlement, Entitlement.create_id(on.application, share))
-    return case, own or Entitlement(on.application, gives, work.now, budget_of(case, on.day.year), share)
+    stored = await work.find(Entitlement, Entitlement.create_id(membership.application, share))
+    return case, stored or Entitlement(
+        membership.application, gives, work.now, get_budget_stream(case, membership.day.year), share
+    )
 
 
-async def stop_where_known(work: UnitOfWork, case: Case, found: Entitlement, known: Sequence[Circumstance]) -> None:
+async def stop_for_circumstances(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, circumstances: Sequence[Circumstance]
+) -> None:
     """Any entitlement; a share is withheld from its list's payment, if that is still to come."""
-    if found.share and any(stops(case, found, one) for one in known):
-        payment = await payment_of(work, case)
+    if entitlement.share and any(is_stopped_by(case, entitlement, circumstance) for circumstance in circumstances):
+        payment = await load_list_payment(work, case)
         if payment.paid_at is None:
-            payment.withhold(found.share.of.person)
+            payment.withhold(entitlement.share.of.person)
             work.save(payment)
-    await heed(work, case, found, known)
+    await apply_circumstances(work, case, entitlement, circumstances)
 
 
-async def payment_of(work: UnitOfWork, case: Case) -> PaidList:
-    return await work.find(PaidList, PaidList.create_id(case.application)) or PaidList(case.application)
+async def load_list_payment(work: UnitOfWork, case: Case) -> ListPayment:
+    return await work.find(ListPayment, ListPayment.create_id(case.application)) or ListPayment(case.application)

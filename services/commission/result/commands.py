@@ -3,23 +3,23 @@
 from pydantic import Field
 
 from services.commission.result.domain import Channel
-from shared.web.commands import Digest, Signature, Stated
+from shared.web.commands import BackdatableCommand, Digest, Signature
 
 
-class PrepareResult(Stated):
+class PrepareResult(BackdatableCommand):
     """`signature`: where the procedure has nobody else sign the papers."""
 
     signature: Signature | None = None
 
 
-class SignResult(Stated):
+class SignResult(BackdatableCommand):
     papers: dict[str, Digest] = Field(description="The digest of each paper", max_length=10)
     signature: Signature | None = None
 
 
-class RegisterResult(Stated):
+class RegisterResult(BackdatableCommand):
     pass
 
 
-class IssueResult(Stated):
+class IssueResult(BackdatableCommand):
     channel: Channel = Field("paper", description="`paper`: handed over or posted; `cabinet`: shown there only")

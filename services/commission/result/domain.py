@@ -13,9 +13,9 @@ from eventsourcing.domain import event
 from pydantic import Field
 
 from services.commission.result.refusals import PapersChanged
-from services.commission.result.texts import ResultTerms
+from services.commission.result.signed_texts import ResultTerms
 from shared.contracts.personal import Personal
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 Channel = Literal["paper", "cabinet"]
 
@@ -53,7 +53,7 @@ class Result(Aggregate):
 
     @staticmethod
     def create_id(terms: ResultTerms) -> str:
-        return result_of(terms.application)
+        return result_stream_id(terms.application)
 
     @event(Prepared)
     def __init__(
@@ -109,7 +109,7 @@ class Result(Aggregate):
         self.channel = channel
 
 
-def result_of(application: UUID) -> str:
+def result_stream_id(application: UUID) -> str:
     """The stream of an application's result."""
     return f"result:{application}"
 

@@ -3,103 +3,105 @@
 from datetime import datetime
 from uuid import UUID
 
-from services.commission.result import papers
-from services.commission.result.access import must_be_secretary, newest, prepared
+from services.commission.result import documents
+from services.commission.result.access import load_result, require_latest_event, require_secretary
 from services.commission.result.commands import IssueResult, PrepareResult, RegisterResult, SignResult
-from services.commission.result.domain import Result, result_of
-from services.commission.result.numbers import next_number
-from services.commission.result.texts import ResultTerms, digests, papers_of, texts
+from services.commission.result.domain import Result, result_stream_id
+from services.commission.result.numbers import allocate_document_number
+from services.commission.result.signed_texts import ResultTerms, build_signed_texts, hash_texts, select_result_documents
 from shared.case.case import Case
-from shared.case.read_case import case_of
+from shared.case.loading import load_case
 from shared.contracts.commission import ApplicationDecided, ProtocolDrawn
 from shared.contracts.personal import Personal
+from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
-from shared.kernel.work import UnitOfWork
-from shared.papers.press import Press
-from shared.web.commands import Acting, Stated
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext, BackdatableCommand
 
 
 async def prepare_result(
-    work: UnitOfWork, acting: Acting, application: UUID, command: PrepareResult, press: Press
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: PrepareResult, press: DocumentIssuer
 ) -> str:
     """The papers, from the protocol as it stands."""
-    at, case = await _open(work, acting, application, "prepare-result", command)
-    result = await work.find(Result, result_of(application))
-    decided, reasons = _decided(case)
+    at, case = await _begin_step(work, acting, application, "prepare-result", command)
+    result = await work.find(Result, result_stream_id(application))
+    decided, reasons = _get_decision_terms(case)
     drawing = len(result.prepared_at) + 1 if result else 1
-    kept = await papers.keep(work, press, case, decided, reasons.text, at, drawing)
-    codes = {kind: paper.code for kind, paper in kept.items()}
-    terms = decided.model_copy(update={"files": {kind: paper.digest for kind, paper in kept.items()}})
-    said = digests(texts(terms, None))
+    stored = await documents.store_result_documents(work, press, case, decided, reasons.text, at, drawing)
+    codes = {kind: paper.code for kind, paper in stored.items()}
+    terms = decided.model_copy(update={"files": {kind: paper.digest for kind, paper in stored.items()}})
+    text_digests = hash_texts(build_signed_texts(terms, None))
     if result is None:
-        result = Result(terms, reasons, said, at, codes)
+        result = Result(terms, reasons, text_digests, at, codes)
     else:
-        acting.must_know(result)
-        result.prepare_anew(terms, reasons, said, at, codes)
-    if not case.steps_of_kind("sign-result"):
-        await press.sign(work, case, command.signature, *texts(terms, None).values())
-    return _saved(work, result)
+        acting.require_current_version(result)
+        result.prepare_anew(terms, reasons, text_digests, at, codes)
+    if not case.get_steps_of_kind("sign-result"):
+        await press.sign(work, case, command.signature, *build_signed_texts(terms, None).values())
+    return _save_result(work, result)
 
 
-async def sign_result(work: UnitOfWork, acting: Acting, application: UUID, command: SignResult, press: Press) -> str:
-    at, case = await _open(work, acting, application, "sign-result", command)
-    result = await prepared(work, application)
-    acting.must_know(result)
+async def sign_result(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: SignResult, press: DocumentIssuer
+) -> str:
+    at, case = await _begin_step(work, acting, application, "sign-result", command)
+    result = await load_result(work, application)
+    acting.require_current_version(result)
     result.sign(acting.account, command.papers, at)
-    await press.sign(work, case, command.signature, *texts(result.terms, result.reasons.text).values())
-    return _saved(work, result)
+    await press.sign(work, case, command.signature, *build_signed_texts(result.terms, result.reasons.text).values())
+    return _save_result(work, result)
 
 
-async def register_result(work: UnitOfWork, acting: Acting, application: UUID, command: RegisterResult) -> str:
+async def register_result(work: UnitOfWork, acting: ActorContext, application: UUID, command: RegisterResult) -> str:
     """Each paper gets the next number of its register."""
-    at, case = await _open(work, acting, application, "register-result", command)
-    result = await prepared(work, application)
-    acting.must_know(result)
+    at, case = await _begin_step(work, acting, application, "register-result", command)
+    result = await load_result(work, application)
+    acting.require_current_version(result)
     day = at.astimezone(case.calendar.zone).date()
     provider = case.procedure.provider
-    numbers = {paper: await next_number(work.log.pool, provider, day) for paper in result.digests}
+    numbers = {paper: await allocate_document_number(work.store.pool, provider, day) for paper in result.digests}
     result.register(numbers, at)
-    return _saved(work, result)
+    return _save_result(work, result)
 
 
-async def issue_result(work: UnitOfWork, acting: Acting, application: UUID, command: IssueResult) -> str:
-    at, _ = await _open(work, acting, application, "issue", command)
-    result = await prepared(work, application)
-    acting.must_know(result)
+async def issue_result(work: UnitOfWork, acting: ActorContext, application: UUID, command: IssueResult) -> str:
+    at, _ = await _begin_step(work, acting, application, "issue", command)
+    result = await load_result(work, application)
+    acting.require_current_version(result)
     result.issue(command.channel, at)
-    return _saved(work, result)
+    return _save_result(work, result)
 
 
-async def _open(
-    work: UnitOfWork, acting: Acting, application: UUID, kind: str, command: Stated
+async def _begin_step(
+    work: UnitOfWork, acting: ActorContext, application: UUID, kind: str, command: BackdatableCommand
 ) -> tuple[datetime, Case]:
     """The case when its step of this kind is open for this caller, and the legal instant. Raises StepNotOpenYet,
     AlreadyDone, CaseEnded, NotYourProvider, NotYourBody, AssignedToAnother."""
-    at, case = command.instant(work), await case_of(work, application)
-    step = case.step_of_kind(kind)
-    case.open_for(step.code, acting.caller, at, work.now)
+    at, case = command.resolve_time(work), await load_case(work, application)
+    step = case.get_current_step(kind)
+    case.require_open_step(step.code, acting.caller, at, work.now)
     if step.role == Role.SECRETARY:
-        await must_be_secretary(work, acting.account, case)
-    await acting.does(work, case, step, at)
+        await require_secretary(work, acting.account, case)
+    await acting.act_for_step(work, case, step, at)
     return at, case
 
 
-def _decided(case: Case) -> tuple[ResultTerms, Personal]:
+def _get_decision_terms(case: Case) -> tuple[ResultTerms, Personal]:
     """What was decided on the application, and why."""
-    decided, drawn = newest(case, ApplicationDecided), newest(case, ProtocolDrawn)
+    decided, drawn = require_latest_event(case, ApplicationDecided), require_latest_event(case, ProtocolDrawn)
     procedure, project = case.procedure, case.registered.project
-    given = procedure.given.papers if procedure.given else (procedure.result,)
+    document_codes = procedure.given.papers if procedure.given else (procedure.result,)
     assert decided.step
     terms = ResultTerms.model_validate(
         {
             "application": case.application,
             "number": case.registered.number,
-            "papers": papers_of(given, decided.step.outcome),
+            "papers": select_result_documents(document_codes, decided.step.outcome),
             "outcome": decided.step.outcome,
             "body": procedure.sitting_body.kind,
             "protocol_number": drawn.number,
             "protocol_digest": drawn.digest,
-            "title": case.corrected.get("project.title") or project.title,
+            "title": case.corrected_fields.get("project.title") or project.title,
             "amount": case.amount,
             "edition": case.digest,
             "form": 2,
@@ -108,6 +110,6 @@ def _decided(case: Case) -> tuple[ResultTerms, Personal]:
     return terms, decided.reasons
 
 
-def _saved(work: UnitOfWork, result: Result) -> str:
+def _save_result(work: UnitOfWork, result: Result) -> str:
     work.save(result)
     return str(result.terms.application)

@@ -4,38 +4,38 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from services.commission.result.domain import Result
-from shared.case.read_case import case_read
+from shared.case.loading import get_loaded_case
 from shared.contracts.common import PublicFact, StepDone
 from shared.contracts.personal import known_codes
 from shared.contracts.result import ResultIssued, ResultPrepared, ResultRegistered, ResultSigned
-from shared.kernel.events import DomainEvent
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.aggregate import DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, result: Result, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
-    if said := _said(event, result, work):
-        yield str(result.terms.application), said
+    if integration_event := _translate_event(event, result, work):
+        yield str(result.terms.application), integration_event
 
 
-def _said(event: DomainEvent, result: Result, work: UnitOfWork) -> PublicFact | None:
+def _translate_event(event: DomainEvent, result: Result, work: UnitOfWork) -> PublicFact | None:
     match event:
         case Result.Prepared(at=at) | Result.PreparedAnew(at=at):
-            step = _step(result, "prepare-result", at, work, [result.terms.protocol_digest])
+            step = _build_step_data(result, "prepare-result", at, work, [result.terms.protocol_digest])
             return ResultPrepared(happened_at=at, step=step, papers=result.digests)
         case Result.Signed(at=at):
-            step = _step(result, "sign-result", at, work, list(result.digests.values()))
+            step = _build_step_data(result, "sign-result", at, work, list(result.digests.values()))
             return ResultSigned(happened_at=at, step=step, papers=result.digests)
         case Result.Registered(at=at, numbers=numbers):
-            step = _step(result, "register-result", at, work)
+            step = _build_step_data(result, "register-result", at, work)
             return ResultRegistered(happened_at=at, step=step, numbers=numbers)
         case Result.Issued(at=at, channel=channel):
-            step = _step(result, "issue", at, work)
+            step = _build_step_data(result, "issue", at, work)
             papers, numbers = result.digests, result.numbers
             codes = known_codes(result.codes)
             return ResultIssued(happened_at=at, step=step, channel=channel, papers=papers, numbers=numbers, codes=codes)
     return None
 
 
-def _step(result: Result, kind: str, at: datetime, work: UnitOfWork, pins: Sequence[str] = ()) -> StepDone:
-    case = case_read(work, result.terms.application)
-    return case.completes(case.step_of_kind(kind).code, outcome=result.terms.outcome, at=at, pins=pins)
+def _build_step_data(result: Result, kind: str, at: datetime, work: UnitOfWork, pins: Sequence[str] = ()) -> StepDone:
+    case = get_loaded_case(work, result.terms.application)
+    return case.build_step_done(case.get_current_step(kind).code, outcome=result.terms.outcome, at=at, pins=pins)

@@ -8,7 +8,7 @@ from uuid import UUID
 from eventsourcing.domain import event
 
 from services.commission.body.domain import Composition
-from services.commission.body.terms import SittingTerms
+from services.commission.body.rules import SittingTerms
 from services.commission.sitting.refusals import (
     BodyWithoutChair,
     ItemDecided,
@@ -19,16 +19,16 @@ from services.commission.sitting.refusals import (
     SittingNotAhead,
     SittingOver,
 )
-from services.commission.sitting.state import AgendaEntry, Item, Off, Protocol, Roll
-from shared.case.slips import must_be_near
+from services.commission.sitting.state import AgendaEntry, AgendaItem, Protocol, RemovalReason, RollCall
+from shared.case.date_plausibility import require_plausible_date
 from shared.contracts.personal import Personal
-from shared.kernel.events import Aggregate
+from shared.kernel.commands.aggregate import Aggregate
 
 
 class Agenda(Aggregate):
     """What is fixed and told before a sitting; the sitting itself and its protocol build on it."""
 
-    kept = True
+    is_cached = True
 
     class Convened(Aggregate.Created):
         sitting: UUID
@@ -46,7 +46,7 @@ class Agenda(Aggregate):
 
     class ItemTakenOff(Aggregate.Event):
         application: UUID
-        why: Off
+        why: RemovalReason
         moved_to: UUID | None
         at: datetime
 
@@ -63,7 +63,7 @@ class Agenda(Aggregate):
     class MemberJoined(Aggregate.Event):
         member: UUID
 
-    class ConvocationShown(Aggregate.Event):
+    class ConvocationDelivered(Aggregate.Event):
         member: UUID
 
     class ConvocationOpened(Aggregate.Event):
@@ -87,111 +87,111 @@ class Agenda(Aggregate):
     ) -> None:
         self.sitting, self.body, self.starts_at, self.place = sitting, body, starts_at, place
         self.terms, self.composition = terms, composition
-        self.items = {e.application: Item(e.application, e.person, e.conclusion) for e in agenda}
-        self.shown: set[UUID] = set()
-        self.opened: set[UUID] = set()
-        self.roll: Roll | None = None
-        self.over: Off | None = None
+        self.items = {e.application: AgendaItem(e.application, e.person, e.conclusion) for e in agenda}
+        self.delivered_to: set[UUID] = set()
+        self.read_by: set[UUID] = set()
+        self.roll: RollCall | None = None
+        self.end_reason: RemovalReason | None = None
         self.protocol: Protocol | None = None
-        self.drawn_at: list[datetime] = []
+        self.protocol_drafted_at: list[datetime] = []
 
     # -- rules
 
-    def add(self, entry: AgendaEntry, terms: SittingTerms, at: datetime) -> None:
+    def add_item(self, entry: AgendaEntry, terms: SittingTerms, at: datetime) -> None:
         """Put another application on the agenda, before the sitting begins."""
-        if entry.application in self.items and not self.items[entry.application].off:
+        if entry.application in self.items and not self.items[entry.application].removal_reason:
             return
-        self._must_be_ahead()
+        self._require_not_started()
         if terms != self.terms:
             raise RulesDiffer
         self._item_added(entry, at)
 
-    def take_off(self, application: UUID, why: Off, at: datetime, moved_to: UUID | None = None) -> None:
+    def take_off(self, application: UUID, why: RemovalReason, at: datetime, moved_to: UUID | None = None) -> None:
         """Take an undecided item off the agenda, for good or to another sitting; also once the sitting has begun."""
-        if application in self.items and self.items[application].off == why:
+        if application in self.items and self.items[application].removal_reason == why:
             return
-        if self.item(application).count:
+        if self.get_item(application).vote_count:
             raise ItemDecided
         self._item_taken_off(application, why, moved_to, at)
 
     def postpone(self, starts_at: datetime | None, composition: Composition, reason: str, at: datetime) -> None:
         """Fix another date, with the body as composed on it, or none: then nothing is left on the agenda."""
-        if self.over == "postponed" and starts_at is None:
+        if self.end_reason == "postponed" and starts_at is None:
             return
-        self._must_be_ahead()
+        self._require_not_started()
         if starts_at is not None:
-            must_be_ahead(self.terms.local(starts_at), composition, at)
+            validate_sitting_date(self.terms.to_local_time(starts_at), composition, at)
         if starts_at != self.starts_at:
             self._postponed(starts_at, composition, reason, at)
 
     def cancel(self, reason: str, at: datetime) -> None:
-        if self.over != "cancelled":
-            self._must_be_ahead()
+        if self.end_reason != "cancelled":
+            self._require_not_started()
             self._cancelled(reason, at)
 
-    def welcome(self, member: UUID) -> None:
+    def invite_new_member(self, member: UUID) -> None:
         """Convene a member who joined the body after the others were convened; reopens nothing."""
-        if member not in self.composition.members and not self.roll and not self.over:
+        if member not in self.composition.members and not self.roll and not self.end_reason:
             self._member_joined(member)
 
-    def show(self, member: UUID) -> None:
+    def mark_convocation_delivered(self, member: UUID) -> None:
         """Evidence that the convocation was delivered: it stood in the member's queue."""
-        self._must_be_convened(member)
-        if member not in self.shown:
-            self._convocation_shown(member)
+        self._require_invited(member)
+        if member not in self.delivered_to:
+            self._convocation_delivered(member)
 
-    def open(self, member: UUID) -> None:
+    def mark_convocation_read(self, member: UUID) -> None:
         """Evidence that the member has read the convocation; what is read was delivered."""
-        self.show(member)
-        if member not in self.opened:
+        self.mark_convocation_delivered(member)
+        if member not in self.read_by:
             self._convocation_opened(member)
 
     # -- reading
 
-    def item(self, application: UUID) -> Item:
+    def get_item(self, application: UUID) -> AgendaItem:
         """The item while it is on the agenda. Raises NotOnAgenda."""
-        if application not in self.items or self.items[application].off:
+        if application not in self.items or self.items[application].removal_reason:
             raise NotOnAgenda
         return self.items[application]
 
-    def said_about(self, application: UUID, text: str) -> Personal:
+    def as_personal_data(self, application: UUID, text: str) -> Personal:
         """Words about an application, sealed under its applicant's key. Raises NotOnAgenda."""
-        return Personal(person=self.item(application).person, text=text)
+        return Personal(person=self.get_item(application).person, text=text)
 
-    def gone(self, application: UUID) -> Off | None:
+    def get_removal_reason(self, application: UUID) -> RemovalReason | None:
         """Why the application isn't on this agenda any more."""
-        return self.items[application].off if application in self.items else None
+        return self.items[application].removal_reason if application in self.items else None
 
-    def day(self, at: datetime) -> date:
+    def to_local_date(self, at: datetime) -> date:
         """The day of an instant where the body sits."""
-        return self.terms.day(at)
+        return self.terms.to_local_date(at)
 
-    def convenes(self, member: UUID) -> bool:
+    def is_invited(self, member: UUID) -> bool:
         return member in self.composition.members
 
     @property
-    def live(self) -> list[Item]:
-        return [item for item in self.items.values() if not item.off]
+    def active_items(self) -> list[AgendaItem]:
+        return [item for item in self.items.values() if not item.removal_reason]
 
-    def _must_be_ahead(self) -> None:
-        if self.over:
+    def _require_not_started(self) -> None:
+        if self.end_reason:
             raise SittingOver
         if self.roll:
             raise RollCallHeld
 
-    def _must_be_convened(self, member: UUID) -> None:
-        if not self.convenes(member):
+    def _require_invited(self, member: UUID) -> None:
+        if not self.is_invited(member):
             raise NotMember
 
     # -- state
 
     @event(ItemAdded)
     def _item_added(self, entry: AgendaEntry, at: datetime) -> None:
-        self.items[entry.application] = Item(entry.application, entry.person, entry.conclusion)
+        self.items[entry.application] = AgendaItem(entry.application, entry.person, entry.conclusion)
 
     @event(ItemTakenOff)
-    def _item_taken_off(self, application: UUID, why: Off, moved_to: UUID | None, at: datetime) -> None:
-        self.items[application].off = why
+    def _item_taken_off(self, application: UUID, why: RemovalReason, moved_to: UUID | None, at: datetime) -> None:
+        self.items[application].removal_reason = why
 
     @event(Postponed)
     def _postponed(self, starts_at: datetime | None, composition: Composition, reason: str, at: datetime) -> None:
@@ -199,7 +199,7 @@ class Agenda(Aggregate):
             self._end("postponed")
         else:
             self.starts_at, self.composition = starts_at, composition
-            self.shown, self.opened = set(), set()
+            self.delivered_to, self.read_by = set(), set()
 
     @event(Cancelled)
     def _cancelled(self, reason: str, at: datetime) -> None:
@@ -210,30 +210,30 @@ class Agenda(Aggregate):
         members = (*self.composition.members, member)
         self.composition = self.composition.model_copy(update={"members": members})
 
-    @event(ConvocationShown)
-    def _convocation_shown(self, member: UUID) -> None:
-        self.shown.add(member)
+    @event(ConvocationDelivered)
+    def _convocation_delivered(self, member: UUID) -> None:
+        self.delivered_to.add(member)
 
     @event(ConvocationOpened)
     def _convocation_opened(self, member: UUID) -> None:
-        self.opened.add(member)
+        self.read_by.add(member)
 
-    def _end(self, why: Off) -> None:
-        self.over = why
-        for item in self.live:
-            item.off = why
+    def _end(self, why: RemovalReason) -> None:
+        self.end_reason = why
+        for item in self.active_items:
+            item.removal_reason = why
 
 
-def must_be_ahead(starts_at: datetime, composition: Composition, at: datetime) -> None:
+def validate_sitting_date(starts_at: datetime, composition: Composition, at: datetime) -> None:
     """A sitting is told before it begins, and has a chair. Raises SittingNotAhead, FarFromNow, BodyWithoutChair."""
     if starts_at <= at:
         raise SittingNotAhead(starts_at=starts_at)
-    must_be_near(starts_at, at, "/starts_at")
+    require_plausible_date(starts_at, at, "/starts_at")
     if composition.chair is None:
         raise BodyWithoutChair
 
 
-def common(terms: list[SittingTerms]) -> SittingTerms:
+def get_common_terms(terms: list[SittingTerms]) -> SittingTerms:
     """The terms that all applications of one sitting share. Raises RulesDiffer."""
     if any(other != terms[0] for other in terms):
         raise RulesDiffer

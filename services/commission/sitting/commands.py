@@ -6,10 +6,10 @@ from pydantic import Field
 
 from services.commission.entitlement.commands import Count
 from services.commission.sitting.voting import Choice
-from shared.web.commands import Command, Digest, Instant, Signature, Stated, Text
+from shared.web.commands import BackdatableCommand, Command, Digest, Instant, Signature, Text
 
 
-class ConveneSitting(Stated):
+class ConveneSitting(BackdatableCommand):
     body: UUID
     starts_at: Instant = Field(examples=["2019-12-10T10:00:00+06:00"])
     place: Text = Field(examples=["Қарағанды, 3-кабинет"])
@@ -27,7 +27,7 @@ class CancelSitting(Command):
     reason: Text
 
 
-class AddItem(Stated):
+class AddItem(BackdatableCommand):
     application: UUID
 
 
@@ -35,7 +35,7 @@ class MoveItem(Command):
     sitting: UUID = Field(description="The sitting to which the application goes")
 
 
-class CallRoll(Stated):
+class CallRoll(BackdatableCommand):
     present: tuple[UUID, ...] = Field(max_length=1000, description="Members who are there")
 
 
@@ -43,7 +43,7 @@ class Recuse(Command):
     reason: Text
 
 
-class Discuss(Stated):
+class Discuss(BackdatableCommand):
     note: Text
 
 
@@ -58,28 +58,28 @@ class Vote(Command):
     choice: Choice
 
 
-class CloseVote(Stated):
+class CloseVote(BackdatableCommand):
     reasons: Text = Field(description="Why the grant is given or not")
     silent: tuple[UUID, ...] = Field((), max_length=1000, description="Present and not voting: counted as abstaining")
     conclusion: Digest | None = Field(None, description="The version voted on, where a later one has come since")
 
 
-class DrawProtocol(Stated):
+class DrawProtocol(BackdatableCommand):
     pass
 
 
-class SignProtocol(Stated):
+class SignProtocol(BackdatableCommand):
     digest: Digest
     dissent: Text | None = Field(None, description="A dissenting opinion, to stand beside the signature")
     signature: Signature | None = None
 
 
-class RecordNotSigned(Stated):
+class RecordNotSigned(BackdatableCommand):
     member: UUID
     reason: Text
 
 
-class ApproveProtocol(Stated):
+class ApproveProtocol(BackdatableCommand):
     digest: Digest
     signature: Signature | None = None
 

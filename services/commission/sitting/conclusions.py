@@ -7,13 +7,13 @@ from shared.case.case import Case
 from shared.contracts.expertise import ExpertiseConcluded, ExpertiseCorrected
 
 
-def versions(case: Case) -> list[ExpertiseConcluded | ExpertiseCorrected]:
+def list_conclusion_versions(case: Case) -> list[ExpertiseConcluded | ExpertiseCorrected]:
     """In the order in which they were filed."""
-    facts = sorted(case.facts.values(), key=lambda f: f.version)
-    return [f.body for f in facts if isinstance(f.body, ExpertiseConcluded | ExpertiseCorrected)]
+    events = sorted(case.events.values(), key=lambda f: f.version)
+    return [f.body for f in events if isinstance(f.body, ExpertiseConcluded | ExpertiseCorrected)]
 
 
-def newest_conclusion(case: Case) -> str | None:
+def get_latest_conclusion_digest(case: Case) -> str | None:
     """The digest of the newest version that has come."""
-    filed = versions(case)
+    filed = list_conclusion_versions(case)
     return filed[-1].digest if filed else None

@@ -3,129 +3,139 @@ they were sent."""
 
 from uuid import UUID, uuid4
 
-from services.commission.body.access import body_of
+from services.commission.body.access import load_body
 from services.commission.body.domain import Body
-from services.commission.body.terms import terms_of
-from services.commission.sitting.access import cases_of, led_by_convener, must_arrange, must_have_part, sitting_of
-from services.commission.sitting.agenda import common, must_be_ahead
+from services.commission.body.rules import get_sitting_terms
+from services.commission.sitting.access import (
+    load_cases,
+    load_sitting,
+    load_sitting_as_convener,
+    require_case_on_agenda,
+    require_may_schedule,
+)
+from services.commission.sitting.agenda import get_common_terms, validate_sitting_date
 from services.commission.sitting.commands import AddItem, CancelSitting, ConveneSitting, MoveItem, PostponeSitting
-from services.commission.sitting.conclusions import newest_conclusion
+from services.commission.sitting.conclusions import get_latest_conclusion_digest
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.refusals import SameSitting
 from services.commission.sitting.state import AgendaEntry
 from shared.case.case import Case
-from shared.case.read_case import case_of
-from shared.kernel.work import UnitOfWork
-from shared.web.commands import Acting
+from shared.case.loading import load_case
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext
 
 
-async def convene_sitting(work: UnitOfWork, acting: Acting, command: ConveneSitting) -> str:
+async def convene_sitting(work: UnitOfWork, acting: ActorContext, command: ConveneSitting) -> str:
     """Fix agenda, date, time and place; every member of the body as composed on that day is convened (000 §5.3)."""
-    at, sitting_id, agenda = command.instant(work), uuid4(), dict.fromkeys(command.agenda)
-    await work.expect(map(str, (sitting_id, *agenda)), [Body.create_id(command.body)])
-    body = await body_of(work, command.body)
-    cases = await cases_of(work, agenda)
+    at, sitting_id, agenda = command.resolve_time(work), uuid4(), dict.fromkeys(command.agenda)
+    await work.prefetch(map(str, (sitting_id, *agenda)), [Body.create_id(command.body)])
+    body = await load_body(work, command.body)
+    cases = await load_cases(work, agenda)
     for case in cases:
-        body.must_decide(case.procedure.sitting_body.kind, case.registered.provider)
-        case.open_for(case.step_of_kind("convene").code, acting.caller, at, work.now)
-    terms = common([terms_of(case) for case in cases])
-    await must_arrange(work, acting, cases, at)
-    composition = body.on(terms.day(command.starts_at))
-    must_be_ahead(terms.local(command.starts_at), composition, at)
-    entries = tuple(_entry(case) for case in cases)
+        body.require_competence(case.procedure.sitting_body.kind, case.registered.provider)
+        case.require_open_step(case.get_current_step("convene").code, acting.caller, at, work.now)
+    terms = get_common_terms([get_sitting_terms(case) for case in cases])
+    await require_may_schedule(work, acting, cases, at)
+    composition = body.get_composition(terms.to_local_date(command.starts_at))
+    validate_sitting_date(terms.to_local_time(command.starts_at), composition, at)
+    entries = tuple(_build_agenda_entry(case) for case in cases)
     sitting = Sitting(sitting_id, body.body, command.starts_at, command.place, terms, entries, composition, at)
-    await work.about(str(sitting_id))
-    _save(work, sitting, body)
+    await work.prepare_to_record(str(sitting_id))
+    _save_with_body(work, sitting, body)
     return str(sitting_id)
 
 
-async def postpone_sitting(work: UnitOfWork, acting: Acting, sitting_id: UUID, command: PostponeSitting) -> str:
-    sitting, body = await led_by_convener(work, sitting_id, acting)
-    await must_have_part(work, acting, sitting)
-    composition = body.on(sitting.terms.day(command.starts_at or sitting.starts_at))
+async def postpone_sitting(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: PostponeSitting) -> str:
+    sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
+    await require_case_on_agenda(work, acting, sitting)
+    composition = body.get_composition(sitting.terms.to_local_date(command.starts_at or sitting.starts_at))
     sitting.postpone(command.starts_at, composition, command.reason, work.now)
-    _save(work, sitting, body)
+    _save_with_body(work, sitting, body)
     return str(sitting_id)
 
 
-async def cancel_sitting(work: UnitOfWork, acting: Acting, sitting_id: UUID, command: CancelSitting) -> str:
-    sitting, _ = await led_by_convener(work, sitting_id, acting)
-    await must_have_part(work, acting, sitting)
+async def cancel_sitting(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: CancelSitting) -> str:
+    sitting, _ = await load_sitting_as_convener(work, sitting_id, acting)
+    await require_case_on_agenda(work, acting, sitting)
     sitting.cancel(command.reason, work.now)
     work.save(sitting)
     return str(sitting_id)
 
 
-async def add_item(work: UnitOfWork, acting: Acting, sitting_id: UUID, command: AddItem) -> str:
-    at = command.instant(work)
-    sitting, body = await led_by_convener(work, sitting_id, acting)
-    case = await case_of(work, command.application)
-    body.must_decide(case.procedure.sitting_body.kind, case.registered.provider)
-    if case.application not in {item.application for item in sitting.live}:
-        case.open_for(case.step_of_kind("convene").code, acting.caller, at, work.now)
-    await must_arrange(work, acting, [case], at)
-    sitting.add(_entry(case), terms_of(case), at)
+async def add_item(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: AddItem) -> str:
+    at = command.resolve_time(work)
+    sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
+    case = await load_case(work, command.application)
+    body.require_competence(case.procedure.sitting_body.kind, case.registered.provider)
+    if case.application not in {item.application for item in sitting.active_items}:
+        case.require_open_step(case.get_current_step("convene").code, acting.caller, at, work.now)
+    await require_may_schedule(work, acting, [case], at)
+    sitting.add_item(_build_agenda_entry(case), get_sitting_terms(case), at)
     work.save(sitting)
     return str(sitting_id)
 
 
-async def take_off_item(work: UnitOfWork, acting: Acting, sitting_id: UUID, application: UUID) -> str:
-    sitting, _ = await led_by_convener(work, sitting_id, acting)
-    await must_arrange(work, acting, [await case_of(work, application)], work.now)
+async def take_off_item(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID) -> str:
+    sitting, _ = await load_sitting_as_convener(work, sitting_id, acting)
+    await require_may_schedule(work, acting, [await load_case(work, application)], work.now)
     sitting.take_off(application, "taken-off", work.now)
     work.save(sitting)
     return str(sitting_id)
 
 
-async def move_item(work: UnitOfWork, acting: Acting, sitting_id: UUID, application: UUID, command: MoveItem) -> str:
+async def move_item(
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: MoveItem
+) -> str:
     """From one agenda to another of the same body: what rested on the first reopens. Moved there already: nothing
     changes."""
-    sitting, body = await led_by_convener(work, sitting_id, acting)
-    other, case = await sitting_of(work, command.sitting), await case_of(work, application)
-    if sitting.gone(application) == "moved" and application in {item.application for item in other.live}:
+    sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
+    target, case = await load_sitting(work, command.sitting), await load_case(work, application)
+    if sitting.get_removal_reason(application) == "moved" and application in {
+        item.application for item in target.active_items
+    }:
         return str(command.sitting)
-    _must_be_movable(sitting, other, case)
-    body_there = await body_of(work, other.body)
-    body_there.must_decide(body.kind, body.provider)
-    await must_arrange(work, acting, [case], work.now)
+    _require_movable(sitting, target, case)
+    target_body = await load_body(work, target.body)
+    target_body.require_competence(body.kind, body.provider)
+    await require_may_schedule(work, acting, [case], work.now)
     sitting.take_off(application, "moved", work.now, moved_to=command.sitting)
-    other.add(_entry(case), terms_of(case), work.now)
+    target.add_item(_build_agenda_entry(case), get_sitting_terms(case), work.now)
     work.save(sitting)
-    work.save(other)
+    work.save(target)
     return str(command.sitting)
 
 
-def _must_be_movable(sitting: Sitting, other: Sitting, case: Case) -> None:
+def _require_movable(sitting: Sitting, target: Sitting, case: Case) -> None:
     """Raises NotOnAgenda, SameSitting, CaseEnded."""
-    sitting.item(case.application)
-    if other.sitting == sitting.sitting:
+    sitting.get_item(case.application)
+    if target.sitting == sitting.sitting:
         raise SameSitting
-    case.must_run()
+    case.require_not_ended()
 
 
-async def show_convocations(work: UnitOfWork, account: UUID, sittings: list[UUID]) -> str:
+async def mark_convocations_delivered(work: UnitOfWork, account: UUID, sittings: list[UUID]) -> str:
     """Evidence of delivery: these stood in the member's queue, while they were ahead."""
     for sitting_id in sittings:
         sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
-        if sitting.convenes(account) and not (sitting.roll or sitting.over):
-            sitting.show(account)
+        if sitting.is_invited(account) and not (sitting.roll or sitting.end_reason):
+            sitting.mark_convocation_delivered(account)
             work.save(sitting)
     return ""
 
 
-async def open_convocation(work: UnitOfWork, account: UUID, sitting_id: UUID) -> str:
+async def mark_convocation_read(work: UnitOfWork, account: UUID, sitting_id: UUID) -> str:
     """Evidence of reading: the member opened this one."""
     sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
-    sitting.open(account)
+    sitting.mark_convocation_read(account)
     work.save(sitting)
     return str(sitting_id)
 
 
-def _entry(case: Case) -> AgendaEntry:
-    return AgendaEntry(application=case.application, person=case.person, conclusion=newest_conclusion(case))
+def _build_agenda_entry(case: Case) -> AgendaEntry:
+    return AgendaEntry(application=case.application, person=case.person, conclusion=get_latest_conclusion_digest(case))
 
 
-def _save(work: UnitOfWork, sitting: Sitting, body: Body) -> None:
-    body.fix_sitting(sitting.sitting, sitting.terms.day(sitting.starts_at))
+def _save_with_body(work: UnitOfWork, sitting: Sitting, body: Body) -> None:
+    body.set_sitting_date(sitting.sitting, sitting.terms.to_local_date(sitting.starts_at))
     work.save(sitting)
     work.save(body)

@@ -13,17 +13,17 @@ from eventsourcing.domain import event
 from services.commission.sitting.agenda import Agenda
 from services.commission.sitting.meeting import Meeting
 from services.commission.sitting.refusals import ItemsUndecided, NotDiscussed, ProtocolFinal, ReasonsNeeded
-from services.commission.sitting.signing import Corrected, Signing
-from services.commission.sitting.state import Item
+from services.commission.sitting.signing import CorrectionKind, ProtocolSigning
+from services.commission.sitting.state import AgendaItem
 from services.commission.sitting.voting import Choice, Count
 from shared.contracts.personal import Personal
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
-Reasons = Mapping[UUID, Personal]
+ReasonsByApplication = Mapping[UUID, Personal]
 """New reasons by application, for decisions that a correction turns round."""
 
 
-class Sitting(Signing):
+class Sitting(ProtocolSigning):
     """One sitting of a body over many applications (000 §5.3-5.6)."""
 
     class RollCallCorrected(Aggregate.Event):
@@ -46,29 +46,29 @@ class Sitting(Signing):
     # -- rules: corrections drop all signatures; after the approval there are none
 
     def correct_roll_call(
-        self, present: Iterable[UUID], reason: str, at: datetime, reasons: Reasons | None = None
+        self, present: Iterable[UUID], reason: str, at: datetime, reasons: ReasonsByApplication | None = None
     ) -> None:
         """Put right who was there; each decision is counted again, and without a quorum there is none."""
-        self._must_be_correctable()
-        composition = self.called.composition
-        there = self._there(composition, present)
-        if there == self.called.present:
+        self._require_correctable()
+        composition = self.roll_call.composition
+        attendees = self._order_attendees(composition, present)
+        if attendees == self.roll_call.present:
             return
-        decided = [i for i in self.live if i.count]
-        silent = {i.application: self._silent(i, there) for i in decided}
-        counts = {i.application: self._count(i, i.votes | silent[i.application], there) for i in decided}
-        quorum = self._quorum(composition, there)
+        decided = [i for i in self.active_items if i.vote_count]
+        silent = {i.application: self._infer_abstentions(i, attendees) for i in decided}
+        counts = {i.application: self._count_votes(i, i.votes | silent[i.application], attendees) for i in decided}
+        quorum = self._is_quorum_present(composition, attendees)
         if quorum:
-            self._must_have_reasons(counts, reasons or {})
-        self._reopen("roll-call", reason, at)
-        self._roll_call_corrected(there, quorum, reason, at)
+            self._require_reasons_for_reversals(counts, reasons or {})
+        self._reopen_protocol("roll-call", reason, at)
+        self._roll_call_corrected(attendees, quorum, reason, at)
         if quorum:
             self._decide_again(counts, reasons or {}, silent)
 
     def correct_note(self, application: UUID, note: Personal, reason: str, at: datetime) -> None:
-        self._must_be_correctable()
-        if self._discussed_item(application).note != note:
-            self._reopen("note", reason, at)
+        self._require_correctable()
+        if self._get_discussed_item(application).note != note:
+            self._reopen_protocol("note", reason, at)
             self._note_corrected(application, note, reason)
 
     def correct_vote(
@@ -81,70 +81,75 @@ class Sitting(Signing):
         reasons: Personal | None = None,
     ) -> None:
         """Put right how a member's vote was recorded; a decision taken is counted again."""
-        self._must_be_correctable()
-        item = self._discussed_item(application)
-        self._must_be_able_to_vote(item, member, choice)
+        self._require_correctable()
+        item = self._get_discussed_item(application)
+        self._require_may_vote(item, member, choice)
         if item.votes.get(member) == choice:
             return
-        new = {application: reasons} if reasons else {}
+        new_reasons = {application: reasons} if reasons else {}
         votes = {**item.votes, member: choice}
-        counts = {application: self._count(item, votes, self.called.present)} if item.count else {}
-        self._must_have_reasons(counts, new)
-        self._reopen("vote", reason, at)
+        counts = {application: self._count_votes(item, votes, self.roll_call.present)} if item.vote_count else {}
+        self._require_reasons_for_reversals(counts, new_reasons)
+        self._reopen_protocol("vote", reason, at)
         self._vote_corrected(application, member, choice, reason)
-        self._decide_again(counts, new)
+        self._decide_again(counts, new_reasons)
 
     def correct_reasons(self, application: UUID, reasons: Personal, reason: str, at: datetime) -> None:
-        self._must_be_correctable()
-        item = self._discussed_item(application)
-        if item.count is None:
+        self._require_correctable()
+        item = self._get_discussed_item(application)
+        if item.vote_count is None:
             raise ItemsUndecided(undecided=1)
         if item.reasons != reasons:
-            self._reopen("reasons", reason, at)
-            self._decide_again({application: item.count}, {application: reasons})
+            self._reopen_protocol("reasons", reason, at)
+            self._decide_again({application: item.vote_count}, {application: reasons})
 
     # -- inside
 
-    def _must_be_correctable(self) -> None:
-        self._must_have_sat()
-        if self.protocol and self.protocol.final:
+    def _require_correctable(self) -> None:
+        self._require_held()
+        if self.protocol and self.protocol.is_final:
             raise ProtocolFinal
 
-    def _discussed_item(self, application: UUID) -> Item:
-        item = self.item(application)
+    def _get_discussed_item(self, application: UUID) -> AgendaItem:
+        item = self.get_item(application)
         if item.note is None:
             raise NotDiscussed
         return item
 
-    def _must_have_reasons(self, counts: Mapping[UUID, Count], reasons: Reasons) -> None:
-        turned = [a for a, new in counts.items() if (old := self.items[a].count) and old.outcome != new.outcome]
-        if any(a not in reasons for a in turned):
+    def _require_reasons_for_reversals(self, counts: Mapping[UUID, Count], reasons: ReasonsByApplication) -> None:
+        reversed_items = [
+            a for a, new in counts.items() if (old := self.items[a].vote_count) and old.outcome != new.outcome
+        ]
+        if any(a not in reasons for a in reversed_items):
             raise ReasonsNeeded
 
-    def _reopen(self, corrected: Corrected, reason: str, at: datetime) -> None:
+    def _reopen_protocol(self, corrected: CorrectionKind, reason: str, at: datetime) -> None:
         if self.protocol:
             self._protocol_reopened(corrected, reason, at)
 
-    def _silent(self, item: Item, there: tuple[UUID, ...]) -> dict[UUID, Choice]:
+    def _infer_abstentions(self, item: AgendaItem, attendees: tuple[UUID, ...]) -> dict[UUID, Choice]:
         """Who was there after all and has no vote recorded: they abstained, where the rules know that."""
-        unheard = [m for m in there if m not in item.votes and m not in item.recused]
-        return dict.fromkeys(unheard, Choice.ABSTAIN) if self.terms.rules.abstention else {}
+        non_voters = [m for m in attendees if m not in item.votes and m not in item.recused]
+        return dict.fromkeys(non_voters, Choice.ABSTAIN) if self.terms.rules.abstention else {}
 
     def _decide_again(
-        self, counts: Mapping[UUID, Count], reasons: Reasons, silent: Mapping[UUID, Iterable[UUID]] | None = None
+        self,
+        counts: Mapping[UUID, Count],
+        reasons: ReasonsByApplication,
+        silent: Mapping[UUID, Iterable[UUID]] | None = None,
     ) -> None:
         for application, count in counts.items():
             item = self.items[application]
-            said, at = reasons.get(application, item.reasons), item.decided_at
-            if said is not None and at is not None:
-                unheard = tuple((silent or {}).get(application, ()))
-                self._decided(application, count, said, unheard, at, item.conclusion)
+            item_reasons, at = reasons.get(application, item.reasons), item.decided_at
+            if item_reasons is not None and at is not None:
+                non_voters = tuple((silent or {}).get(application, ()))
+                self._decided(application, count, item_reasons, non_voters, at, item.conclusion)
 
     # -- state
 
     @event(RollCallCorrected)
     def _roll_call_corrected(self, present: tuple[UUID, ...], quorum: bool, reason: str, at: datetime) -> None:
-        self.roll = replace(self.called, present=present, quorum=quorum)
+        self.roll = replace(self.roll_call, present=present, quorum=quorum)
         if not quorum:
             self._end("no-quorum")
 
@@ -164,19 +169,19 @@ STORED: dict[str, type[DomainEvent]] = {
     "sitting.postponed": Agenda.Postponed,
     "sitting.cancelled": Agenda.Cancelled,
     "sitting.member-joined": Agenda.MemberJoined,
-    "sitting.convocation-shown": Agenda.ConvocationShown,
+    "sitting.convocation-shown": Agenda.ConvocationDelivered,
     "sitting.convocation-opened": Agenda.ConvocationOpened,
     "sitting.roll-called": Meeting.RollCalled,
     "sitting.recused": Meeting.Recused,
     "sitting.discussed": Meeting.Discussed,
-    "sitting.help-proposed": Meeting.HelpProposed,
+    "sitting.help-proposed": Meeting.BenefitProposed,
     "sitting.voted": Meeting.Voted,
     "sitting.decided": Meeting.Decided,
-    "sitting.protocol-drawn": Signing.ProtocolDrawn,
-    "sitting.protocol-reopened": Signing.ProtocolReopened,
-    "sitting.protocol-signed": Signing.ProtocolSigned,
-    "sitting.protocol-not-signed": Signing.ProtocolNotSigned,
-    "sitting.protocol-approved": Signing.ProtocolApproved,
+    "sitting.protocol-drawn": ProtocolSigning.ProtocolDrawn,
+    "sitting.protocol-reopened": ProtocolSigning.ProtocolReopened,
+    "sitting.protocol-signed": ProtocolSigning.ProtocolSigned,
+    "sitting.protocol-not-signed": ProtocolSigning.ProtocolNotSigned,
+    "sitting.protocol-approved": ProtocolSigning.ProtocolApproved,
     "sitting.roll-call-corrected": Sitting.RollCallCorrected,
     "sitting.note-corrected": Sitting.NoteCorrected,
     "sitting.vote-corrected": Sitting.VoteCorrected,

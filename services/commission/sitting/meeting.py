@@ -27,11 +27,11 @@ from services.commission.sitting.refusals import (
     VotedAlready,
     VotesMissing,
 )
-from services.commission.sitting.state import Item, Roll
-from services.commission.sitting.voting import Choice, Count, has_quorum, tally
+from services.commission.sitting.state import AgendaItem, RollCall
+from services.commission.sitting.voting import Choice, Count, count_votes, has_quorum
 from shared.contracts.commission import Proposed
 from shared.contracts.personal import Personal
-from shared.kernel.events import Aggregate
+from shared.kernel.commands.aggregate import Aggregate
 from shared.refusal import Refused
 
 
@@ -57,7 +57,7 @@ class Meeting(Agenda):
         at: datetime
         conclusion: str | None = None
 
-    class HelpProposed(Aggregate.Event):
+    class BenefitProposed(Aggregate.Event):
         """What is to be given, and how much: on this the body votes."""
 
         application: UUID
@@ -83,20 +83,20 @@ class Meeting(Agenda):
 
     def call_roll(self, present: Iterable[UUID], composition: Composition, at: datetime) -> None:
         """Who of the body, as composed on that day, is there. Without a quorum nothing is left on the agenda."""
-        there = self._there(composition, present)
-        if self.roll and self.roll.present == there:
+        attendees = self._order_attendees(composition, present)
+        if self.roll and self.roll.present == attendees:
             return
-        self._must_be_ahead()
+        self._require_not_started()
         if at < self.starts_at:
-            raise SittingNotBegun(starts_at=self.terms.local(self.starts_at))
+            raise SittingNotBegun(starts_at=self.terms.to_local_time(self.starts_at))
         if composition.chair is None:
             raise BodyWithoutChair
-        self._roll_called(composition, there, self._quorum(composition, there), at)
+        self._roll_called(composition, attendees, self._is_quorum_present(composition, attendees), at)
 
     def recuse(self, application: UUID, member: UUID, reason: Personal) -> None:
         """The member takes no part in this item: announced before it is decided, and before having voted on it."""
-        item = self._undecided(application)
-        self._must_be_member(member)
+        item = self._get_undecided_item(application)
+        self._require_member(member)
         if member in item.votes:
             raise VotedAlready
         if member not in item.recused:
@@ -104,25 +104,25 @@ class Meeting(Agenda):
 
     def discuss(self, application: UUID, note: Personal, at: datetime, conclusion: str | None = None) -> None:
         """The item was discussed, with a note and the expertise's conclusion as it stood; needs the quorum."""
-        item = self._quorate(application)
-        if at < self.called.at:
-            raise BeforeRollCall(at=self.terms.local(self.called.at))
+        item = self._get_item_with_quorum(application)
+        if at < self.roll_call.at:
+            raise BeforeRollCall(at=self.terms.to_local_time(self.roll_call.at))
         if item.note is None:
             self._discussed(application, note, at, conclusion)
 
-    def propose(self, application: UUID, gives: Proposed) -> None:
+    def propose_benefit(self, application: UUID, gives: Proposed) -> None:
         """Said anew as often as it takes, until somebody has voted on it."""
-        item = self._undecided(application)
+        item = self._get_undecided_item(application)
         if item.proposed == gives:
             return
         if item.votes:
             raise ProposedBefore
-        self._proposed(application, gives)
+        self._benefit_proposed(application, gives)
 
     def vote(self, application: UUID, member: UUID, choice: Choice) -> None:
         """One open vote of one who is present and not recused. The same vote again changes nothing."""
-        item = self._quorate(application)
-        self._must_be_able_to_vote(item, member, choice)
+        item = self._get_item_with_quorum(application)
+        self._require_may_vote(item, member, choice)
         if item.votes.get(member, choice) != choice:
             raise VotedAlready
         if member not in item.votes:
@@ -134,114 +134,114 @@ class Meeting(Agenda):
         reasons: Personal,
         at: datetime,
         silent: Iterable[UUID] = (),
-        newest: str | None = None,
+        latest_conclusion: str | None = None,
         conclusion: str | None = None,
     ) -> None:
         """Count the vote. Who is present and hasn't voted must be named as silent, which is abstaining. It was cast on the
         `conclusion` that lay there when the item was discussed, which is named where a `newest` one has come since."""
-        item = self._quorate(application)
+        item = self._get_item_with_quorum(application)
         if item.note is None:
             raise NotDiscussed
-        if (conclusion or newest) != item.conclusion:
+        if (conclusion or latest_conclusion) != item.conclusion:
             raise ConclusionChanged
-        voters = self.voters(item)
+        voters = self.list_voters(item)
         if not voters:
             raise NobodyMayVote
-        unheard = tuple(m for m in voters if m not in item.votes)
-        if missing := [m for m in unheard if m not in set(silent)]:
+        non_voters = tuple(m for m in voters if m not in item.votes)
+        if missing := [m for m in non_voters if m not in set(silent)]:
             raise VotesMissing(missing=len(missing))
-        if unheard and not self.terms.rules.abstention:
+        if non_voters and not self.terms.rules.abstention:
             raise AbstentionNotAllowed
-        votes = {**item.votes, **dict.fromkeys(unheard, Choice.ABSTAIN)}
-        count = self._count(item, votes, self.called.present)
-        self._decided(application, count, reasons, unheard, at, item.conclusion)
+        votes = {**item.votes, **dict.fromkeys(non_voters, Choice.ABSTAIN)}
+        count = self._count_votes(item, votes, self.roll_call.present)
+        self._decided(application, count, reasons, non_voters, at, item.conclusion)
 
     # -- reading
 
     @property
-    def called(self) -> Roll:
+    def roll_call(self) -> RollCall:
         """Raises NoRollCall."""
         if self.roll is None:
             raise NoRollCall
         return self.roll
 
     @property
-    def at_hand(self) -> list[Item]:
+    def current_items(self) -> list[AgendaItem]:
         """Those on which a vote is open, and the next one to be heard."""
-        undecided = [item for item in self.live if not item.count]
+        undecided = [item for item in self.active_items if not item.vote_count]
         return [*(i for i in undecided if i.note), *[i for i in undecided if not i.note][:1]]
 
-    def voters(self, item: Item) -> list[UUID]:
+    def list_voters(self, item: AgendaItem) -> list[UUID]:
         """Who may vote on the item: present and not recused."""
-        return [m for m in self.called.present if m not in item.recused]
+        return [m for m in self.roll_call.present if m not in item.recused]
 
-    def awaits_vote(self, item: Item, member: UUID) -> bool:
+    def is_awaiting_vote(self, item: AgendaItem, member: UUID) -> bool:
         """Whether the vote on the item is open and still lacks this member's."""
         try:
-            self._must_be_able_to_vote(self._quorate(item.application), member, Choice.FOR)
+            self._require_may_vote(self._get_item_with_quorum(item.application), member, Choice.FOR)
         except Refused:
             return False
         return member not in item.votes
 
-    def presiding(self, item: Item | None = None) -> UUID | None:
+    def get_presiding_member(self, item: AgendaItem | None = None) -> UUID | None:
         """The chair; the deputy acts for a chair who is absent, or recused from the item. None: neither is there."""
-        return _presiding(self.called.composition, self.called.present, item)
+        return _find_presiding_member(self.roll_call.composition, self.roll_call.present, item)
 
     # -- inside
 
-    def _must_be_member(self, member: UUID) -> None:
+    def _require_member(self, member: UUID) -> None:
         composition = self.roll.composition if self.roll else self.composition
         if member not in composition.members:
             raise NotMember
 
-    def _there(self, composition: Composition, present: Iterable[UUID]) -> tuple[UUID, ...]:
+    def _order_attendees(self, composition: Composition, present: Iterable[UUID]) -> tuple[UUID, ...]:
         """Those present, in the order of the membership. Raises NotMember."""
-        named = set(present)
-        if not named <= set(composition.members):
+        present_set = set(present)
+        if not present_set <= set(composition.members):
             raise NotMember
-        return tuple(m for m in composition.members if m in named)
+        return tuple(m for m in composition.members if m in present_set)
 
-    def _quorum(self, composition: Composition, present: tuple[UUID, ...]) -> bool:
+    def _is_quorum_present(self, composition: Composition, present: tuple[UUID, ...]) -> bool:
         return has_quorum(self.terms.rules, len(composition.members), len(present))
 
-    def _undecided(self, application: UUID) -> Item:
-        item = self.item(application)
-        if item.count:
+    def _get_undecided_item(self, application: UUID) -> AgendaItem:
+        item = self.get_item(application)
+        if item.vote_count:
             raise ItemDecided
         return item
 
-    def _quorate(self, application: UUID) -> Item:
+    def _get_item_with_quorum(self, application: UUID) -> AgendaItem:
         """The undecided item, when enough members take part in it."""
-        if self.over:
+        if self.end_reason:
             raise SittingOver
-        item, roll = self._undecided(application), self.called
+        item, roll = self._get_undecided_item(application), self.roll_call
         members, present = len(roll.composition.members), len(roll.present)
         recused = len(set(item.recused) & set(roll.present))
         if not has_quorum(self.terms.rules, members, present, recused):
             raise NoQuorum(members=members, present=present - recused)
         return item
 
-    def _must_be_able_to_vote(self, item: Item, member: UUID, choice: Choice) -> None:
+    def _require_may_vote(self, item: AgendaItem, member: UUID, choice: Choice) -> None:
         if item.note is None:
             raise NotDiscussed
-        if member not in self.called.composition.members:
+        if member not in self.roll_call.composition.members:
             raise NotMember
-        if member not in self.called.present:
+        if member not in self.roll_call.present:
             raise NotPresent
         if member in item.recused:
             raise RecusedFromItem
         if choice is Choice.ABSTAIN and not self.terms.rules.abstention:
             raise AbstentionNotAllowed
 
-    def _count(self, item: Item, votes: Mapping[UUID, Choice], present: tuple[UUID, ...]) -> Count:
+    def _count_votes(self, item: AgendaItem, votes: Mapping[UUID, Choice], present: tuple[UUID, ...]) -> Count:
         counted = {m: c for m, c in votes.items() if m in present and m not in item.recused}
-        return tally(self.terms.rules, counted, _presiding(self.called.composition, present, item))
+        return count_votes(self.terms.rules, counted, _find_presiding_member(self.roll_call.composition, present, item))
 
     # -- state
 
     @event(RollCalled)
     def _roll_called(self, composition: Composition, present: tuple[UUID, ...], quorum: bool, at: datetime) -> None:
-        self.roll = Roll(composition, present, quorum, at)
+        self.roll = RollCall(composition, present, quorum, at)
         if not quorum:
             self._end("no-quorum")
 
@@ -252,11 +252,11 @@ class Meeting(Agenda):
     @event(Discussed)
     def _discussed(self, application: UUID, note: Personal, at: datetime, conclusion: str | None) -> None:
         item = self.items[application]
-        item.note, item.held_at = note, at
+        item.note, item.discussed_at = note, at
         item.conclusion = conclusion or item.conclusion
 
-    @event(HelpProposed)
-    def _proposed(self, application: UUID, gives: Proposed) -> None:
+    @event(BenefitProposed)
+    def _benefit_proposed(self, application: UUID, gives: Proposed) -> None:
         self.items[application].proposed = gives
 
     @event(Voted)
@@ -274,10 +274,10 @@ class Meeting(Agenda):
         conclusion: str | None,
     ) -> None:
         item = self.items[application]
-        item.count, item.reasons, item.decided_at, item.conclusion = count, reasons, at, conclusion
+        item.vote_count, item.reasons, item.decided_at, item.conclusion = count, reasons, at, conclusion
         item.votes.update(dict.fromkeys(silent, Choice.ABSTAIN))
 
 
-def _presiding(composition: Composition, present: tuple[UUID, ...], item: Item | None) -> UUID | None:
-    away = item.recused if item else {}
-    return next((m for m in (composition.chair, composition.deputy) if m in present and m not in away), None)
+def _find_presiding_member(composition: Composition, present: tuple[UUID, ...], item: AgendaItem | None) -> UUID | None:
+    recused = item.recused if item else {}
+    return next((m for m in (composition.chair, composition.deputy) if m in present and m not in recused), None)

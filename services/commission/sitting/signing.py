@@ -12,7 +12,7 @@ from eventsourcing.domain import event
 from pydantic import Field
 
 from services.commission.sitting.meeting import Meeting
-from services.commission.sitting.protocol import NEWEST, text
+from services.commission.sitting.protocol_text import LATEST_PROTOCOL_FORMAT, build_protocol_text
 from services.commission.sitting.refusals import (
     BodyWithoutChair,
     ItemsUndecided,
@@ -26,15 +26,15 @@ from services.commission.sitting.refusals import (
     SignedAlready,
     SittingOver,
 )
-from services.commission.sitting.state import Protocol, Roll, SignerAnswer
+from services.commission.sitting.state import Protocol, RollCall, SignerAnswer
 from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
-from shared.kernel.events import Aggregate
+from shared.kernel.commands.aggregate import Aggregate
 
-Corrected = Literal["roll-call", "note", "vote", "reasons"]
+CorrectionKind = Literal["roll-call", "note", "vote", "reasons"]
 
 
-class Signing(Meeting):
+class ProtocolSigning(Meeting):
     """What becomes of the protocol (000 §5.5, §5.6)."""
 
     class ProtocolDrawn(Aggregate.Event):
@@ -49,7 +49,7 @@ class Signing(Meeting):
     class ProtocolReopened(Aggregate.Event):
         """All signatures have fallen."""
 
-        corrected: Corrected
+        corrected: CorrectionKind
         reason: str
         at: datetime
 
@@ -70,27 +70,29 @@ class Signing(Meeting):
 
     # -- rules
 
-    def to_be_drawn(self, number: str) -> Protocol:
+    def prepare_protocol(self, number: str) -> Protocol:
         """The protocol, once every item is decided or off the agenda; its text isn't fixed yet. Raises SittingOver,
         ItemsUndecided, NothingDecided, BodyWithoutChair."""
-        self._must_have_sat()
-        if undecided := [i for i in self.live if not i.count]:
+        self._require_held()
+        if undecided := [i for i in self.active_items if not i.vote_count]:
             raise ItemsUndecided(undecided=len(undecided))
-        if not self.live:
+        if not self.active_items:
             raise NothingDecided
-        return Protocol(number, "", self._signers(), self._approver(), NEWEST)
+        return Protocol(number, "", self._list_signers(), self._get_approver(), LATEST_PROTOCOL_FORMAT)
 
-    def draw_protocol(self, number: str, files: Mapping[str, str], at: datetime) -> None:
+    def draft_protocol(self, number: str, files: Mapping[str, str], at: datetime) -> None:
         """Fix the protocol's text, which names its papers by their digests. Drawn already: nothing changes."""
-        protocol = self.to_be_drawn(number)
+        protocol = self.prepare_protocol(number)
         if self.protocol is None:
-            digest = digest_of(text(self, replace(protocol, files=files)))
-            self._protocol_drawn(number, digest, protocol.signers, protocol.approver, at, NEWEST, dict(files))
+            digest = digest_of(build_protocol_text(self, replace(protocol, files=files)))
+            self._protocol_drawn(
+                number, digest, protocol.signers, protocol.approver, at, LATEST_PROTOCOL_FORMAT, dict(files)
+            )
 
     def sign(self, member: UUID, digest: str, at: datetime, dissent: Personal | None = None) -> None:
         """The member signs this very text, perhaps with a dissenting opinion beside the signature."""
-        protocol = self._open_to(member)
-        self._must_be_its_text(digest)
+        protocol = self._get_protocol_for_signer(member)
+        self._require_current_digest(digest)
         answer = protocol.answers.get(member)
         if answer and answer.signed:
             return
@@ -100,7 +102,7 @@ class Signing(Meeting):
 
     def record_not_signed(self, member: UUID, reason: Personal, at: datetime) -> None:
         """The secretary records that the member refuses or isn't able to sign, and why."""
-        protocol = self._open_to(member)
+        protocol = self._get_protocol_for_signer(member)
         answer = protocol.answers.get(member)
         if answer and answer.signed:
             raise SignedAlready
@@ -109,19 +111,19 @@ class Signing(Meeting):
 
     def approve(self, by: UUID, digest: str, at: datetime) -> None:
         """Whoever presided approves, when every signer has answered."""
-        protocol = self.drawn
+        protocol = self.drafted_protocol
         if by != protocol.approver:
             raise NotPresiding
-        self._must_be_its_text(digest)
-        if protocol.unanswered:
-            raise SignaturesMissing(missing=len(protocol.unanswered))
+        self._require_current_digest(digest)
+        if protocol.pending_signers:
+            raise SignaturesMissing(missing=len(protocol.pending_signers))
         if not protocol.approved:
             self._protocol_approved(by, at)
 
     # -- reading
 
     @property
-    def drawn(self) -> Protocol:
+    def drafted_protocol(self) -> Protocol:
         """Raises NoProtocol."""
         if self.protocol is None:
             raise NoProtocol
@@ -129,36 +131,36 @@ class Signing(Meeting):
 
     # -- inside
 
-    def _must_have_sat(self) -> Roll:
-        if self.over:
+    def _require_held(self) -> RollCall:
+        if self.end_reason:
             raise SittingOver
-        return self.called
+        return self.roll_call
 
-    def _signers(self) -> tuple[UUID, ...]:
+    def _list_signers(self) -> tuple[UUID, ...]:
         """All members of that day or those present, as the data say, and the secretary where the data say so;
         whoever approves isn't one of them."""
-        roll, approver = self.called, self._approver()
+        roll, approver = self.roll_call, self._get_approver()
         members = roll.composition.members if self.terms.signers == "all" else roll.present
         secretary = roll.composition.secretary if self.terms.secretary_signs else None
         return tuple(m for m in dict.fromkeys((*members, secretary)) if m and m != approver)
 
-    def _approver(self) -> UUID | None:
+    def _get_approver(self) -> UUID | None:
         """Whoever presided; when neither chair nor deputy was there, the chair. None where nobody approves."""
         if not self.terms.approved:
             return None
-        approver = self.presiding() or self.called.composition.chair
+        approver = self.get_presiding_member() or self.roll_call.composition.chair
         if approver is None:
             raise BodyWithoutChair
         return approver
 
-    def _open_to(self, member: UUID) -> Protocol:
-        protocol = self.drawn
+    def _get_protocol_for_signer(self, member: UUID) -> Protocol:
+        protocol = self.drafted_protocol
         if member not in protocol.signers:
             raise NotSigner
         return protocol
 
-    def _must_be_its_text(self, digest: str) -> None:
-        if digest != self.drawn.digest:
+    def _require_current_digest(self, digest: str) -> None:
+        if digest != self.drafted_protocol.digest:
             raise ProtocolTextChanged
 
     # -- state
@@ -175,20 +177,20 @@ class Signing(Meeting):
         files: dict[str, str],
     ) -> None:
         self.protocol = Protocol(number, digest, signers, approver, form, files)
-        self.drawn_at.append(at)
+        self.protocol_drafted_at.append(at)
 
     @event(ProtocolReopened)
-    def _protocol_reopened(self, corrected: Corrected, reason: str, at: datetime) -> None:
+    def _protocol_reopened(self, corrected: CorrectionKind, reason: str, at: datetime) -> None:
         self.protocol = None
 
     @event(ProtocolSigned)
     def _protocol_signed(self, member: UUID, digest: str, dissent: Personal | None, at: datetime) -> None:
-        self.drawn.answers[member] = SignerAnswer(True, at, dissent)
+        self.drafted_protocol.answers[member] = SignerAnswer(True, at, dissent)
 
     @event(ProtocolNotSigned)
     def _protocol_not_signed(self, member: UUID, reason: Personal, at: datetime) -> None:
-        self.drawn.answers[member] = SignerAnswer(False, at, reason=reason)
+        self.drafted_protocol.answers[member] = SignerAnswer(False, at, reason=reason)
 
     @event(ProtocolApproved)
     def _protocol_approved(self, by: UUID, at: datetime) -> None:
-        self.drawn.approved_at = at
+        self.drafted_protocol.approved_at = at

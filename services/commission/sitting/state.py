@@ -13,7 +13,7 @@ from services.commission.sitting.voting import Choice, Count
 from shared.contracts.commission import Proposed
 from shared.contracts.personal import Personal
 
-Off = Literal["cancelled", "postponed", "no-quorum", "taken-off", "moved", "withdrawn"]
+RemovalReason = Literal["cancelled", "postponed", "no-quorum", "taken-off", "moved", "withdrawn"]
 
 
 class AgendaEntry(BaseModel):
@@ -28,7 +28,7 @@ class AgendaEntry(BaseModel):
 
 
 @dataclass(frozen=True, slots=True)
-class Roll:
+class RollCall:
     """The roll call: the body as composed on that day, who of it was there, and whether that is a quorum."""
 
     composition: Composition
@@ -38,7 +38,7 @@ class Roll:
 
 
 @dataclass(slots=True)
-class Item:
+class AgendaItem:
     """An application on the agenda and what has happened to it at the sitting. `off`: why it isn't on it any more; `proposed`:
     what the vote is on, where the procedure gives something;
     `conclusion`: what the expertise had concluded when it was put on the agenda, then when it was discussed."""
@@ -46,13 +46,13 @@ class Item:
     application: UUID
     person: UUID
     conclusion: str | None = None
-    off: Off | None = None
+    removal_reason: RemovalReason | None = None
     recused: dict[UUID, Personal] = field(default_factory=dict)
     note: Personal | None = None
     proposed: Proposed | None = None
-    held_at: datetime | None = None
+    discussed_at: datetime | None = None
     votes: dict[UUID, Choice] = field(default_factory=dict)
-    count: Count | None = None
+    vote_count: Count | None = None
     reasons: Personal | None = None
     decided_at: datetime | None = None
 
@@ -86,15 +86,15 @@ class Protocol:
         return self.approved_at is not None
 
     @property
-    def unanswered(self) -> list[UUID]:
+    def pending_signers(self) -> list[UUID]:
         return [s for s in self.signers if s not in self.answers]
 
     @property
     def awaits_approval(self) -> bool:
         """Every signer has answered, and only the approval is missing."""
-        return self.approver is not None and not self.approved and not self.unanswered
+        return self.approver is not None and not self.approved and not self.pending_signers
 
     @property
-    def final(self) -> bool:
+    def is_final(self) -> bool:
         """Nothing in it is corrected any more: it is approved, or nobody approves and all have answered."""
-        return self.approved or (self.approver is None and not self.unanswered)
+        return self.approved or (self.approver is None and not self.pending_signers)

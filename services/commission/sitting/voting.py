@@ -7,7 +7,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, ConfigDict
 
-from services.commission.body.terms import Rules
+from services.commission.body.rules import Rules
 
 Outcome = Literal["granted", "refused"]
 
@@ -36,18 +36,18 @@ def has_quorum(rules: Rules, members: int, present: int, recused: int = 0) -> bo
     return counted > members * rules.quorum.more_than
 
 
-def tally(rules: Rules, votes: Mapping[UUID, Choice], chair: UUID | None) -> Count:
+def count_votes(rules: Rules, votes: Mapping[UUID, Choice], chair: UUID | None) -> Count:
     """Granted when more are for than against. A tie is broken by the vote of whoever presides, if the rules say so and
     they didn't abstain; an unbroken tie refuses."""
-    said = list(votes.values())
-    in_favour, against = said.count(Choice.FOR), said.count(Choice.AGAINST)
-    casting = votes.get(chair) if chair and rules.tie == "chair" and in_favour == against else None
-    broken = casting in (Choice.FOR, Choice.AGAINST)
-    granted = in_favour > against or casting == Choice.FOR
+    choices = list(votes.values())
+    in_favour, against = choices.count(Choice.FOR), choices.count(Choice.AGAINST)
+    casting_vote = votes.get(chair) if chair and rules.tie == "chair" and in_favour == against else None
+    tie_broken = casting_vote in (Choice.FOR, Choice.AGAINST)
+    granted = in_favour > against or casting_vote == Choice.FOR
     return Count(
         outcome="granted" if granted else "refused",
         in_favour=in_favour,
         against=against,
-        abstained=said.count(Choice.ABSTAIN),
-        chair_broke_tie=broken,
+        abstained=choices.count(Choice.ABSTAIN),
+        chair_broke_tie=tie_broken,
     )

@@ -6,10 +6,10 @@ from typing import Annotated
 from pydantic import Field
 
 from services.expertise.report.domain import Finding
-from shared.web.commands import NO_THOUSANDS, Signature, Stated, Text
+from shared.web.commands import REJECT_THOUSANDS_SEPARATORS, BackdatableCommand, Signature, Text
 
 
-class FileReport(Stated):
+class FileReport(BackdatableCommand):
     """`findings` are read by whoever decides, and by the applicant."""
 
     step: str = Field(max_length=64, description="Which of the steps that ask for a report", examples=["inspection"])
@@ -18,22 +18,24 @@ class FileReport(Stated):
     signature: Signature | None = None
 
 
-class PassOn(Stated):
+class PassOn(BackdatableCommand):
     """The papers have gone to whoever is next."""
 
     step: str = Field(max_length=64, description="Which of the steps that pass papers on", examples=["send"])
 
 
-class Inquire(Stated):
+class Inquire(BackdatableCommand):
     """Whether a paper is missing that another body has: `asked` says whom the official asked, and for what."""
 
     asked: Text | None = None
 
 
-Money = Annotated[Decimal, Field(ge=0, max_digits=14, decimal_places=2, examples=["57000.00"]), NO_THOUSANDS]
+Money = Annotated[
+    Decimal, Field(ge=0, max_digits=14, decimal_places=2, examples=["57000.00"]), REJECT_THOUSANDS_SEPARATORS
+]
 
 
-class ComputeIncome(Stated):
+class ComputeIncome(BackdatableCommand):
     """`incomes`: what each member earned over all the months that count, the applicant first; the rest the program works out."""
 
     incomes: dict[str, Money] = Field(max_length=31, examples=[{"0": "171000.00", "1": "0"}])

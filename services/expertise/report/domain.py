@@ -10,7 +10,7 @@ from eventsourcing.domain import event
 
 from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 Finding = Literal["positive", "negative"]
 Outcome = Literal["positive", "negative", "done", "complete", "asked"]

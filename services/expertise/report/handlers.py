@@ -4,102 +4,124 @@ from datetime import datetime
 from uuid import UUID
 
 from services.expertise.report.commands import ComputeIncome, FileReport, Inquire, PassOn
+from services.expertise.report.documents import build_report_document
 from services.expertise.report.domain import Finding, Outcome, Report
-from services.expertise.report.income import judged, reckoning
-from services.expertise.report.papers import report
+from services.expertise.report.income import assess_income, build_income_details
 from services.expertise.report.refusals import IncomesMissing
 from shared.case.case import Case
-from shared.case.figures import entered_for
-from shared.case.officials import name_of
-from shared.case.read_case import case_of
+from shared.case.figures import load_entered_figures
+from shared.case.loading import load_case
+from shared.case.officials import load_official_name
 from shared.case.refusals import NoSuchStep
 from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
-from shared.kernel.work import UnitOfWork
-from shared.papers.press import Press, place_of
-from shared.procedure.figures import figure
+from shared.documents.issuing import DocumentIssuer, document_location
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.figures import get_figure
 from shared.procedure.format import Step
-from shared.web.commands import Acting, Stated
+from shared.web.commands import ActorContext, BackdatableCommand
 
-KIND, PASS_ON, INQUIRE, COMPUTE_INCOME = "report", "pass-on", "inquire", "compute-income"
-
-
-async def file(work: UnitOfWork, acting: Acting, application: UUID, command: FileReport, press: Press) -> str:
-    at, case, step = await _open(work, acting, application, command, KIND, command.step)
-    return await _reported(work, acting, case, step, at, command.outcome, command, press)
+REPORT_STEP = "report"
+PASS_ON_STEP = "pass-on"
+INQUIRE_STEP = "inquire"
+COMPUTE_INCOME_STEP = "compute-income"
 
 
-async def pass_on(work: UnitOfWork, acting: Acting, application: UUID, command: PassOn) -> str:
-    at, _, step = await _open(work, acting, application, command, PASS_ON, command.step)
+async def file_report(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: FileReport, press: DocumentIssuer
+) -> str:
+    at, case, step = await _begin_step(work, acting, application, command, REPORT_STEP, command.step)
+    return await _store_report(work, acting, case, step, at, command.outcome, command, press)
+
+
+async def pass_on(work: UnitOfWork, acting: ActorContext, application: UUID, command: PassOn) -> str:
+    at, _, step = await _begin_step(work, acting, application, command, PASS_ON_STEP, command.step)
     work.save(Report(application, step.code, "done", None, acting.account, at))
     return str(application)
 
 
-async def inquire(work: UnitOfWork, acting: Acting, application: UUID, command: Inquire) -> str:
-    at, case, step = await _open(work, acting, application, command, INQUIRE)
+async def inquire(work: UnitOfWork, acting: ActorContext, application: UUID, command: Inquire) -> str:
+    at, case, step = await _begin_step(work, acting, application, command, INQUIRE_STEP)
     outcome: Outcome = "asked" if command.asked else "complete"
-    asked = _about(case, command.asked) if command.asked else None
+    asked = _as_personal_data(case, command.asked) if command.asked else None
     work.save(Report(application, step.code, outcome, asked, acting.account, at))
     return case.subject
 
 
 async def compute_income(
-    work: UnitOfWork, acting: Acting, application: UUID, command: ComputeIncome, press: Press
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: ComputeIncome, press: DocumentIssuer
 ) -> str:
     """Raises IncomesMissing, MissingFigure."""
-    at, case, step = await _open(work, acting, application, command, COMPUTE_INCOME)
-    outcome, income = await worked_out(work, case, command, at)
-    return await _reported(work, acting, case, step, at, outcome, command, press, income)
+    at, case, step = await _begin_step(work, acting, application, command, COMPUTE_INCOME_STEP)
+    outcome, income = await assess_household_income(work, case, command, at)
+    return await _store_report(work, acting, case, step, at, outcome, command, press, income)
 
 
-async def worked_out(work: UnitOfWork, case: Case, command: ComputeIncome, at: datetime) -> tuple[Finding, Income]:
+async def assess_household_income(
+    work: UnitOfWork, case: Case, command: ComputeIncome, at: datetime
+) -> tuple[Finding, Income]:
     """By the figure of that day. Raises IncomesMissing, MissingFigure."""
-    means, members = case.procedure.means, len(members_of(case))
+    means, members = case.procedure.means, len(list_household_names(case))
     assert means, "lint refuses a procedure that computes an income and doesn't say how it is judged"
     if command.incomes.keys() != set(map(str, range(members))):
         raise IncomesMissing(members=members)
-    by = figure(means.at_most.of, case.calendar.day_of(at), await entered_for(work, case.edition.act.code))
-    outcome, per_head = judged(means, command.incomes.values(), by)
-    return outcome, reckoning(means, members, _about(case, f"{per_head:.2f}"), by)
+    base_figure = get_figure(
+        means.at_most.of, case.calendar.local_date(at), await load_entered_figures(work, case.edition.act.code)
+    )
+    outcome, per_head = assess_income(means, command.incomes.values(), base_figure)
+    return outcome, build_income_details(means, members, _as_personal_data(case, f"{per_head:.2f}"), base_figure)
 
 
-def members_of(case: Case) -> list[Personal]:
+def list_household_names(case: Case) -> list[Personal]:
     """The household's names, the applicant first."""
     return [case.registered.applicant.name, *(relative.name for relative in case.registered.household)]
 
 
-async def _open(
-    work: UnitOfWork, acting: Acting, application: UUID, stated: Stated, kind: str, code: str | None = None
+async def _begin_step(
+    work: UnitOfWork,
+    acting: ActorContext,
+    application: UUID,
+    command: BackdatableCommand,
+    kind: str,
+    code: str | None = None,
 ) -> tuple[datetime, Case, Step]:
     """When something is done, on what, and which step it is; `code`: of several of this kind. Raises NoSuchStep, AlreadyDone,
     StepNotOpenYet, CaseEnded, NotYourProvider, AssignedToAnother."""
-    case, at = await case_of(work, application), stated.instant(work)
-    steps = [s for s in case.steps_of_kind(kind) if s.code == code] if code is not None else [case.step_of_kind(kind)]
+    case, at = await load_case(work, application), command.resolve_time(work)
+    steps = (
+        [s for s in case.get_steps_of_kind(kind) if s.code == code]
+        if code is not None
+        else [case.get_current_step(kind)]
+    )
     if not steps:
         raise NoSuchStep
     step = steps[0]
-    case.open_for(step.code, acting.caller, at, work.now)
-    await acting.does(work, case, step, at)
+    case.require_open_step(step.code, acting.caller, at, work.now)
+    await acting.act_for_step(work, case, step, at)
     return at, case, step
 
 
-async def _reported(
+async def _store_report(
     work: UnitOfWork,
-    acting: Acting,
+    acting: ActorContext,
     case: Case,
     step: Step,
     at: datetime,
     outcome: Finding,
-    said: FileReport | ComputeIncome,
-    press: Press,
+    command: FileReport | ComputeIncome,
+    press: DocumentIssuer,
     income: Income | None = None,
 ) -> str:
-    official, findings = await name_of(work, acting.account), said.findings
-    paper = report(case, step, outcome, findings, income, official, at, press.specimens)
-    await press.keep_signed(work, case, paper, place_of("report", case.application, step.code), said.signature)
-    work.save(Report(case.application, step.code, outcome, _about(case, findings), acting.account, at, income))
+    official, findings = await load_official_name(work, acting.account), command.findings
+    paper = build_report_document(case, step, outcome, findings, income, official, at, press.specimens)
+    await press.store_and_sign(
+        work, case, paper, document_location("report", case.application, step.code), command.signature
+    )
+    work.save(
+        Report(case.application, step.code, outcome, _as_personal_data(case, findings), acting.account, at, income)
+    )
     return case.subject
 
 
-def _about(case: Case, text: str) -> Personal:
+def _as_personal_data(case: Case, text: str) -> Personal:
     return Personal(person=case.person, text=text)

@@ -6,21 +6,23 @@ from typing import Literal
 
 from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
-from shared.procedure.figures import Figure, to_the_tiyn
-from shared.procedure.gives import Means
+from shared.procedure.benefits import Means
+from shared.procedure.figures import Figure, round_to_tiyn
 
 
-def judged(means: Means, incomes: Collection[Decimal], by: Figure) -> tuple[Literal["positive", "negative"], Decimal]:
+def assess_income(
+    means: Means, incomes: Collection[Decimal], base_figure: Figure
+) -> tuple[Literal["positive", "negative"], Decimal]:
     """Whether it is low enough, and how much it is by month and head. `incomes`: of each member over all the months."""
-    total, heads = sum(incomes, Decimal(0)), len(incomes) * means.months
-    limit = by.tenge * means.at_most.percent
-    return "positive" if total * 100 <= limit * heads else "negative", to_the_tiyn(total / heads)
+    total, person_months = sum(incomes, Decimal(0)), len(incomes) * means.months
+    limit = base_figure.tenge * means.at_most.percent
+    return "positive" if total * 100 <= limit * person_months else "negative", round_to_tiyn(total / person_months)
 
 
-def reckoning(means: Means, members: int, per_head: Personal, said: Figure) -> Income:
+def build_income_details(means: Means, members: int, per_head: Personal, base_figure: Figure) -> Income:
     """What it was judged by, to be shown with the outcome."""
     percent = means.at_most.percent
-    limit = to_the_tiyn(said.tenge * percent / 100)
+    limit = round_to_tiyn(base_figure.tenge * percent / 100)
     return Income(
         members=members,
         months=means.months,
@@ -28,6 +30,6 @@ def reckoning(means: Means, members: int, per_head: Personal, said: Figure) -> I
         at_most=f"{limit:.2f}",
         percent=percent,
         of=means.at_most.of,
-        figure=f"{said.tenge:.2f}",
-        source=said.source.en,
+        figure=f"{base_figure.tenge:.2f}",
+        source=base_figure.source.en,
     )

@@ -8,7 +8,7 @@ class IncomesMissing(Refused):
 
     status = 422
     field = "/incomes"
-    takes = ("members",)
+    param_names = ("members",)
 
 
 class NothingReported(Refused):

@@ -6,26 +6,26 @@ from fastapi import APIRouter, Request
 
 from services.intake.absence import commands, handlers
 from services.intake.absence.domain import Absences
-from services.intake.absence.shown import AbsenceShown
-from services.intake.access import PREFIX, ByHead, Head
+from services.intake.absence.schemas import AbsenceShown
+from services.intake.access import PREFIX, ByHead, HeadCaller
 from shared.identity.roles import Role
-from shared.web.performing import Accepted, node_of
+from shared.web.command_execution import Accepted, get_node
 
 router = APIRouter(prefix=f"{PREFIX}/executors/{{executor}}", tags=["executors"])
 
 
-@router.post("/absences", summary="Record that an executor is away, and who acts for them")
-async def absence(executor: UUID, by: ByHead, command: commands.RecordAbsence) -> Accepted:
-    return await by.perform(handlers.record_absence, executor, command)
+@router.post("/absences", name="absence", summary="Record that an executor is away, and who acts for them")
+async def record_absence(executor: UUID, by: ByHead, command: commands.RecordAbsence) -> Accepted:
+    return await by.execute(handlers.record_absence, executor, command)
 
 
-@router.post("/return", summary="Record that an executor is back earlier")
-async def back(executor: UUID, by: ByHead, command: commands.RecordReturn) -> Accepted:
-    return await by.perform(handlers.record_return, executor, command)
+@router.post("/return", name="back", summary="Record that an executor is back earlier")
+async def end_absence_early(executor: UUID, by: ByHead, command: commands.RecordReturn) -> Accepted:
+    return await by.execute(handlers.record_return, executor, command)
 
 
-@router.get("/absences", summary="When this executor is or was away")
-async def absences(request: Request, executor: UUID, provider: str, caller: Head) -> list[AbsenceShown]:
-    caller.must(Role.HEAD, provider=provider)
-    found = await (await node_of(request).work()).find(Absences, Absences.create_id(executor, provider))
-    return [AbsenceShown(**a._asdict()) for a in (found.away if found else [])]
+@router.get("/absences", name="absences", summary="When this executor is or was away")
+async def list_absences(request: Request, executor: UUID, provider: str, caller: HeadCaller) -> list[AbsenceShown]:
+    caller.require_provider_role(Role.HEAD, provider=provider)
+    aggregate = await (await get_node(request).begin_work()).find(Absences, Absences.create_id(executor, provider))
+    return [AbsenceShown(**period._asdict()) for period in (aggregate.periods if aggregate else [])]

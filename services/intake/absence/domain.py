@@ -7,17 +7,17 @@ from uuid import UUID
 from eventsourcing.domain import event
 
 from services.intake.absence.refusals import ActsForThemselves, AwayAlready, BackBeforeAway, NotAway
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
-class Away(NamedTuple):
+class AbsencePeriod(NamedTuple):
     """From the first day away until the first day back."""
 
     deputy: UUID
     since: date
     until: date
 
-    def on(self, day: date) -> bool:
+    def covers(self, day: date) -> bool:
         return self.since <= day < self.until
 
 
@@ -36,7 +36,7 @@ class Absences(Aggregate):
         since: date
         until: date
 
-    class CameBack(Aggregate.Event):
+    class ReturnedEarly(Aggregate.Event):
         """Earlier than was said: `day` is the first day back."""
 
         day: date
@@ -48,39 +48,41 @@ class Absences(Aggregate):
     @event(Recorded)
     def __init__(self, executor: UUID, provider: str, deputy: UUID, since: date, until: date) -> None:
         self.executor, self.provider = executor, provider
-        self.away: list[Away] = [Away(deputy, since, until)]
+        self.periods: list[AbsencePeriod] = [AbsencePeriod(deputy, since, until)]
 
     # -- rules
 
     def add(self, deputy: UUID, since: date, until: date) -> None:
         """Another absence. The same again changes nothing. Raises AwayAlready."""
-        new = Away(deputy, since, until)
-        if new in self.away:
+        new_period = AbsencePeriod(deputy, since, until)
+        if new_period in self.periods:
             return
-        if other := next((a for a in self.away if a.since < until and since < a.until), None):
-            raise AwayAlready(since=other.since, until=other.until)
+        if overlapping := next(
+            (period for period in self.periods if period.since < until and since < period.until), None
+        ):
+            raise AwayAlready(since=overlapping.since, until=overlapping.until)
         self._added(deputy, since, until)
 
-    def come_back(self, day: date) -> None:
+    def end_early(self, day: date) -> None:
         """End the absence that covers this day. Back since then already: nothing changes. Raises NotAway."""
-        if any(a.until == day for a in self.away):
+        if any(period.until == day for period in self.periods):
             return
-        if not any(a.on(day) for a in self.away):
+        if not any(period.covers(day) for period in self.periods):
             raise NotAway(day=day)
-        self._came_back(day)
+        self._returned_early(day)
 
     # -- state
 
     @event(Added)
     def _added(self, deputy: UUID, since: date, until: date) -> None:
-        self.away.append(Away(deputy, since, until))
+        self.periods.append(AbsencePeriod(deputy, since, until))
 
-    @event(CameBack)
-    def _came_back(self, day: date) -> None:
-        self.away = [a._replace(until=day) if a.on(day) else a for a in self.away]
+    @event(ReturnedEarly)
+    def _returned_early(self, day: date) -> None:
+        self.periods = [period._replace(until=day) if period.covers(day) else period for period in self.periods]
 
 
-def must_be_possible(executor: UUID, deputy: UUID, since: date, until: date) -> None:
+def validate_absence(executor: UUID, deputy: UUID, since: date, until: date) -> None:
     """Raises ActsForThemselves, BackBeforeAway."""
     if executor == deputy:
         raise ActsForThemselves
@@ -91,5 +93,5 @@ def must_be_possible(executor: UUID, deputy: UUID, since: date, until: date) -> 
 STORED: dict[str, type[DomainEvent]] = {
     "absences.recorded": Absences.Recorded,
     "absences.added": Absences.Added,
-    "absences.came-back": Absences.CameBack,
+    "absences.came-back": Absences.ReturnedEarly,
 }

@@ -3,21 +3,21 @@
 from uuid import UUID
 
 from services.intake.absence.commands import RecordAbsence, RecordReturn
-from services.intake.absence.domain import Absences, must_be_possible
-from services.intake.account.accounts import by_id
+from services.intake.absence.domain import Absences, validate_absence
+from services.intake.account.accounts import load_by_id
 from shared.identity.roles import Role
-from shared.kernel.work import UnitOfWork
-from shared.web.commands import Acting
-from shared.web.performing import who
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_execution import build_event_actor
+from shared.web.commands import ActorContext
 
 
-async def record_absence(work: UnitOfWork, acting: Acting, executor: UUID, command: RecordAbsence) -> str:
+async def record_absence(work: UnitOfWork, acting: ActorContext, executor: UUID, command: RecordAbsence) -> str:
     """Raises NotYourProvider, NotAnExecutor, and what an absence refuses with."""
-    work.who = who(acting.caller, Role.HEAD, provider=command.provider)
-    must_be_possible(executor, command.deputy, command.since, command.until)
+    work.actor = build_event_actor(acting.caller, Role.HEAD, provider=command.provider)
+    validate_absence(executor, command.deputy, command.since, command.until)
     for account in (executor, command.deputy):
-        (await by_id(work, account)).must_be_executor(command.provider)
-    await work.about(str(executor))
+        (await load_by_id(work, account)).require_executor_role(command.provider)
+    await work.prepare_to_record(str(executor))
     absences = await work.find(Absences, Absences.create_id(executor, command.provider))
     if absences is None:
         absences = Absences(executor, command.provider, command.deputy, command.since, command.until)
@@ -27,10 +27,10 @@ async def record_absence(work: UnitOfWork, acting: Acting, executor: UUID, comma
     return str(executor)
 
 
-async def record_return(work: UnitOfWork, acting: Acting, executor: UUID, command: RecordReturn) -> str:
-    work.who = who(acting.caller, Role.HEAD, provider=command.provider)
-    await work.about(str(executor))
+async def record_return(work: UnitOfWork, acting: ActorContext, executor: UUID, command: RecordReturn) -> str:
+    work.actor = build_event_actor(acting.caller, Role.HEAD, provider=command.provider)
+    await work.prepare_to_record(str(executor))
     absences = await work.load(Absences, Absences.create_id(executor, command.provider))
-    absences.come_back(command.day)
+    absences.end_early(command.day)
     work.save(absences)
     return str(executor)

@@ -15,16 +15,16 @@ class BackBeforeAway(Refused):
 
     status = 422
     field = "/until"
-    takes = ("since",)
+    param_names = ("since",)
 
 
 class AwayAlready(Refused):
     """Another absence of the same person covers some of these days."""
 
-    takes = ("since", "until")
+    param_names = ("since", "until")
 
 
 class NotAway(Refused):
     """No absence of this person covers that day."""
 
-    takes = ("day",)
+    param_names = ("day",)

@@ -7,25 +7,25 @@ from uuid import UUID, uuid4
 from services.intake.account.domain import Account
 from services.intake.account.refusals import UnknownAccount
 from shared.contracts.personal import Personal
-from shared.identity.digests import holder_of
+from shared.identity.digests import compute_holder_digest
 from shared.identity.roles import Grant
-from shared.kernel.log import Conflict
-from shared.kernel.pool import DbPool
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.postgres.pool import DbPool
+from shared.kernel.store.event_store import Conflict
 
-BY_ID = (
+STREAM_BY_ACCOUNT_ID_SQL = (
     "select stream from events where type in ('account.opened', 'account.opened-anew')"
     " and data::jsonb ->> 'account' = $1"
 )
-HOLDERS = (
+ROLE_HOLDERS_SQL = (
     "select distinct stream from unnest($1::text[], $2::text[]) asked(role, provider) join events on type = 'account.granted'"
     " and data::jsonb #>> '{grant,role}' = asked.role and data::jsonb #>> '{grant,provider}' = asked.provider"
 )
-OFFICES = (
+STAFFING_STATUS_SQL = (
     "select count(*) filter (where data::jsonb #>> '{grant,role}' = 'operator') > 0 as operator, count(*) > 0 as officials"
     " from events where type = 'account.granted' and data::jsonb #>> '{grant,role}' <> 'applicant'"
 )
-UNTOLD = """
+UNPUBLISHED_OFFICIALS_SQL = """
 select distinct opened.stream from events granted
   join events opened on opened.stream = granted.stream and opened.type in ('account.opened', 'account.opened-anew')
   where granted.type = 'account.granted' and granted.data::jsonb #>> '{grant,role}' <> 'applicant' and not exists(
@@ -34,102 +34,104 @@ select distinct opened.stream from events granted
   )"""
 
 
-def stream_of(secret: bytes, number: str) -> str:
-    return Account.create_id(holder_of(secret, number))
+def account_stream_id(secret: bytes, number: str) -> str:
+    return Account.create_id(compute_holder_digest(secret, number))
 
 
-async def by_number(work: UnitOfWork, secret: bytes, number: str) -> Account | None:
+async def find_by_number(work: UnitOfWork, secret: bytes, number: str) -> Account | None:
     """The account of this IIN or BIN, erased ones included."""
-    return await work.find(Account, stream_of(secret, number))
+    return await work.find(Account, account_stream_id(secret, number))
 
 
-async def by_id(work: UnitOfWork, account: UUID) -> Account:
+async def load_by_id(work: UnitOfWork, account: UUID) -> Account:
     """Raises UnknownAccount, also for a person erased whose number has been opened anew."""
-    found = await ever(work, account)
-    if found.account != account:
+    aggregate = await load_by_current_or_former_id(work, account)
+    if aggregate.account != account:
         raise UnknownAccount
-    return found
+    return aggregate
 
 
-async def name_of(work: UnitOfWork, account: UUID | None) -> str | None:
+async def find_name(work: UnitOfWork, account: UUID | None) -> str | None:
     """None where nobody knows it: on a paper there is a line to write it on."""
     with suppress(UnknownAccount):
-        name = (await by_id(work, account)).name if account else None
+        name = (await load_by_id(work, account)).name if account else None
         return name.text if name else None
     return None
 
 
-async def ever(work: UnitOfWork, account: UUID) -> Account:
+async def load_by_current_or_former_id(work: UnitOfWork, account: UUID) -> Account:
     """The account that has this id, or had it before an erasure. Raises UnknownAccount."""
-    stream = await work.log.pool.fetchval(BY_ID, str(account))
-    found = await work.find(Account, stream) if stream else None
-    if found is None:
+    stream = await work.store.pool.fetchval(STREAM_BY_ACCOUNT_ID_SQL, str(account))
+    aggregate = await work.find(Account, stream) if stream else None
+    if aggregate is None:
         raise UnknownAccount
-    return found
+    return aggregate
 
 
-async def holding(work: UnitOfWork, *grants: Grant) -> list[Account]:
+async def list_role_holders(work: UnitOfWork, *grants: Grant) -> list[Account]:
     """Those that hold any of these roles for its provider."""
-    asked = [grant.role for grant in grants], [grant.provider for grant in grants]
-    streams = [row["stream"] for row in await work.log.pool.fetch(HOLDERS, *asked)]
-    await work.expect((), streams)
-    found = [await work.load(Account, stream) for stream in streams]
-    return [account for account in found if not {*grants}.isdisjoint(account.grants)]
+    roles_and_providers = [grant.role for grant in grants], [grant.provider for grant in grants]
+    streams = [row["stream"] for row in await work.store.pool.fetch(ROLE_HOLDERS_SQL, *roles_and_providers)]
+    await work.prefetch((), streams)
+    candidates = [await work.load(Account, stream) for stream in streams]
+    return [account for account in candidates if not {*grants}.isdisjoint(account.grants)]
 
 
-async def offices_held(pool: DbPool) -> tuple[bool, bool]:
+async def fetch_staffing_status(pool: DbPool) -> tuple[bool, bool]:
     """Whether anybody was ever made operator, and whether anybody was given any office."""
-    row = await pool.fetchrow(OFFICES)
+    row = await pool.fetchrow(STAFFING_STATUS_SQL)
     assert row is not None  # the query always returns one row
     return row["operator"], row["officials"]
 
 
-async def unnamed_officials(work: UnitOfWork) -> list[Account]:
+async def list_unpublished_officials(work: UnitOfWork) -> list[Account]:
     """Those who hold an office, or held one, and of whom no other service was told, or not which they hold."""
-    streams = [row["stream"] for row in await work.log.pool.fetch(UNTOLD)]
-    await work.expect((), streams)
+    streams = [row["stream"] for row in await work.store.pool.fetch(UNPUBLISHED_OFFICIALS_SQL)]
+    await work.prefetch((), streams)
     return [await work.load(Account, stream) for stream in streams]
 
 
-async def person_of(work: UnitOfWork, secret: bytes, number: str) -> UUID:
+async def resolve_person_id(work: UnitOfWork, secret: bytes, number: str) -> UUID:
     """Who this IIN or BIN is, or, for one not known yet, a new id that nothing was written under."""
-    found = await by_number(work, secret, number)
-    return found.account if found and not found.erased else uuid4()
+    account = await find_by_number(work, secret, number)
+    return account.account if account and not account.erased else uuid4()
 
 
-async def open_all(work: UnitOfWork, secret: bytes, numbers: Sequence[str]) -> list[Account]:
+async def get_or_open_many(work: UnitOfWork, secret: bytes, numbers: Sequence[str]) -> list[Account]:
     """The accounts of these IINs, each opened if there is none; to be saved by the caller. Raises Conflict as `open_for` does."""
-    streams = [stream_of(secret, number) for number in numbers]
-    await work.expect((), streams)
-    found = [await work.find(Account, stream) for stream in streams]
-    persons = [account.account if account and not account.erased else uuid4() for account in found]
-    new = [person for person, account in zip(persons, found, strict=True) if account is None or account.erased]
-    await work.vault.create_all(new)
-    await work.learn_persons(persons)
-    if not all(work.keys.of(person) for person in persons):
+    streams = [account_stream_id(secret, number) for number in numbers]
+    await work.prefetch((), streams)
+    existing = [await work.find(Account, stream) for stream in streams]
+    persons = [account.account if account and not account.erased else uuid4() for account in existing]
+    new_persons = [
+        person for person, account in zip(persons, existing, strict=True) if account is None or account.erased
+    ]
+    await work.vault.create_keys(new_persons)
+    await work.load_person_keys(persons)
+    if not all(work.keys.has_key(person) for person in persons):
         raise Conflict
-    return [_opened(secret, *one) for one in zip(numbers, persons, found, strict=True)]
+    return [_open_or_reopen(secret, *entry) for entry in zip(numbers, persons, existing, strict=True)]
 
 
-def _opened(secret: bytes, number: str, person: UUID, found: Account | None) -> Account:
-    sealed = Personal(person=person, text=number)
-    if found is None:
-        return Account(holder=holder_of(secret, number), account=person, number=sealed)
-    found.open_anew(person, sealed)
-    return found
+def _open_or_reopen(secret: bytes, number: str, person: UUID, existing: Account | None) -> Account:
+    personal_number = Personal(person=person, text=number)
+    if existing is None:
+        return Account(holder=compute_holder_digest(secret, number), account=person, number=personal_number)
+    existing.reopen(person, personal_number)
+    return existing
 
 
-async def open_for(work: UnitOfWork, secret: bytes, number: str, person: UUID | None = None) -> Account:
+async def get_or_open(work: UnitOfWork, secret: bytes, number: str, person: UUID | None = None) -> Account:
     """The account of this IIN or BIN, opened under a key of its own if there is none; to be saved by the caller.
 
     `person`: who they are, as `person_of` told in this unit of work, where a stream is read once: whoever opens the account
     meanwhile wins at the commit. Raises Conflict where the person was erased between the reading of the account and of its key.
     """
-    found = await by_number(work, secret, number)
-    if found and not found.erased:
-        if not work.keys.of(found.account):
+    existing = await find_by_number(work, secret, number)
+    if existing and not existing.erased:
+        if not work.keys.has_key(existing.account):
             raise Conflict
-        return found
+        return existing
     person = person or uuid4()
-    await work.meet(person)
-    return _opened(secret, number, person, found)
+    await work.create_person_key(person)
+    return _open_or_reopen(secret, number, person, existing)

@@ -7,10 +7,10 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
 
-from services.intake.access import PREFIX, Anybody, ByAnybody, ByChancellery, ByOperator, ByOperatorInEarnest
-from services.intake.account import accounts, certified, commands, devices, erasure, handlers, sessions
-from services.intake.account.login import desk_of, secret_of
-from services.intake.account.shown import (
+from services.intake.access import PREFIX, AnyCaller, ByAnyCaller, ByChancellery, ByOperator, ByOperatorNoDryRun
+from services.intake.account import accounts, certificate_login, commands, devices, erasure, handlers, sessions
+from services.intake.account.login import get_authenticator, get_installation_secret
+from services.intake.account.schemas import (
     AccountShown,
     ChallengeShown,
     InstallationShown,
@@ -18,97 +18,111 @@ from services.intake.account.shown import (
     PasswordCodeShown,
     Session,
     SessionShown,
-    account_shown,
-    options,
+    build_account_options,
+    build_account_response,
 )
-from shared.identity.digests import holder_of, one_time_code
+from shared.identity.digests import compute_holder_digest, derive_one_time_code
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import Caller
-from shared.kernel.answers import IdempotencyKey
-from shared.kernel.work import UnitOfWork, Who
-from shared.web.access import allow, anyone
-from shared.web.idempotency import idempotency_key, no_key_needed
-from shared.web.language import Spoken
-from shared.web.overload import Turns
-from shared.web.performing import Accepted, node_of, perform
-from shared.web.sent import reading
+from shared.kernel.commands.idempotency import IdempotencyKey
+from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
+from shared.web.access import allow, allow_anyone
+from shared.web.command_execution import Accepted, execute_command, get_node
+from shared.web.command_request import begin_read_work
+from shared.web.idempotency import no_key_needed, require_idempotency_key
+from shared.web.language import RequestLanguage
+from shared.web.load_shedding import ConcurrencyLimit
 
-LOGGING_IN = Depends(Turns(16))
+LOGIN_CONCURRENCY_LIMIT = Depends(ConcurrencyLimit(16))
 """Hashing takes tens of milliseconds of a core: beyond this, log-ins would take the places of everything else."""
-NAMING = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY, Role.INSTITUTE_HEAD, Role.OPERATOR)
+ASSIGNING_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY, Role.INSTITUTE_HEAD, Role.OPERATOR)
 """Who names somebody for a part in a case, by some procedure, or for a seat."""
 
-Way = Literal["password", "certificate"]
+LoginMethod = Literal["password", "certificate"]
 
 router = APIRouter(prefix=PREFIX, tags=["accounts"])
 
 
-@router.post("/sessions", summary="Log in", dependencies=[Depends(anyone), Depends(no_key_needed), LOGGING_IN])
+@router.post(
+    "/sessions", summary="Log in", dependencies=[Depends(allow_anyone), Depends(no_key_needed), LOGIN_CONCURRENCY_LIMIT]
+)
 async def log_in(request: Request, command: commands.LogIn) -> Session:
-    device = devices.named_by(request.headers.get("user-agent", ""))
-    return await desk_of(request).log_in(await node_of(request).work(), command, device)
+    device = devices.parse_user_agent(request.headers.get("user-agent", ""))
+    return await get_authenticator(request).log_in(await get_node(request).begin_work(), command, device)
 
 
-@router.get("/sessions/ways", summary="How one can log in here", dependencies=[Depends(anyone)])
-async def ways(request: Request) -> list[Way]:
+@router.get("/sessions/ways", name="ways", summary="How one can log in here", dependencies=[Depends(allow_anyone)])
+async def list_login_methods(request: Request) -> list[LoginMethod]:
     return ["password", "certificate"] if request.app.state.notary.trust.issuers else ["password"]
 
 
 @router.post(
     "/sessions/challenges",
+    name="challenge",
     summary="What to sign to log in by certificate",
-    dependencies=[Depends(anyone), Depends(no_key_needed)],
+    dependencies=[Depends(allow_anyone), Depends(no_key_needed)],
 )
-async def challenge(request: Request) -> ChallengeShown:
-    request.app.state.notary.must_take_any()
-    return ChallengeShown(text=certified.challenge(secret_of(request)))
+async def create_login_challenge(request: Request) -> ChallengeShown:
+    request.app.state.notary.require_trusted_issuers()
+    return ChallengeShown(text=certificate_login.create_challenge(get_installation_secret(request)))
 
 
 @router.post(
     "/sessions/certificate",
     summary="Log in by certificate; who has no account gets one",
-    dependencies=[Depends(anyone), Depends(no_key_needed), LOGGING_IN],
+    dependencies=[Depends(allow_anyone), Depends(no_key_needed), LOGIN_CONCURRENCY_LIMIT],
 )
-async def log_in_by_certificate(request: Request, language: Spoken, command: commands.LogInByCertificate) -> Session:
-    device, node, desk = devices.named_by(request.headers.get("user-agent", "")), node_of(request), desk_of(request)
-    number, name = await certified.proved(await node.work(), request.app.state.notary, desk.secret, command)
-    opened = partial(handlers.open_by_certificate, secret=desk.secret, number=number, name=name, language=language)
-    done = await node.perform(opened, Who(None, Role.APPLICANT))
-    work = await node.work()
-    return await desk.open_for(work, await accounts.by_id(work, UUID(done.result)), device)
+async def log_in_by_certificate(
+    request: Request, language: RequestLanguage, command: commands.LogInByCertificate
+) -> Session:
+    device, node, authenticator = (
+        devices.parse_user_agent(request.headers.get("user-agent", "")),
+        get_node(request),
+        get_authenticator(request),
+    )
+    number, name = await certificate_login.verify_signed_challenge(
+        await node.begin_work(), request.app.state.notary, authenticator.secret, command
+    )
+    handler = partial(
+        handlers.open_by_certificate, secret=authenticator.secret, number=number, name=name, language=language
+    )
+    outcome = await node.execute(handler, EventActor(None, Role.APPLICANT))
+    work = await node.begin_work()
+    return await authenticator.start_session(work, await accounts.load_by_id(work, UUID(outcome.result)), device)
 
 
 @router.post(
-    "/sessions/renewals", summary="Have the next token", dependencies=[Depends(anyone), Depends(no_key_needed)]
+    "/sessions/renewals", summary="Have the next token", dependencies=[Depends(allow_anyone), Depends(no_key_needed)]
 )
 async def renew(request: Request, command: commands.Renew) -> Session:
     """Each renewal is good once. Sent again within 30 seconds, after a lost answer, it gives the same next one; later it
     ends the session, since somebody else has it."""
-    return await desk_of(request).renew(await node_of(request).work(), command)
+    return await get_authenticator(request).renew(await get_node(request).begin_work(), command)
 
 
-@router.get("/sessions", summary="The caller's own sessions, the last used first")
-async def my_sessions(request: Request, caller: Anybody, language: Spoken) -> list[SessionShown]:
-    work = await node_of(request).work()
-    return await sessions.of_account(
-        work.log.pool, await accounts.by_id(work, caller.account), caller.session, language
+@router.get("/sessions", name="my_sessions", summary="The caller's own sessions, the last used first")
+async def list_my_sessions(request: Request, caller: AnyCaller, language: RequestLanguage) -> list[SessionShown]:
+    work = await get_node(request).begin_work()
+    return await sessions.list_active(
+        work.store.pool, await accounts.load_by_id(work, caller.account), caller.session, language
     )
 
 
 @router.post("/sessions/current/end", status_code=204, summary="Log out", dependencies=[Depends(no_key_needed)])
-async def log_out(request: Request, caller: Anybody) -> None:
+async def log_out(request: Request, caller: AnyCaller) -> None:
     """The session gives no more tokens; the last one runs on to its end."""
-    await sessions.end(node_of(request).log.pool, caller.account, caller.session)
+    await sessions.end(get_node(request).store.pool, caller.account, caller.session)
 
 
 @router.post(
     "/sessions/others/end",
+    name="end_others",
     status_code=204,
     summary="End all of the caller's own sessions but this one",
     dependencies=[Depends(no_key_needed)],
 )
-async def end_others(request: Request, caller: Anybody) -> None:
-    await sessions.end_others(node_of(request).log.pool, caller.account, caller.session)
+async def end_other_sessions(request: Request, caller: AnyCaller) -> None:
+    await sessions.end_others(get_node(request).store.pool, caller.account, caller.session)
 
 
 @router.post(
@@ -117,48 +131,56 @@ async def end_others(request: Request, caller: Anybody) -> None:
     summary="End one of the caller's own sessions",
     dependencies=[Depends(no_key_needed)],
 )
-async def end_session(request: Request, session: UUID, caller: Anybody) -> None:
+async def end_session(request: Request, session: UUID, caller: AnyCaller) -> None:
     """One that has ended already is no error."""
-    await sessions.end(node_of(request).log.pool, caller.account, session)
+    await sessions.end(get_node(request).store.pool, caller.account, session)
 
 
 @router.post(
-    "/accounts/claims", summary="Open the cabinet with a receipt's code", dependencies=[Depends(anyone), LOGGING_IN]
+    "/accounts/claims",
+    name="claim",
+    summary="Open the cabinet with a receipt's code",
+    dependencies=[Depends(allow_anyone), LOGIN_CONCURRENCY_LIMIT],
 )
-async def claim(
-    request: Request, command: commands.ClaimAccount, key: Annotated[IdempotencyKey, Depends(idempotency_key)]
+async def claim_account(
+    request: Request, command: commands.ClaimAccount, key: Annotated[IdempotencyKey, Depends(require_idempotency_key)]
 ) -> Accepted:
-    claimed = partial(handlers.claim_account, secret=secret_of(request), command=command)
-    return await _with_code(request, key, command.number, claimed)
+    handler = partial(handlers.claim_account, secret=get_installation_secret(request), command=command)
+    return await _perform_with_attempt_limit(request, key, command.number, handler)
 
 
 @router.post(
     "/accounts/passwords",
     summary="Choose a password with the operator's code; all sessions end",
-    dependencies=[Depends(anyone), LOGGING_IN],
+    dependencies=[Depends(allow_anyone), LOGIN_CONCURRENCY_LIMIT],
 )
 async def choose_password(
-    request: Request, command: commands.ChoosePassword, key: Annotated[IdempotencyKey, Depends(idempotency_key)]
+    request: Request, command: commands.ChoosePassword, key: Annotated[IdempotencyKey, Depends(require_idempotency_key)]
 ) -> Accepted:
-    chosen = partial(handlers.choose_password, secret=secret_of(request), command=command)
-    return await _with_code(request, key, command.number, chosen)
+    handler = partial(handlers.choose_password, secret=get_installation_secret(request), command=command)
+    return await _perform_with_attempt_limit(request, key, command.number, handler)
 
 
-async def _with_code(
+async def _perform_with_attempt_limit(
     request: Request, key: IdempotencyKey, number: str, command: Callable[[UnitOfWork], Awaitable[str]]
 ) -> Accepted:
     """For who isn't logged in and gives a code: it can be guessed only so often."""
-    desk = desk_of(request)
-    name = f"code:{holder_of(desk.secret, number)}"
-    desk.attempts.begin(name)
-    accepted = await perform(request, key, Who(None, Role.APPLICANT), command)
-    desk.attempts.succeeded(name)
+    authenticator = get_authenticator(request)
+    attempt_key = f"code:{compute_holder_digest(authenticator.secret, number)}"
+    authenticator.attempts.start_attempt(attempt_key)
+    accepted = await execute_command(request, key, EventActor(None, Role.APPLICANT), command)
+    authenticator.attempts.record_success(attempt_key)
     return accepted
 
 
-@router.get("/installation", summary="Whether somebody runs this installation by now", dependencies=[Depends(anyone)])
-async def installation(request: Request) -> InstallationShown:
-    operated, staffed = await accounts.offices_held(node_of(request).log.pool)
+@router.get(
+    "/installation",
+    name="installation",
+    summary="Whether somebody runs this installation by now",
+    dependencies=[Depends(allow_anyone)],
+)
+async def get_installation_state(request: Request) -> InstallationShown:
+    operated, staffed = await accounts.fetch_staffing_status(get_node(request).store.pool)
     return InstallationShown(operated=operated, staffed=staffed)
 
 
@@ -166,90 +188,102 @@ async def installation(request: Request) -> InstallationShown:
     "/installation/operator",
     status_code=201,
     summary="Become the first operator, with the code that was printed at the start",
-    dependencies=[Depends(anyone), LOGGING_IN],
+    dependencies=[Depends(allow_anyone), LOGIN_CONCURRENCY_LIMIT],
 )
 async def become_operator(
     request: Request,
     command: commands.BecomeOperator,
-    key: Annotated[IdempotencyKey, Depends(idempotency_key)],
-    language: Spoken,
+    key: Annotated[IdempotencyKey, Depends(require_idempotency_key)],
+    language: RequestLanguage,
 ) -> Accepted:
-    made = partial(handlers.become_operator, secret=secret_of(request), command=command, language=language)
-    return await _with_code(request, key, command.number, made)
+    handler = partial(
+        handlers.become_operator, secret=get_installation_secret(request), command=command, language=language
+    )
+    return await _perform_with_attempt_limit(request, key, command.number, handler)
 
 
-@router.get("/accounts/me", summary="The caller's own account")
-async def me(request: Request, caller: Anybody) -> AccountShown:
-    return account_shown(await accounts.by_id(await node_of(request).work(), caller.account), own=True)
+@router.get("/accounts/me", name="me", summary="The caller's own account")
+async def get_my_account(request: Request, caller: AnyCaller) -> AccountShown:
+    return build_account_response(
+        await accounts.load_by_id(await get_node(request).begin_work(), caller.account), is_own=True
+    )
 
 
 @router.post("/accounts/me/contact", summary="Say where letters to oneself go")
-async def give_my_contact(by: ByAnybody, command: commands.GiveContact) -> Accepted:
-    return await by.perform(handlers.give_contact, by.acting.account, command)
+async def give_my_contact(by: ByAnyCaller, command: commands.GiveContact) -> Accepted:
+    return await by.execute(handlers.set_contact, by.actor_context.account, command)
 
 
 @router.post(
-    "/accounts/me/password", summary="Choose a new password; all other sessions end", dependencies=[LOGGING_IN]
+    "/accounts/me/password",
+    summary="Choose a new password; all other sessions end",
+    dependencies=[LOGIN_CONCURRENCY_LIMIT],
 )
-async def change_my_password(request: Request, by: ByAnybody, command: commands.ChangePassword) -> Accepted:
-    attempts, name = desk_of(request).attempts, f"password:{by.acting.account}"
-    attempts.begin(name)
-    accepted = await by.perform(handlers.change_password, command)
-    attempts.succeeded(name)
+async def change_my_password(request: Request, by: ByAnyCaller, command: commands.ChangePassword) -> Accepted:
+    attempts, attempt_key = get_authenticator(request).attempts, f"password:{by.actor_context.account}"
+    attempts.start_attempt(attempt_key)
+    accepted = await by.execute(handlers.change_password, command)
+    attempts.record_success(attempt_key)
     return accepted
 
 
 @router.post("/accounts", status_code=201, summary="Open an account, or add to one")
 async def open_account(request: Request, by: ByOperator, command: commands.OpenAccount) -> Accepted:
-    return await by.perform(handlers.open_account, secret_of(request), command)
+    return await by.execute(handlers.open_account, get_installation_secret(request), command)
 
 
 @router.post("/accounts/codes", status_code=201, summary="Give somebody a one-time code to choose a password with")
 async def give_password_code(request: Request, by: ByOperator, command: commands.GivePasswordCode) -> PasswordCodeShown:
-    secret = secret_of(request)
-    given = await by.perform(handlers.give_password_code, secret, command)
-    return PasswordCodeShown(code=one_time_code(secret, UUID(given.id)), days=handlers.CODE_GOOD_FOR.days)
+    secret = get_installation_secret(request)
+    accepted = await by.execute(handlers.issue_password_code, secret, command)
+    return PasswordCodeShown(
+        code=derive_one_time_code(secret, UUID(accepted.id)), days=handlers.PASSWORD_CODE_LIFETIME.days
+    )
 
 
 @router.post("/accounts/first-codes", status_code=201, summary="Give a newcomer a one-time code, to file from home")
 async def give_first_code(request: Request, by: ByChancellery, command: commands.GiveFirstCode) -> PasswordCodeShown:
     """Their account is opened where there is none."""
-    secret = secret_of(request)
-    given = await by.perform(handlers.give_first_code, secret, command)
-    return PasswordCodeShown(code=one_time_code(secret, UUID(given.id)), days=handlers.CODE_GOOD_FOR.days)
+    secret = get_installation_secret(request)
+    accepted = await by.execute(handlers.issue_newcomer_code, secret, command)
+    return PasswordCodeShown(
+        code=derive_one_time_code(secret, UUID(accepted.id)), days=handlers.PASSWORD_CODE_LIFETIME.days
+    )
 
 
 @router.post("/accounts/{account}/grants", summary="Grant a role")
 async def grant(account: UUID, by: ByOperator, command: Grant) -> Accepted:
-    return await by.perform(handlers.grant_role, account, command)
+    return await by.execute(handlers.grant_role, account, command)
 
 
 @router.post("/accounts/{account}/revocations", summary="Take a role away; tokens given out run on to their end")
 async def revoke(account: UUID, by: ByOperator, command: Grant) -> Accepted:
-    return await by.perform(handlers.revoke_role, account, command)
+    return await by.execute(handlers.revoke_role, account, command)
 
 
 @router.post("/accounts/{account}/contact", summary="Say where letters to an official go")
 async def give_contact(account: UUID, by: ByOperator, command: commands.GiveContact) -> Accepted:
-    return await by.perform(handlers.give_contact, account, command)
+    return await by.execute(handlers.set_contact, account, command)
 
 
 @router.post("/accounts/{account}/password", summary="Set a new password; all sessions end")
 async def set_password(account: UUID, by: ByOperator, command: commands.SetPassword) -> Accepted:
-    return await by.perform(handlers.set_password, account, command)
+    return await by.execute(handlers.set_password, account, command)
 
 
 @router.post("/persons/{account}/erasure", summary="Erase a person for ever")
-async def erase(request: Request, account: UUID, by: ByOperatorInEarnest) -> Accepted:
+async def erase(request: Request, account: UUID, by: ByOperatorNoDryRun) -> Accepted:
     """Interrupted in the middle it is finished by asking again."""
-    node = node_of(request)
-    await node.perform(partial(erasure.close, account=account), by.who)
-    await erasure.forget(await node.work(by.who), account)
-    return await by.perform(erasure.tell, account)
+    node = get_node(request)
+    await node.execute(partial(erasure.close_account, account=account), by.event_actor)
+    await erasure.delete_personal_data(await node.begin_work(by.event_actor), account)
+    return await by.execute(erasure.publish_erasure, account)
 
 
-@router.get("/people", summary="Who holds a role for a provider, by name")
-async def people(
-    request: Request, role: Role, provider: str, caller: Annotated[Caller, Depends(allow(*NAMING))]
+@router.get("/people", name="people", summary="Who holds a role for a provider, by name")
+async def list_role_holders(
+    request: Request, role: Role, provider: str, caller: Annotated[Caller, Depends(allow(*ASSIGNING_ROLES))]
 ) -> list[Option]:
-    return options(await accounts.holding(await reading(request, caller), Grant(role=role, provider=provider)))
+    return build_account_options(
+        await accounts.list_role_holders(await begin_read_work(request, caller), Grant(role=role, provider=provider))
+    )

@@ -5,57 +5,60 @@ from typing import Annotated
 from pydantic import AfterValidator, BeforeValidator, Field
 
 from services.intake.account.refusals import PasswordTooShort
-from shared.identity.contact import trimmed
-from shared.identity.number import DIGITS, parse_iin
+from shared.identity.contact import strip_invisible
+from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_iin
 from shared.identity.roles import Grant
 from shared.texts.languages import Language
-from shared.web.commands import KEEPABLE, Command, Signature
+from shared.web.commands import STORABLE_TEXT_PATTERN, Command, Signature
 
-Number = Annotated[
+IinOrBin = Annotated[
     str,
     AfterValidator(parse_iin),
     Field(
         description="IIN or BIN, whose last digit checks the others",
-        json_schema_extra={"pattern": DIGITS},
+        json_schema_extra={"pattern": TWELVE_DIGITS_PATTERN},
         examples=["900101300017"],
     ),
 ]
-SHORTEST = 10
+MIN_PASSWORD_LENGTH = 10
 """Characters of a password."""
 
 
-def _long_enough(password: str) -> str:
+def _validate_password_length(password: str) -> str:
     """Raises PasswordTooShort."""
-    if len(password.strip()) < SHORTEST:
-        raise PasswordTooShort(characters=SHORTEST)
+    if len(password.strip()) < MIN_PASSWORD_LENGTH:
+        raise PasswordTooShort(characters=MIN_PASSWORD_LENGTH)
     return password
 
 
 Password = Annotated[
     str,
-    AfterValidator(_long_enough),
-    Field(max_length=200, json_schema_extra={"minLength": SHORTEST}, examples=["correct horse battery"]),
+    AfterValidator(_validate_password_length),
+    Field(max_length=200, json_schema_extra={"minLength": MIN_PASSWORD_LENGTH}, examples=["correct horse battery"]),
 ]
 Name = Annotated[
-    str, BeforeValidator(trimmed), Field(min_length=1, max_length=200, pattern=KEEPABLE, examples=["Асқар Бейсенов"])
+    str,
+    BeforeValidator(strip_invisible),
+    Field(min_length=1, max_length=200, pattern=STORABLE_TEXT_PATTERN, examples=["Асқар Бейсенов"]),
 ]
-LETTERS = r"0-9A-Za-z_\u00C0-\u1FFF\u3040-\uD7FF"
+EMAIL_CHARACTER_RANGES = r"0-9A-Za-z_\u00C0-\u1FFF\u3040-\uD7FF"
 """Of any alphabet, said so that every reader of the pattern takes them alike: `\\w` is another thing to each."""
-MAILBOX, LABEL = rf"[{LETTERS}!#$%&'*+/=?^`{{|}}~-]+", rf"[{LETTERS}-]+"
+EMAIL_LOCAL_PART_PATTERN = rf"[{EMAIL_CHARACTER_RANGES}!#$%&'*+/=?^`{{|}}~-]+"
+DOMAIN_LABEL_PATTERN = rf"[{EMAIL_CHARACTER_RANGES}-]+"
 Email = Annotated[
     str,
     Field(
-        pattern=rf"^{MAILBOX}(\.{MAILBOX})*@{LABEL}(\.{LABEL})+$",
+        pattern=rf"^{EMAIL_LOCAL_PART_PATTERN}(\.{EMAIL_LOCAL_PART_PATTERN})*@{DOMAIN_LABEL_PATTERN}(\.{DOMAIN_LABEL_PATTERN})+$",
         max_length=254,
         examples=["askar@example.kz"],
     ),
-    BeforeValidator(trimmed),
+    BeforeValidator(strip_invisible),
 ]
 """One address: nothing in it that could name a second."""
 
 
 class LogIn(Command):
-    number: Number
+    number: IinOrBin
     password: str = Field(min_length=1, max_length=200, examples=["correct horse battery"])
 
 
@@ -65,7 +68,7 @@ class LogInByCertificate(Command):
 
     text: str = Field(max_length=1000)
     signature: Signature
-    number: Number | None = None
+    number: IinOrBin | None = None
 
 
 class Renew(Command):
@@ -75,7 +78,7 @@ class Renew(Command):
 class OpenAccount(Command):
     """Open the account of an official, or name, grant and give a password to one that there is."""
 
-    number: Number
+    number: IinOrBin
     name: Name
     language: Language | None = Field(None, description="None: as before; of a new account Kazakh")
     email: Email | None = Field(None, description="Where letters about sittings go")
@@ -87,7 +90,7 @@ class OpenAccount(Command):
 class ClaimAccount(Command):
     """Open the cabinet with the one-time code of a receipt, and choose a password."""
 
-    number: Number
+    number: IinOrBin
     application: str = Field(max_length=64, examples=["KRG/2019/000001"])
     code: str = Field(max_length=64, examples=["7K3QD-M0XRT-9AB"])
     password: Password
@@ -96,14 +99,14 @@ class ClaimAccount(Command):
 class GivePasswordCode(Command):
     """To somebody who has no password yet, or forgot it."""
 
-    number: Number
+    number: IinOrBin
 
 
 class BecomeOperator(Command):
     """Become the first operator with the code that was printed when the installation was started."""
 
     code: str = Field(max_length=64, examples=["7K3QD-M0XRT-9AB"])
-    number: Number
+    number: IinOrBin
     name: Name
     password: Password
 
@@ -118,7 +121,7 @@ class GiveCodeAtTheCounter(Command):
 class GiveFirstCode(Command):
     """To somebody who wants to file from home, has no EDS, and no application here yet."""
 
-    number: Number
+    number: IinOrBin
     name: Name
     identity_seen: bool = Field(description="The clerk has seen who it is")
 
@@ -126,7 +129,7 @@ class GiveFirstCode(Command):
 class ChoosePassword(Command):
     """Choose a password with the one-time code of the operator, or of the counter."""
 
-    number: Number
+    number: IinOrBin
     code: str = Field(max_length=64, examples=["7K3QD-M0XRT-9AB"])
     password: Password
 

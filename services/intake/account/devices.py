@@ -4,10 +4,10 @@ import re
 from typing import NamedTuple
 
 from shared.texts.languages import Language
-from shared.texts.texts import name_of
+from shared.texts.texts import display_name
 
 # Browsers also name those that they want to be taken for, so the first that fits is it.
-DEVICES = {
+DEVICE_BY_PATTERN = {
     "iPhone": "iphone",
     "iPad": "ipad",
     "Android.*Mobile": "android-phone",
@@ -17,7 +17,7 @@ DEVICES = {
     "Linux|CrOS": "linux",
     "": "other",
 }
-BROWSERS = {
+BROWSER_BY_PATTERN = {
     "YaBrowser": "Yandex",
     "Edg": "Edge",
     "OPR": "Opera",
@@ -35,15 +35,15 @@ class Device(NamedTuple):
     device: str
     browser: str
 
-    def told(self, language: Language) -> str:
-        name = name_of("devices", self.device, language)
+    def describe(self, language: Language) -> str:
+        name = display_name("devices", self.device, language)
         return f"{name}, {self.browser}" if self.browser else name
 
 
-def named_by(user_agent: str) -> Device:
+def parse_user_agent(user_agent: str) -> Device:
     """By the header that browsers send."""
-    return Device(_first(DEVICES, user_agent), _first(BROWSERS, user_agent))
+    return Device(_first_match(DEVICE_BY_PATTERN, user_agent), _first_match(BROWSER_BY_PATTERN, user_agent))
 
 
-def _first(signs: dict[str, str], text: str) -> str:
-    return next(name for sign, name in signs.items() if re.search(sign, text))
+def _first_match(names_by_pattern: dict[str, str], text: str) -> str:
+    return next(name for pattern, name in names_by_pattern.items() if re.search(pattern, text))

@@ -22,10 +22,10 @@ from services.intake.account.refusals import (
 )
 from shared.contracts.personal import Personal
 from shared.identity.roles import Grant, Role
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.texts.languages import Language
 
-OF_THE_APPLICANT = Grant(role=Role.APPLICANT)
+APPLICANT_GRANT = Grant(role=Role.APPLICANT)
 
 
 class Account(Aggregate):
@@ -36,7 +36,7 @@ class Account(Aggregate):
         account: UUID
         number: Personal
 
-    class OpenedAnew(Aggregate.Event):
+    class Reopened(Aggregate.Event):
         account: UUID
         number: Personal
 
@@ -44,14 +44,14 @@ class Account(Aggregate):
         name: Personal
         language: Language
 
-    class ContactGiven(Aggregate.Event):
+    class ContactSet(Aggregate.Event):
         email: Personal
         language: Language
 
     class PasswordSet(Aggregate.Event):
         credential: UUID
 
-    class PasswordCodeGiven(Aggregate.Event):
+    class PasswordCodeIssued(Aggregate.Event):
         code: UUID
         until: datetime
         application: UUID | None = None
@@ -72,7 +72,7 @@ class Account(Aggregate):
         application: UUID
         part: int
 
-    class Represents(Aggregate.Event):
+    class BecameRepresentative(Aggregate.Event):
         application: UUID
 
     class Claimed(Aggregate.Event):
@@ -91,18 +91,18 @@ class Account(Aggregate):
     @event(Opened)
     def __init__(self, holder: str, account: UUID, number: Personal) -> None:
         self.holder = holder
-        self._begin(account, number)
+        self._reset_state(account, number)
 
-    def _begin(self, account: UUID, number: Personal) -> None:
+    def _reset_state(self, account: UUID, number: Personal) -> None:
         self.account, self.number = account, number
         self.name: Personal | None = None
         self.language: Language = "kk"
         self.email: Personal | None = None
-        self.written_in: Language | None = None
+        self.contact_language: Language | None = None
         self.grants: tuple[Grant, ...] = ()
         self.applications: tuple[UUID, ...] = ()
-        self.represented: tuple[UUID, ...] = ()
-        self.lists: dict[UUID, int] = {}
+        self.represented_applications: tuple[UUID, ...] = ()
+        self.list_part_by_application: dict[UUID, int] = {}
         self.credential: UUID | None = None
         self.password_code: PasswordCode | None = None
         self.claimed = self.erased = False
@@ -110,7 +110,7 @@ class Account(Aggregate):
     @property
     def token_grants(self) -> tuple[Grant, ...]:
         """What a token of this account says: the roles granted, and the cabinet once it was opened, or for who is on a list."""
-        return (*self.grants, OF_THE_APPLICANT) if self.claimed or self.lists else self.grants
+        return (*self.grants, APPLICANT_GRANT) if self.claimed or self.list_part_by_application else self.grants
 
     @property
     def offices(self) -> tuple[Role, ...]:
@@ -119,39 +119,39 @@ class Account(Aggregate):
 
     @property
     def cases(self) -> tuple[UUID, ...]:
-        return *self.lists, *self.applications, *self.represented
+        return *self.list_part_by_application, *self.applications, *self.represented_applications
 
     # -- rules
 
-    def open_anew(self, account: UUID, number: Personal) -> None:
+    def reopen(self, account: UUID, number: Personal) -> None:
         """After an erasure the holder of the number is a new person."""
         if self.erased:
-            self._opened_anew(account, number)
+            self._reopened(account, number)
 
-    def call(self, name: Personal, language: Language) -> None:
-        self._must_be_there()
+    def set_name(self, name: Personal, language: Language) -> None:
+        self._require_not_erased()
         if self.name is None or (self.name.text, self.language) != (name.text, language):
             self._named(name, language)
 
-    def give_contact(self, email: Personal, language: Language) -> None:
+    def set_contact(self, email: Personal, language: Language) -> None:
         """Where the holder is written to, and in which language, which is theirs from then on. Raises AccountErased."""
-        self._must_be_there()
-        if self.email is None or (self.email.text, self.written_in) != (email.text, language):
-            self._contact_given(email, language)
+        self._require_not_erased()
+        if self.email is None or (self.email.text, self.contact_language) != (email.text, language):
+            self._contact_set(email, language)
 
     def set_password(self, credential: UUID) -> None:
         """The hash itself is kept apart, under this id. Raises AccountErased."""
-        self._must_be_there()
+        self._require_not_erased()
         self._password_set(credential)
 
-    def give_password_code(self, code: UUID, until: datetime, application: UUID | None = None) -> None:
+    def issue_password_code(self, code: UUID, until: datetime, application: UUID | None = None) -> None:
         """It takes the place of an earlier one, and ends with the next password. Raises AccountErased, NotAtTheCounter."""
-        self._must_be_there()
+        self._require_not_erased()
         if application and self.offices:
             raise NotAtTheCounter
-        self._password_code_given(code, until, application, first=False)
+        self._password_code_issued(code, until, application, first=False)
 
-    def give_first_code(self, code: UUID, until: datetime) -> None:
+    def issue_newcomer_code(self, code: UUID, until: datetime) -> None:
         """Nobody is told of it, so it is for an account with nothing to show: no case, and nobody who ever came in and may
         have left a draft. Raises NotAtTheCounter, NoNewcomer, AccountInUse."""
         if self.offices:
@@ -160,16 +160,18 @@ class Account(Aggregate):
             raise NoNewcomer
         if self.claimed or self.credential:
             raise AccountInUse
-        self._password_code_given(code, until, None, first=True)
+        self._password_code_issued(code, until, None, first=True)
 
-    def takes(self, code: PasswordCode, now: datetime) -> bool:
+    def accepts_code(self, code: PasswordCode, now: datetime) -> bool:
         """Whether it still opens the account: no clerk's code does that of somebody who was given an office since, and no
         first one that of somebody who has a case by now, or has come by certificate."""
-        outgrown = (code.application and self.offices) or (code.first and (self.offices or self.cases or self.claimed))
-        return now <= code.until and not outgrown
+        invalidated = (code.application and self.offices) or (
+            code.first and (self.offices or self.cases or self.claimed)
+        )
+        return now <= code.until and not invalidated
 
     def grant(self, grant: Grant) -> None:
-        self._must_be_there()
+        self._require_not_erased()
         if grant not in self.grants:
             self._granted(grant)
 
@@ -177,39 +179,39 @@ class Account(Aggregate):
         if grant in self.grants:
             self._revoked(grant)
 
-    def must_be_executor(self, provider: str) -> None:
+    def require_executor_role(self, provider: str) -> None:
         """Raises NotAnExecutor."""
         if not any((grant.role, grant.provider) == (Role.EXECUTOR, provider) for grant in self.grants):
             raise NotAnExecutor
 
-    def apply(self, application: UUID) -> None:
+    def record_application(self, application: UUID) -> None:
         """Remember what was filed, so that an erasure and a registration at once can't both happen."""
-        self._must_be_there()
+        self._require_not_erased()
         self._applied(application)
 
-    def list_in(self, application: UUID, part: int) -> None:
+    def record_listing(self, application: UUID, part: int) -> None:
         """Raises AccountErased."""
-        self._must_be_there()
-        if application not in self.lists:
+        self._require_not_erased()
+        if application not in self.list_part_by_application:
             self._listed(application, part)
 
-    def represent(self, application: UUID) -> None:
+    def record_representation(self, application: UUID) -> None:
         """Act for somebody else in a case: nothing of it is kept with this account. Raises AccountErased."""
-        self._must_be_there()
-        if application not in self.represented:
-            self._represents(application)
+        self._require_not_erased()
+        if application not in self.represented_applications:
+            self._became_representative(application)
 
     def claim(self, application: UUID) -> None:
         """The applicant opened the cabinet with a one-time code. Raises AlreadyClaimed."""
-        self._must_be_there()
+        self._require_not_erased()
         if self.claimed:
             raise AlreadyClaimed
         self._claimed(application)
 
-    def prove(self) -> None:
+    def confirm_identity(self) -> None:
         """The number's holder has shown who they are, by a certificate or at the counter, so the cabinet opens without a
         receipt. An official's account is for the office until they file something."""
-        self._must_be_there()
+        self._require_not_erased()
         if not (self.claimed or self.offices):
             self._claimed(None)
 
@@ -220,30 +222,30 @@ class Account(Aggregate):
         if not self.erased:
             self._erased()
 
-    def _must_be_there(self) -> None:
+    def _require_not_erased(self) -> None:
         if self.erased:
             raise AccountErased
 
     # -- facts
 
-    @event(OpenedAnew)
-    def _opened_anew(self, account: UUID, number: Personal) -> None:
-        self._begin(account, number)
+    @event(Reopened)
+    def _reopened(self, account: UUID, number: Personal) -> None:
+        self._reset_state(account, number)
 
     @event(Named)
     def _named(self, name: Personal, language: Language) -> None:
         self.name, self.language = name, language
 
-    @event(ContactGiven)
-    def _contact_given(self, email: Personal, language: Language) -> None:
-        self.email, self.written_in, self.language = email, language, language
+    @event(ContactSet)
+    def _contact_set(self, email: Personal, language: Language) -> None:
+        self.email, self.contact_language, self.language = email, language, language
 
     @event(PasswordSet)
     def _password_set(self, credential: UUID) -> None:
         self.credential, self.password_code = credential, None
 
-    @event(PasswordCodeGiven)
-    def _password_code_given(self, code: UUID, until: datetime, application: UUID | None, first: bool) -> None:
+    @event(PasswordCodeIssued)
+    def _password_code_issued(self, code: UUID, until: datetime, application: UUID | None, first: bool) -> None:
         self.password_code = PasswordCode(code, until, application, first)
 
     @event(Granted)
@@ -260,11 +262,11 @@ class Account(Aggregate):
 
     @event(Listed)
     def _listed(self, application: UUID, part: int) -> None:
-        self.lists[application] = part
+        self.list_part_by_application[application] = part
 
-    @event(Represents)
-    def _represents(self, application: UUID) -> None:
-        self.represented = (*self.represented, application)
+    @event(BecameRepresentative)
+    def _became_representative(self, application: UUID) -> None:
+        self.represented_applications = (*self.represented_applications, application)
 
     @event(Claimed)
     def _claimed(self, application: UUID | None) -> None:  # noqa: ARG002 - remembered by the fact alone
@@ -278,17 +280,17 @@ class Account(Aggregate):
 
 STORED: dict[str, type[DomainEvent]] = {
     "account.opened": Account.Opened,
-    "account.opened-anew": Account.OpenedAnew,
+    "account.opened-anew": Account.Reopened,
     "account.named": Account.Named,
-    "account.contact-given": Account.ContactGiven,
+    "account.contact-given": Account.ContactSet,
     "account.password-set": Account.PasswordSet,
-    "account.password-code-given": Account.PasswordCodeGiven,
+    "account.password-code-given": Account.PasswordCodeIssued,
     "account.granted": Account.Granted,
     "account.revoked": Account.Revoked,
     "account.applied": Account.Applied,
     "account.listed": Account.Listed,
-    "account.represents": Account.Represents,
+    "account.represents": Account.BecameRepresentative,
     "account.claimed": Account.Claimed,
     "account.erased": Account.Erased,
-    "first-operator.made": FirstOperator.Made,
+    "first-operator.made": FirstOperator.Appointed,
 }

@@ -12,77 +12,87 @@ from uuid import UUID
 
 import yaml
 
-from services.intake.account import accounts, credentials, drafts, sessions
+from services.intake.account import accounts, credentials, draft_store, sessions
 from services.intake.account.domain import Account
 from services.intake.account.refusals import CasesOpen, GrantRuns, RetentionRuns
 from shared.case.case import Case
-from shared.case.read_case import case_of
-from shared.case.standing import NOTHING, granted, shares, standing
+from shared.case.loading import load_case
+from shared.case.payment_status import (
+    ZERO_TENGE,
+    calculate_payment_status,
+    get_granted_benefit,
+    get_latest_share_changes,
+)
 from shared.contracts.intake import ApplicantErased
 from shared.contracts.money import Standing
 from shared.contracts.people import part_of
-from shared.kernel import documents
-from shared.kernel.work import UnitOfWork
-from shared.web.commands import Acting
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store import documents
+from shared.web.commands import ActorContext
 
 
 @cache
-def years_kept() -> int:
+def retention_years() -> int:
     """How many years a person's cases are kept after the last one ended; assumed."""
     data = yaml.safe_load(Path(__file__).with_name("retention.yaml").read_text())
     return int(data["after_last_case"]["years"])
 
 
-async def close(work: UnitOfWork, account: UUID) -> str:
+async def close_account(work: UnitOfWork, account: UUID) -> str:
     """Close the account for good. Raises CasesOpen, GrantRuns, RetentionRuns, StillInOffice."""
-    found = await accounts.ever(work, account)
-    if found.erased or found.account != account:
+    aggregate = await accounts.load_by_current_or_former_id(work, account)
+    if aggregate.erased or aggregate.account != account:
         return str(account)
-    cases = [await case_of(work, application) for application in (*found.applications, *found.lists)]
+    cases = [
+        await load_case(work, application)
+        for application in (*aggregate.applications, *aggregate.list_part_by_application)
+    ]
     if numbers := [c.registered.number for c in cases if not c.progress.ended]:
         raise CasesOpen(numbers=numbers)
-    if numbers := [c.registered.number for c in cases if await _runs(work, c, found)]:
+    if numbers := [c.registered.number for c in cases if await _has_active_benefit(work, c, aggregate)]:
         raise GrantRuns(numbers=numbers)
-    until = max((_years_later(c.progress.ended.at) for c in cases if c.progress.ended), default=work.now)
+    until = max((_add_retention_period(c.progress.ended.at) for c in cases if c.progress.ended), default=work.now)
     if until > work.now:
         raise RetentionRuns(until=until.date())
-    found.erase()
-    work.save(found)
+    aggregate.erase()
+    work.save(aggregate)
     return str(account)
 
 
-async def _runs(work: UnitOfWork, case: Case, whose: Account) -> bool:
-    if part := whose.lists.get(case.application):
-        share = shares(await work.facts(part_of(case.application, part))).get(whose.account)
-        return share is not None and _unsettled(share.standing)
-    if (gives := granted(case)) is None:
+async def _has_active_benefit(work: UnitOfWork, case: Case, account: Account) -> bool:
+    if part := account.list_part_by_application.get(case.application):
+        share = get_latest_share_changes(await work.load_events(part_of(case.application, part))).get(account.account)
+        return share is not None and _has_unsettled_payments(share.standing)
+    if (gives := get_granted_benefit(case)) is None:
         return False
-    now, today = standing(case, gives), case.calendar.day_of(work.now)
-    return _unsettled(now) or bool(gives.last and today <= gives.last and today < (now.since or date.max))
+    benefit_state, today = calculate_payment_status(case, gives), case.calendar.local_date(work.now)
+    return _has_unsettled_payments(benefit_state) or bool(
+        gives.last and today <= gives.last and today < (benefit_state.since or date.max)
+    )
 
 
-def _unsettled(now: Standing) -> bool:
-    return bool(now.due) or now.owed != NOTHING
+def _has_unsettled_payments(benefit_state: Standing) -> bool:
+    return bool(benefit_state.due) or benefit_state.owed != ZERO_TENGE
 
 
-async def forget(work: UnitOfWork, account: UUID) -> None:
+async def delete_personal_data(work: UnitOfWork, account: UUID) -> None:
     """Delete the key, then what it sealed."""
-    await work.vault.forget(account)
-    await documents.forget(work.log.pool, account)
-    await credentials.forget(work.log.pool, account)
-    await sessions.forget(work.log.pool, account)
-    await drafts.forget(work.log.pool, account)
+    await work.vault.delete_key(account)
+    await documents.delete_documents(work.store.pool, account)
+    await credentials.delete_for_account(work.store.pool, account)
+    await sessions.delete_for_account(work.store.pool, account)
+    await draft_store.delete_for_account(work.store.pool, account)
 
 
-async def tell(work: UnitOfWork, _: Acting, account: UUID) -> str:
+async def publish_erasure(work: UnitOfWork, _: ActorContext, account: UUID) -> str:
     """Tell every service, once."""
-    if not any(row.type == ApplicantErased.name() for row in await work.facts(str(account))):
+    if not any(row.type == ApplicantErased.name() for row in await work.load_events(str(account))):
         work.record(str(account), ApplicantErased(happened_at=work.now))
     return str(account)
 
 
-def _years_later(at: datetime) -> datetime:
+def _add_retention_period(at: datetime) -> datetime:
     try:
-        return at.replace(year=at.year + years_kept())
+        return at.replace(year=at.year + retention_years())
     except ValueError:  # 29 February
-        return at.replace(year=at.year + years_kept(), day=28)
+        return at.replace(year=at.year + retention_years(), day=28)

@@ -4,17 +4,17 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from shared.kernel.events import Aggregate
+from shared.kernel.commands.aggregate import Aggregate
 
 
 class FirstOperator(Aggregate):
-    class Made(Aggregate.Created):
+    class Appointed(Aggregate.Created):
         account: UUID
 
     @staticmethod
     def create_id() -> str:
         return "first-operator:"
 
-    @event(Made)
+    @event(Appointed)
     def __init__(self, account: UUID) -> None:
         self.account = account

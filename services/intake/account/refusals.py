@@ -26,7 +26,7 @@ class PasswordTooShort(Refused, ValueError):
     """A ValueError too, so that the field says it."""
 
     status = 422
-    takes = ("characters",)
+    param_names = ("characters",)
 
 
 class ProviderMissing(Refused):
@@ -34,7 +34,7 @@ class ProviderMissing(Refused):
 
     status = 422
     field = "/provider"
-    takes = ("role",)
+    param_names = ("role",)
 
 
 class BodyMissing(Refused):
@@ -42,7 +42,7 @@ class BodyMissing(Refused):
 
     status = 422
     field = "/body"
-    takes = ("role",)
+    param_names = ("role",)
 
 
 class AccountThere(Refused):
@@ -119,25 +119,25 @@ class AlreadyClaimed(Refused):
 class CasesOpen(Refused):
     """The person has applications that haven't ended."""
 
-    takes = ("numbers",)
+    param_names = ("numbers",)
 
 
 class GrantRuns(Refused):
     """In these cases something is still to be paid to the person, or back by them, or their right still holds."""
 
-    takes = ("numbers",)
+    param_names = ("numbers",)
 
 
 class RetentionRuns(Refused):
     """The person's cases have to be kept for some time after the last one ended."""
 
-    takes = ("until",)
+    param_names = ("until",)
 
 
 class StillInOffice(Refused):
     """The person holds a role other than that of an applicant, and goes on acting under this account."""
 
-    takes = ("roles",)
+    param_names = ("roles",)
 
 
 class NotAnExecutor(Refused):

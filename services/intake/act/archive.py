@@ -18,89 +18,93 @@ from services.intake.act.refusals import (
     SeveralActs,
 )
 
-ACT = "act.yaml"
-READ = (".yaml", ".yml", ".typ")
+ACT_FILE_NAME = "act.yaml"
+ACT_FILE_SUFFIXES = (".yaml", ".yml", ".typ")
 """What an act is written in. Whatever else lies beside it is nobody's business."""
-MOST_FILES, MOST_MEGABYTES = 1000, 10
-UTF_8, LOCKED = 0x800, 0x1
-"""Of a file's flags."""
-SHOWN = 10
+MAX_FILES = 1000
+MAX_UNPACKED_MEGABYTES = 10
+# Of a file's flags.
+ZIP_UTF8_FLAG = 0x800
+ZIP_ENCRYPTED_FLAG = 0x1
+MAX_NAMES_IN_ERROR = 10
 
 
-def pack(folder: Path) -> bytes:
+def pack_act(folder: Path) -> bytes:
     """The files of the act in this folder."""
-    held = BytesIO()
-    with ZipFile(held, "w", ZIP_DEFLATED, strict_timestamps=False) as archive:
+    buffer = BytesIO()
+    with ZipFile(buffer, "w", ZIP_DEFLATED, strict_timestamps=False) as archive:
         for name in sorted(path.relative_to(folder) for path in folder.rglob("*") if path.is_file()):
-            if _is_read(name) and not _is_litter(name):
+            if _is_act_file(name) and not _is_junk_file(name):
                 archive.write(folder / name, name)
-    return held.getvalue()
+    return buffer.getvalue()
 
 
-def unpack(archive: Path, into: Path) -> None:
+def unpack_act(archive: Path, target: Path) -> None:
     """Lay the act's files there, `act.yaml` at the top. Raises what is wrong with the archive."""
     try:
-        with ZipFile(archive) as opened:
-            named = ((_name_of(part), part) for part in opened.infolist() if not part.is_dir())
-            files = {name: part for name, part in named if not _is_litter(name)}
-            top = _top(files)
-            wanted = {name: p for name, p in files.items() if _is_read(name) and name.is_relative_to(top)}
-            _weigh(wanted.values())
-            for name, part in wanted.items():
-                path = into / name.relative_to(top)
+        with ZipFile(archive) as zip_file:
+            named_entries = ((_decode_entry_name(entry), entry) for entry in zip_file.infolist() if not entry.is_dir())
+            files = {name: entry for name, entry in named_entries if not _is_junk_file(name)}
+            root = _find_act_folder(files)
+            wanted = {name: p for name, p in files.items() if _is_act_file(name) and name.is_relative_to(root)}
+            _validate_entries(wanted.values())
+            for name, entry in wanted.items():
+                path = target / name.relative_to(root)
                 path.parent.mkdir(parents=True, exist_ok=True)
-                path.write_bytes(_content(opened, part))
-    except BadZipFile as broken:
-        raise (BrokenArchive if archive.read_bytes().startswith(b"PK") else NoArchive) from broken
-    except (NotImplementedError, EOFError, OSError, ValueError, LZMAError, zlib.error) as broken:
-        raise BrokenArchive from broken
+                path.write_bytes(_read_entry(zip_file, entry))
+    except BadZipFile as error:
+        raise (BrokenArchive if archive.read_bytes().startswith(b"PK") else NoArchive) from error
+    except (NotImplementedError, EOFError, OSError, ValueError, LZMAError, zlib.error) as error:
+        raise BrokenArchive from error
 
 
-def _is_read(name: PurePath) -> bool:
+def _is_act_file(name: PurePath) -> bool:
     """Also what Notepad has called `grant.yaml.txt`: it is refused by its name, and not passed over."""
-    return name.name.lower().removesuffix(".txt").endswith(READ)
+    return name.name.lower().removesuffix(".txt").endswith(ACT_FILE_SUFFIXES)
 
 
-def _is_litter(name: PurePath) -> bool:
+def _is_junk_file(name: PurePath) -> bool:
     """What macOS, Git and editors leave beside the files, under names like theirs."""
-    return any(step.startswith((".", "~$", "__MACOSX")) for step in name.parts)
+    return any(segment.startswith((".", "~$", "__MACOSX")) for segment in name.parts)
 
 
-def _name_of(part: ZipInfo) -> PurePosixPath:
+def _decode_entry_name(entry: ZipInfo) -> PurePosixPath:
     """As whoever packed it reads it: without a flag for UTF-8 it may be in that all the same, or in the encoding of Windows."""
-    name = part.filename
-    if not part.flag_bits & UTF_8:
-        written = name.encode("cp437")  # as Python has read it
+    name = entry.filename
+    if not entry.flag_bits & ZIP_UTF8_FLAG:
+        raw_name = name.encode("cp437")  # as Python has read it
         try:
-            name = written.decode()
+            name = raw_name.decode()
         except UnicodeDecodeError:
-            name = written.decode("cp866")
-    return PurePosixPath(*(step for step in name.replace("\\", "/").split("/") if step not in ("", ".", "..")))
+            name = raw_name.decode("cp866")
+    return PurePosixPath(*(segment for segment in name.replace("\\", "/").split("/") if segment not in ("", ".", "..")))
 
 
-def _top(names: Collection[PurePosixPath]) -> PurePosixPath:
+def _find_act_folder(names: Collection[PurePosixPath]) -> PurePosixPath:
     """The folder of the act. Raises NoActInArchive, SeveralActs."""
-    acts = sorted((name.parent for name in names if name.name == ACT), key=lambda folder: (len(folder.parts), folder))
+    acts = sorted(
+        (name.parent for name in names if name.name == ACT_FILE_NAME), key=lambda folder: (len(folder.parts), folder)
+    )
     if not acts:
-        raise NoActInArchive(file=ACT, found=[str(name) for name in sorted(names)[:SHOWN]])
-    beside = [folder for folder in acts if len(folder.parts) == len(acts[0].parts)]
-    if len(beside) > 1:
-        raise SeveralActs(found=[str(folder) for folder in beside[:SHOWN]])
+        raise NoActInArchive(file=ACT_FILE_NAME, found=[str(name) for name in sorted(names)[:MAX_NAMES_IN_ERROR]])
+    top_level_acts = [folder for folder in acts if len(folder.parts) == len(acts[0].parts)]
+    if len(top_level_acts) > 1:
+        raise SeveralActs(found=[str(folder) for folder in top_level_acts[:MAX_NAMES_IN_ERROR]])
     return acts[0]
 
 
-def _weigh(parts: Collection[ZipInfo]) -> None:
+def _validate_entries(entries: Collection[ZipInfo]) -> None:
     """Raises ArchiveTooLarge, LockedArchive."""
-    if len(parts) > MOST_FILES or sum(part.file_size for part in parts) > MOST_MEGABYTES * 1_000_000:
-        raise ArchiveTooLarge(files=MOST_FILES, megabytes=MOST_MEGABYTES)
-    if any(part.flag_bits & LOCKED for part in parts):
+    if len(entries) > MAX_FILES or sum(entry.file_size for entry in entries) > MAX_UNPACKED_MEGABYTES * 1_000_000:
+        raise ArchiveTooLarge(files=MAX_FILES, megabytes=MAX_UNPACKED_MEGABYTES)
+    if any(entry.flag_bits & ZIP_ENCRYPTED_FLAG for entry in entries):
         raise LockedArchive
 
 
-def _content(opened: ZipFile, part: ZipInfo) -> bytes:
+def _read_entry(zip_file: ZipFile, entry: ZipInfo) -> bytes:
     """Asked for by its stated size, it can't unpack to more. Raises BrokenArchive."""
-    with opened.open(part) as stream:
-        content = stream.read(part.file_size)
-    if zlib.crc32(content) != part.CRC:
+    with zip_file.open(entry) as stream:
+        content = stream.read(entry.file_size)
+    if zlib.crc32(content) != entry.CRC:
         raise BrokenArchive
     return content

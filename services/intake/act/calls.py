@@ -5,7 +5,7 @@ from typing import Any
 
 from services.intake.act.refusals import CallsOverlap, TakesApplicationsAlways
 from shared.procedure.act import Edition
-from shared.procedure.calls import Call, Calls, instant
+from shared.procedure.calls import Call, Calls, local_time_to_instant
 
 
 def with_call(edition: Edition, call: Call, instead: str | None = None) -> Edition:
@@ -13,32 +13,42 @@ def with_call(edition: Edition, call: Call, instead: str | None = None) -> Editi
     if (calls := edition.procedure.calls) is None:
         raise TakesApplicationsAlways
     others = [other for other in calls.announced if other.code != instead]
-    if other := next((other for other in others if _overlap(call, other)), None):
-        raise CallsOverlap(opens=instant(other.opens, edition.act.zone), closes=instant(other.closes, edition.act.zone))
-    return _announcing(edition, calls, [*others, call])
+    if other := next((other for other in others if _calls_overlap(call, other)), None):
+        raise CallsOverlap(
+            opens=local_time_to_instant(other.opens, edition.act.zone),
+            closes=local_time_to_instant(other.closes, edition.act.zone),
+        )
+    return _replace_calls(edition, calls, [*others, call])
 
 
-def keeping_calls(edition: Edition, earlier: Sequence[Edition], announced: Collection[str]) -> Edition:
+def merge_announced_calls(edition: Edition, earlier: Sequence[Edition], announced: Collection[str]) -> Edition:
     """As its files have it, with the calls that were `announced` or moved beside them. Files win where they say something new:
     one that only has a call as it was before doesn't move it back."""
     if (calls := edition.procedure.calls) is None or not earlier:
         return edition
-    last = [call for call in calls_of(earlier[-1]) if call.code in announced]
-    outdated = [call for one in earlier for call in calls_of(one) if call.code in {moved.code for moved in last}]
-    ours = [call for call in calls.announced if call not in outdated]
-    kept = [call for call in last if not any(_overlap(call, own) for own in ours)]
-    return _announcing(edition, calls, [*ours, *kept]) if last else edition
+    latest_announced = [call for call in list_calls(earlier[-1]) if call.code in announced]
+    outdated = [
+        call
+        for earlier_edition in earlier
+        for call in list_calls(earlier_edition)
+        if call.code in {moved.code for moved in latest_announced}
+    ]
+    from_files = [call for call in calls.announced if call not in outdated]
+    retained = [
+        call for call in latest_announced if not any(_calls_overlap(call, file_call) for file_call in from_files)
+    ]
+    return _replace_calls(edition, calls, [*from_files, *retained]) if latest_announced else edition
 
 
-def calls_of(edition: Edition) -> tuple[Call, ...]:
+def list_calls(edition: Edition) -> tuple[Call, ...]:
     return edition.procedure.calls.announced if edition.procedure.calls else ()
 
 
-def _overlap(one: Call, other: Call) -> bool:
-    return one.code == other.code or (one.opens < other.closes and other.opens < one.closes)
+def _calls_overlap(call: Call, other: Call) -> bool:
+    return call.code == other.code or (call.opens < other.closes and other.opens < call.closes)
 
 
-def _announcing(edition: Edition, calls: Calls, announced: list[Call]) -> Edition:
+def _replace_calls(edition: Edition, calls: Calls, announced: list[Call]) -> Edition:
     ordered = tuple(sorted(announced, key=lambda call: call.opens))
-    told: dict[str, Any] = {"calls": calls.model_copy(update={"announced": ordered})}
-    return edition.model_copy(update={"procedure": edition.procedure.model_copy(update=told)})
+    update: dict[str, Any] = {"calls": calls.model_copy(update={"announced": ordered})}
+    return edition.model_copy(update={"procedure": edition.procedure.model_copy(update=update)})

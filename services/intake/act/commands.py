@@ -7,17 +7,17 @@ from typing import Annotated
 from pydantic import AfterValidator, Field, ValidationInfo, field_validator
 
 from services.intake.act.refusals import InForceBeforeAdopted, RegisteredBeforeAdopted, UnknownZone
-from services.intake.act.units import units_in
+from services.intake.act.units import parse_settlements
 from shared.calendar.calendar import UnknownZone as NoZone
-from shared.calendar.calendar import zone_of
+from shared.calendar.calendar import get_zone
 from shared.procedure.basics import Code, Names
-from shared.web.commands import KEEPABLE, NO_THOUSANDS, Command, Day, Instant, Text
+from shared.web.commands import REJECT_THOUSANDS_SEPARATORS, STORABLE_TEXT_PATTERN, Command, Day, Instant, Text
 
 
-def _known(zone: str) -> str:
+def _validate_time_zone(zone: str) -> str:
     """Raises UnknownZone."""
     try:
-        zone_of(zone)
+        get_zone(zone)
     except NoZone:
         raise UnknownZone from None
     return zone
@@ -29,12 +29,14 @@ class TakeOver(Command):
     code: Code = Field(description="Of the act", examples=["abai-2027"])
     name: Names = Field(description="Who provides the service")
     prefix: str = Field(pattern="^[A-Z]{2,6}$", description="Begins each application's number", examples=["ABA"])
-    number: str = Field(min_length=1, max_length=40, pattern=KEEPABLE, description="The act's", examples=["12/3"])
+    number: str = Field(
+        min_length=1, max_length=40, pattern=STORABLE_TEXT_PATTERN, description="The act's", examples=["12/3"]
+    )
     adopted: Day = Field(examples=["2027-01-10"])
     registered: Day = Field(examples=["2027-01-17"])
-    registered_as: str = Field(min_length=1, max_length=40, pattern=KEEPABLE, examples=["7001"])
+    registered_as: str = Field(min_length=1, max_length=40, pattern=STORABLE_TEXT_PATTERN, examples=["7001"])
     since: Day = Field(description="First day in force", examples=["2027-02-01"])
-    zone: Annotated[str, AfterValidator(_known)] = Field("Asia/Almaty", max_length=40)
+    zone: Annotated[str, AfterValidator(_validate_time_zone)] = Field("Asia/Almaty", max_length=40)
     also: tuple[Code, ...] = Field(
         (), max_length=50, description="Other procedures of the same act, to be taken with it"
     )
@@ -48,22 +50,22 @@ class TakeOver(Command):
 
     @field_validator("registered")
     @classmethod
-    def after_adoption(cls, day: date, said: ValidationInfo) -> date:
-        if day < said.data.get("adopted", day):
+    def validate_registration_date(cls, day: date, info: ValidationInfo) -> date:
+        if day < info.data.get("adopted", day):
             raise RegisteredBeforeAdopted
         return day
 
     @field_validator("since")
     @classmethod
-    def in_force_after_adoption(cls, day: date, said: ValidationInfo) -> date:
-        if day < said.data.get("adopted", day):
+    def validate_effective_date(cls, day: date, info: ValidationInfo) -> date:
+        if day < info.data.get("adopted", day):
             raise InForceBeforeAdopted
         return day
 
     @field_validator("units")
     @classmethod
-    def can_be_read(cls, text: str | None) -> str | None:
-        return text if text and units_in(text) else None
+    def validate_units(cls, text: str | None) -> str | None:
+        return text if text and parse_settlements(text) else None
 
     @property
     def provider(self) -> str:
@@ -83,6 +85,8 @@ class SetFigure(Command):
     """How much it is from a day on, and what says so."""
 
     figure: Code = Field(examples=["mci"])
-    tenge: Annotated[Decimal, Field(gt=0, max_digits=11, decimal_places=2, examples=["4325"]), NO_THOUSANDS]
+    tenge: Annotated[
+        Decimal, Field(gt=0, max_digits=11, decimal_places=2, examples=["4325"]), REJECT_THOUSANDS_SEPARATORS
+    ]
     since: Day = Field(examples=["2026-01-01"])
     source: Annotated[Text, Field(max_length=300)] = Field(examples=["Law on the republican budget"])

@@ -12,14 +12,14 @@ from eventsourcing.domain import event
 
 from services.intake.act.remark import Remark
 from shared.contracts.personal import Personal
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class Act(Aggregate):
     """`archive`: as it came last, in base 64; sealed, since it may name who signs. `undecided`: what lint said of it then.
     `calls`: by procedure, the codes of those that were announced or moved here, and so stand in no file."""
 
-    class Begun(Aggregate.Created):
+    class Started(Aggregate.Created):
         code: str
 
     class Published(Aggregate.Event):
@@ -34,7 +34,7 @@ class Act(Aggregate):
     def create_id(code: str) -> str:
         return f"act:{code}"
 
-    @event(Begun)
+    @event(Started)
     def __init__(self, code: str) -> None:
         self.code = code
         self.archive: Personal | None = None
@@ -42,13 +42,13 @@ class Act(Aggregate):
         self.calls: dict[str, set[str]] = {}
 
     @property
-    def as_it_came(self) -> bytes | None:
+    def archive_bytes(self) -> bytes | None:
         """The archive, where it was published in one."""
         return b64decode(self.archive.text) if self.archive and self.archive.text else None
 
     def publish(self, office: UUID, archive: bytes, undecided: Iterable[Remark]) -> None:
         """`office`: under whose key it is kept. The same again changes nothing."""
-        if self.as_it_came != archive:
+        if self.archive_bytes != archive:
             self._published(Personal(person=office, text=b64encode(archive).decode()), tuple(undecided))
 
     @event(Published)
@@ -56,13 +56,13 @@ class Act(Aggregate):
         self.archive, self.undecided = archive, undecided
 
     @event(CallAnnounced)
-    def announce(self, procedure: str, call: str) -> None:
+    def record_call(self, procedure: str, call: str) -> None:
         """The call itself stands in the procedure's editions."""
         self.calls.setdefault(procedure, set()).add(call)
 
 
 STORED: dict[str, type[DomainEvent]] = {
-    "act.begun": Act.Begun,
+    "act.begun": Act.Started,
     "act.published": Act.Published,
     "act.call-announced": Act.CallAnnounced,
 }

@@ -6,12 +6,12 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from zoneinfo import ZoneInfo
 
-from services.intake.act.archive import ACT, pack, unpack
-from services.intake.act.calls import calls_of, keeping_calls, with_call
+from services.intake.act.archive import ACT_FILE_NAME, pack_act, unpack_act
+from services.intake.act.calls import list_calls, merge_announced_calls, with_call
 from services.intake.act.commands import AnnounceCall, SetFigure, TakeOver
 from services.intake.act.domain import Act
-from services.intake.act.figures import counted_by
-from services.intake.act.reading import ReadAct, read_act
+from services.intake.act.figures import list_figure_codes
+from services.intake.act.parsing import ParsedAct, parse_act
 from services.intake.act.refusals import (
     ActOfTheProduct,
     ActThere,
@@ -23,176 +23,201 @@ from services.intake.act.refusals import (
     ProviderThere,
     UnknownCall,
 )
+from services.intake.act.regional_copy import write_regional_copy
 from services.intake.act.remark import Remark
-from services.intake.act.taking_over import take_over
-from services.intake.edition.editions import editions_of, in_force, publish_anew, publish_edition
+from services.intake.edition.editions import load_edition_in_force, load_editions, publish_as_latest, publish_edition
 from services.intake.edition.refusals import NotInForce
 from services.intake.numbers import providers_with_numbers
 from shared.case.figures import figures_subject
-from shared.case.read_case import every_edition
+from shared.case.loading import load_edition_contents
 from shared.contracts.intake import ActPapersPublished, FigureSet
 from shared.contracts.personal import Personal
-from shared.kernel.vault import office_of
-from shared.kernel.work import UnitOfWork
-from shared.papers.published import ActPapers, about, by_party, papers_of
-from shared.papers.templates import folder_of
+from shared.documents.published import ActDocumentSettings, act_subject, load_document_settings, parse_requisites
+from shared.documents.templates import find_act_folder
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.vault import derive_provider_key_id
 from shared.procedure.act import Edition
 from shared.procedure.calls import Call
-from shared.procedure.editions import ACTS, Published, acts_in, code_of, publish
+from shared.procedure.editions import (
+    BUILT_IN_ACTS_DIR,
+    PublishedEdition,
+    find_act_folders,
+    read_act_code,
+    to_published_edition,
+)
 from shared.refusal import NotFound
 from shared.texts.languages import LANGUAGES
-from shared.texts.sentences import say, told_in
-from shared.web.commands import Acting
+from shared.texts.sentences import message_in_language, translate
+from shared.web.commands import ActorContext
 
 
-async def take_over_act(work: UnitOfWork, acting: Acting, act: str, procedure: str, command: TakeOver) -> str:
+async def adapt_act_for_region(
+    work: UnitOfWork, acting: ActorContext, act: str, procedure: str, command: TakeOver
+) -> str:
     """Returns the code of the new act. Raises ActThere, NotFound, LettersTaken, ProviderThere."""
-    editions = await every_edition(work.log)
+    editions = await load_edition_contents(work.store)
     if command.code in {edition.act.code for edition in editions}:
         raise ActThere
-    same = [edition.procedure.provider for edition in editions if edition.procedure.provider.code == command.provider]
-    if same and same[-1].number_prefix != command.prefix:
-        raise ProviderThere(provider=same[-1].title, prefix=same[-1].number_prefix)
+    same_code_providers = [
+        edition.procedure.provider for edition in editions if edition.procedure.provider.code == command.provider
+    ]
+    if same_code_providers and same_code_providers[-1].number_prefix != command.prefix:
+        raise ProviderThere(provider=same_code_providers[-1].title, prefix=same_code_providers[-1].number_prefix)
     with TemporaryDirectory(prefix="reglament-act-") as folder:
-        source, own = await _source_of(work, act, Path(folder)), Path(folder) / "own"
-        await asyncio.to_thread(take_over, source, procedure, command, own)
-        archive = pack(own)
+        source, target = await _locate_act_folder(work, act, Path(folder)), Path(folder) / "own"
+        await asyncio.to_thread(write_regional_copy, source, procedure, command, target)
+        archive = pack_act(target)
     try:
-        return await publish_act(work, acting, await read_act(archive), archive)
+        return await publish_act(work, acting, await parse_act(archive), archive)
     except PrefixTaken as refused:
         raise LettersTaken(provider=refused.params["provider"]) from None
 
 
-async def _source_of(work: UnitOfWork, code: str, into: Path) -> Path:
+async def _locate_act_folder(work: UnitOfWork, code: str, temp_dir: Path) -> Path:
     """The folder of an act at hand: its own, or one with the files that it was published with. Raises NotFound."""
-    if folder := folder_of(code):
+    if folder := find_act_folder(code):
         return folder
-    if (archive := (await work.load(Act, Act.create_id(code))).as_it_came) is None:
+    if (archive := (await work.load(Act, Act.create_id(code))).archive_bytes) is None:
         raise NotFound
-    (into / "act.zip").write_bytes(archive)
-    unpack(into / "act.zip", into / "act")
-    return into / "act"
+    (temp_dir / "act.zip").write_bytes(archive)
+    unpack_act(temp_dir / "act.zip", temp_dir / "act")
+    return temp_dir / "act"
 
 
-async def publish_act(work: UnitOfWork, _: Acting, act: ReadAct, archive: bytes) -> str:
+async def publish_act(work: UnitOfWork, _: ActorContext, act: ParsedAct, archive: bytes) -> str:
     """All of its editions and papers, or nothing. Raises ActOfTheProduct, PrefixTaken, OfficeTaken."""
-    found = await work.find(Act, Act.create_id(act.code)) or Act(act.code)
-    await _must_be_free(work, act)
-    offices = [office_of(placed.published.edition.procedure.provider.code) for placed in act.editions]
-    await work.vault.create_all(offices)
-    await work.learn_persons(offices)
-    for edition in (placed.published.edition for placed in act.editions):
-        before = await editions_of(work.log, edition.code)
-        published = publish(keeping_calls(edition, [p.edition for p in before], found.calls.get(edition.code, ())))
-        if not before or before[-1].digest != published.digest:
-            await publish_anew(work, published)
-    await _publish_papers(work, act)
-    found.publish(offices[0], archive, [*await _left_out(work, act), *act.undecided])
-    work.save(found)
+    aggregate = await work.find(Act, Act.create_id(act.code)) or Act(act.code)
+    await _require_no_collisions(work, act)
+    offices = [derive_provider_key_id(located.published.edition.procedure.provider.code) for located in act.editions]
+    await work.vault.create_keys(offices)
+    await work.load_person_keys(offices)
+    for edition in (located.published.edition for located in act.editions):
+        previous = await load_editions(work.store, edition.code)
+        published = to_published_edition(
+            merge_announced_calls(edition, [p.edition for p in previous], aggregate.calls.get(edition.code, ()))
+        )
+        if not previous or previous[-1].digest != published.digest:
+            await publish_as_latest(work, published)
+    await _publish_document_templates(work, act)
+    aggregate.publish(offices[0], archive, [*await _remarks_on_missing_procedures(work, act), *act.undecided])
+    work.save(aggregate)
     return act.code
 
 
-async def publish_from_folder(work: UnitOfWork, published: Published) -> str:
+async def publish_from_folder(work: UnitOfWork, published: PublishedEdition) -> str:
     """As at every start; files that were changed take no call away that was announced here. Returns its digest."""
     edition = published.edition
-    if await work.facts(published.digest):
+    if await work.load_events(published.digest):
         return published.digest
-    found = await work.find(Act, Act.create_id(edition.act.code))
-    if found and edition.code in found.calls:
-        before = [p.edition for p in await editions_of(work.log, edition.code)]
-        published = publish(keeping_calls(edition, before, found.calls[edition.code]))
+    aggregate = await work.find(Act, Act.create_id(edition.act.code))
+    if aggregate and edition.code in aggregate.calls:
+        previous = [p.edition for p in await load_editions(work.store, edition.code)]
+        published = to_published_edition(merge_announced_calls(edition, previous, aggregate.calls[edition.code]))
     return await publish_edition(work, published)
 
 
-async def _left_out(work: UnitOfWork, act: ReadAct) -> list[Remark]:
+async def _remarks_on_missing_procedures(work: UnitOfWork, act: ParsedAct) -> list[Remark]:
     """Whoever deletes a procedure's file would take it for ended."""
-    before = {e.procedure.code for e in await every_edition(work.log) if e.act.code == act.code}
-    lacking = sorted(before - {placed.published.edition.procedure.code for placed in act.editions})
+    previous = {e.procedure.code for e in await load_edition_contents(work.store) if e.act.code == act.code}
+    missing = sorted(previous - {located.published.edition.procedure.code for located in act.editions})
     what = "the procedure {code} isn't in this archive, so its published edition stays in use"
     return [
-        Remark(file=ACT, line=None, says={language: told_in(language, say(what, code=code)) for language in LANGUAGES})
-        for code in lacking
+        Remark(
+            file=ACT_FILE_NAME,
+            line=None,
+            says={language: message_in_language(language, translate(what, code=code)) for language in LANGUAGES},
+        )
+        for code in missing
     ]
 
 
-async def _must_be_free(work: UnitOfWork, act: ReadAct) -> None:
+async def _require_no_collisions(work: UnitOfWork, act: ParsedAct) -> None:
     """Two providers whose numbers begin alike would give two applications the same one. Who never gave any can be replaced."""
-    if act.code in map(code_of, acts_in(ACTS)):
-        raise ActOfTheProduct(file=ACT, line=act.line, act=act.code)
-    editions, numbered = await every_edition(work.log), await providers_with_numbers(work.log.pool)
+    if act.code in map(read_act_code, find_act_folders(BUILT_IN_ACTS_DIR)):
+        raise ActOfTheProduct(file=ACT_FILE_NAME, line=act.line, act=act.code)
+    editions, numbered = await load_edition_contents(work.store), await providers_with_numbers(work.store.pool)
     last = {edition.code: edition for edition in editions}
-    standing = [e.procedure.provider for e in last.values() if e.act.code != act.code]
-    standing += [e.procedure.provider for e in editions if e.procedure.provider.code in numbered]
-    taken = {provider.number_prefix: provider for provider in standing}
-    for placed in act.editions:
-        own = placed.published.edition.procedure.provider
-        if (other := taken.get(own.number_prefix, own)).code != own.code:
-            raise PrefixTaken(file=placed.file, line=placed.line, prefix=own.number_prefix, provider=other.title)
-    _must_have_own_offices(act, editions)
+    current_providers = [e.procedure.provider for e in last.values() if e.act.code != act.code]
+    current_providers += [e.procedure.provider for e in editions if e.procedure.provider.code in numbered]
+    provider_by_prefix = {provider.number_prefix: provider for provider in current_providers}
+    for located in act.editions:
+        own = located.published.edition.procedure.provider
+        if (other := provider_by_prefix.get(own.number_prefix, own)).code != own.code:
+            raise PrefixTaken(file=located.file, line=located.line, prefix=own.number_prefix, provider=other.title)
+    _require_unique_offices(act, editions)
 
 
-def _must_have_own_offices(act: ReadAct, known: Sequence[Edition]) -> None:
+def _require_unique_offices(act: ParsedAct, known_editions: Sequence[Edition]) -> None:
     """Roles are held by an office's code alone. Acts of one provider share theirs, and an act keeps those that it has."""
-    own = [placed.published.edition for placed in act.editions]
-    providers = {edition.procedure.provider.code for edition in own}
-    related = {e.act.code for e in known if e.act.code == act.code or e.procedure.provider.code in providers}
-    new = _places(own) - _places(e for e in known if e.act.code in related)
-    for other in known:
-        if shared := sorted(new & _places([other])):
+    own_editions = [located.published.edition for located in act.editions]
+    providers = {edition.procedure.provider.code for edition in own_editions}
+    related = {e.act.code for e in known_editions if e.act.code == act.code or e.procedure.provider.code in providers}
+    new_scopes = _grant_scopes(own_editions) - _grant_scopes(e for e in known_editions if e.act.code in related)
+    for other in known_editions:
+        if shared := sorted(new_scopes & _grant_scopes([other])):
             raise OfficeTaken(
-                file=ACT, line=act.offices_line, office=shared[0], provider=other.procedure.provider.title
+                file=ACT_FILE_NAME, line=act.offices_line, office=shared[0], provider=other.procedure.provider.title
             )
 
 
-def _places(editions: Iterable[Edition]) -> set[str]:
+def _grant_scopes(editions: Iterable[Edition]) -> set[str]:
     """For whom roles are held."""
-    return {place for e in editions for place in (e.procedure.provider.code, *e.act.all_offices())}
+    return {place for e in editions for place in (e.procedure.provider.code, *e.act.office_scopes())}
 
 
-async def _publish_papers(work: UnitOfWork, act: ReadAct) -> None:
+async def _publish_document_templates(work: UnitOfWork, act: ParsedAct) -> None:
     """Where they are others than before."""
-    if await papers_of(work, act.code) != ActPapers(act.templates, by_party(act.requisites)):
-        requisites = {code: Personal(person=office_of(code), text=said) for code, said in act.requisites.items()}
-        fact = ActPapersPublished(happened_at=work.now, templates=act.templates, requisites=requisites)
-        work.record(about(act.code), fact)
+    if await load_document_settings(work, act.code) != ActDocumentSettings(
+        act.templates, parse_requisites(act.requisites)
+    ):
+        requisites = {
+            code: Personal(person=derive_provider_key_id(code), text=text) for code, text in act.requisites.items()
+        }
+        event = ActPapersPublished(happened_at=work.now, templates=act.templates, requisites=requisites)
+        work.record(act_subject(act.code), event)
 
 
-async def announce_call(work: UnitOfWork, _: Acting, procedure: str, command: AnnounceCall) -> str:
+async def announce_call(work: UnitOfWork, _: ActorContext, procedure: str, command: AnnounceCall) -> str:
     """In the edition that is in force when it opens, and in the last one, which stays the last.
 
     Raises NotInForce, ClosesBeforeItOpens, CallOver, UnknownCall, TakesApplicationsAlways, CallsOverlap.
     """
     act = procedure.partition("/")[0]
-    found, known = await work.find(Act, Act.create_id(act)) or Act(act), await editions_of(work.log, procedure)
-    if not known:
+    aggregate, known_editions = (
+        await work.find(Act, Act.create_id(act)) or Act(act),
+        await load_editions(work.store, procedure),
+    )
+    if not known_editions:
         raise NotFound
     if command.closes <= command.opens:
         raise ClosesBeforeItOpens
-    zone = ZoneInfo(known[-1].edition.act.zone)
+    zone = ZoneInfo(known_editions[-1].edition.act.zone)
     if command.closes <= work.now:
         raise CallOver(now=work.now.astimezone(zone))
     try:
-        then = await in_force(work.log, procedure, command.opens)
+        edition_at_opening = await load_edition_in_force(work.store, procedure, command.opens)
     except NotInForce as refused:
-        raise refused.about("/opens") from None
-    if command.instead and command.instead not in {call.code for p in known for call in calls_of(p.edition)}:
+        raise refused.for_field("/opens") from None
+    if command.instead and command.instead not in {call.code for p in known_editions for call in list_calls(p.edition)}:
         raise UnknownCall
     opens, closes = (at.astimezone(zone).replace(tzinfo=None) for at in (command.opens, command.closes))
     call = Call(code=command.instead or str(opens.date()), opens=opens, closes=closes)
-    await publish_anew(work, publish(with_call(then.edition, call, command.instead)))
-    if then.digest != known[-1].digest:
-        last = known[-1].edition
-        await publish_anew(work, publish(with_call(last, call, command.instead) if last.procedure.calls else last))
-    found.announce(procedure, call.code)
-    work.save(found)
+    await publish_as_latest(work, to_published_edition(with_call(edition_at_opening.edition, call, command.instead)))
+    if edition_at_opening.digest != known_editions[-1].digest:
+        last = known_editions[-1].edition
+        await publish_as_latest(
+            work, to_published_edition(with_call(last, call, command.instead) if last.procedure.calls else last)
+        )
+    aggregate.record_call(procedure, call.code)
+    work.save(aggregate)
     return procedure
 
 
-async def set_figure(work: UnitOfWork, _: Acting, act: str, command: SetFigure) -> str:
+async def set_figure(work: UnitOfWork, _: ActorContext, act: str, command: SetFigure) -> str:
     """Raises NotFound where no such act counts by such a figure."""
-    if command.figure not in counted_by(e for e in await every_edition(work.log) if e.act.code == act):
+    if command.figure not in list_figure_codes(e for e in await load_edition_contents(work.store) if e.act.code == act):
         raise NotFound
-    await work.about(figures_subject(act))
-    said = command.model_dump() | {"tenge": f"{command.tenge:.2f}"}
-    work.record(figures_subject(act), FigureSet(happened_at=work.now, **said))
+    await work.prepare_to_record(figures_subject(act))
+    fields = command.model_dump() | {"tenge": f"{command.tenge:.2f}"}
+    work.record(figures_subject(act), FigureSet(happened_at=work.now, **fields))
     return act

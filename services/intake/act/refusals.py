@@ -29,7 +29,7 @@ class ArchiveTooLarge(Refused):
 
     status = 422
     field = "/file"
-    takes = ("files", "megabytes")
+    param_names = ("files", "megabytes")
 
 
 class NoActInArchive(Refused):
@@ -37,7 +37,7 @@ class NoActInArchive(Refused):
 
     status = 422
     field = "/file"
-    takes = ("file", "found")
+    param_names = ("file", "found")
 
 
 class SeveralActs(Refused):
@@ -45,7 +45,7 @@ class SeveralActs(Refused):
 
     status = 422
     field = "/file"
-    takes = ("found",)
+    param_names = ("found",)
 
 
 class ActTakesTooMuch(Refused):
@@ -59,21 +59,21 @@ class WrongAct(Refused):
     """Its files can't be read, or don't fit each other: the problem lists what is wrong, with file and line."""
 
     status = 422
-    takes = ("problems",)
+    param_names = ("problems",)
 
 
 class InFile(Refused):
     """One of its files is wrong as a whole."""
 
     status = 422
-    takes = ("file", "what")
+    param_names = ("file", "what")
 
 
 class AtLine(Refused):
     """At this place of its files something is wrong, or still to be decided."""
 
     status = 422
-    takes = ("file", "line", "what")
+    param_names = ("file", "line", "what")
 
 
 class ActOfTheProduct(Refused):
@@ -81,7 +81,7 @@ class ActOfTheProduct(Refused):
 
     status = 422
     field = "/file"
-    takes = ("file", "line", "act")
+    param_names = ("file", "line", "act")
 
 
 class PrefixTaken(Refused):
@@ -89,7 +89,7 @@ class PrefixTaken(Refused):
 
     status = 422
     field = "/file"
-    takes = ("file", "line", "prefix", "provider")
+    param_names = ("file", "line", "prefix", "provider")
 
 
 class OfficeTaken(Refused):
@@ -97,7 +97,7 @@ class OfficeTaken(Refused):
 
     status = 422
     field = "/file"
-    takes = ("file", "line", "office", "provider")
+    param_names = ("file", "line", "office", "provider")
 
 
 class LettersTaken(Refused):
@@ -105,7 +105,7 @@ class LettersTaken(Refused):
 
     status = 422
     field = "/prefix"
-    takes = ("provider",)
+    param_names = ("provider",)
 
 
 class UnknownZone(Refused, ValueError):
@@ -126,7 +126,7 @@ class ProviderThere(Refused):
 
     status = 422
     field = "/code"
-    takes = ("provider", "prefix")
+    param_names = ("provider", "prefix")
 
 
 class RegisteredBeforeAdopted(Refused, ValueError):
@@ -145,7 +145,7 @@ class WrongUnit(Refused, ValueError):
     """A line names no settlement, several, or one that was named before."""
 
     status = 422
-    takes = ("line",)
+    param_names = ("line",)
 
 
 class TakesApplicationsAlways(Refused):
@@ -164,7 +164,7 @@ class CallOver(Refused):
 
     status = 422
     field = "/closes"
-    takes = ("now",)
+    param_names = ("now",)
 
 
 class UnknownCall(Refused):
@@ -179,4 +179,4 @@ class CallsOverlap(Refused):
 
     status = 422
     field = "/opens"
-    takes = ("opens", "closes")
+    param_names = ("opens", "closes")

@@ -5,7 +5,7 @@ from pydantic import BaseModel, ConfigDict
 from services.intake.act.refusals import AtLine, InFile
 from shared.refusal import Refused
 from shared.texts.languages import Language
-from shared.texts.sentences import Sentence
+from shared.texts.sentences import TranslatedMessage
 
 
 class Remark(BaseModel):
@@ -18,9 +18,9 @@ class Remark(BaseModel):
     says: dict[Language, str]
 
     @property
-    def refused(self) -> Refused:
+    def as_refusal(self) -> Refused:
         """Its place stands in the sentence, for people, and in the pointer, for programs."""
-        what, pointer = Sentence(**self.says), f"/file/{self.file.replace('~', '~0').replace('/', '~1')}"
+        message, pointer = TranslatedMessage(**self.says), f"/file/{self.file.replace('~', '~0').replace('/', '~1')}"
         if self.line is None:
-            return InFile(file=self.file, what=what).about(pointer)
-        return AtLine(file=self.file, line=self.line, what=what).about(f"{pointer}/{self.line}")
+            return InFile(file=self.file, what=message).for_field(pointer)
+        return AtLine(file=self.file, line=self.line, what=message).for_field(f"{pointer}/{self.line}")

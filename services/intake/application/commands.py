@@ -7,32 +7,36 @@ from uuid import UUID
 
 from pydantic import BeforeValidator, ConfigDict, Field, JsonValue, model_validator
 
-from services.intake.account.commands import Email, Name, Number
+from services.intake.account.commands import Email, IinOrBin, Name
 from services.intake.application.refusals import ScanOrSheets
 from shared.contracts.common import Digest
-from shared.identity.contact import phone, trimmed
+from shared.identity.contact import normalize_phone, strip_invisible
 from shared.texts.languages import Language
-from shared.web.commands import KEEPABLE, Command, Instant, Signature, Text
+from shared.web.commands import STORABLE_TEXT_PATTERN, Command, Instant, Signature, Text
 
-Phone = Annotated[str, BeforeValidator(phone), Field(pattern=r"^\+[1-9][0-9]{7,14}$", examples=["+77015550123"])]
+Phone = Annotated[
+    str, BeforeValidator(normalize_phone), Field(pattern=r"^\+[1-9][0-9]{7,14}$", examples=["+77015550123"])
+]
 ScanDigest = Annotated[Digest, Field(examples=["9f86d081884c7d659a2feaa0c55ad015" * 2])]
-CodeGiven = Annotated[str, Field(max_length=64, pattern=r"^[a-z0-9-]+$")]
+CodeInput = Annotated[str, Field(max_length=64, pattern=r"^[a-z0-9-]+$")]
 """Whether there is such a code is for the procedure's data to say."""
-FormField = Annotated[str, BeforeValidator(trimmed), Field(max_length=2000, pattern=KEEPABLE)]
+FormField = Annotated[str, BeforeValidator(strip_invisible), Field(max_length=2000, pattern=STORABLE_TEXT_PATTERN)]
 """A field of the procedure's form, which may be left empty."""
 Reasons = Annotated[
     str,
-    BeforeValidator(trimmed),
-    Field(min_length=1, max_length=10_000, pattern=KEEPABLE, examples=["The business plan lacks the budget."]),
+    BeforeValidator(strip_invisible),
+    Field(
+        min_length=1, max_length=10_000, pattern=STORABLE_TEXT_PATTERN, examples=["The business plan lacks the budget."]
+    ),
 ]
-OnPaper = Annotated[
+EffectiveTime = Annotated[
     Instant | None, Field(description="Legal instant of what was done on paper first; now, if left out")
 ]
 
 
 class ApplicantGiven(Command):
     kind: Literal["citizen", "entrepreneur", "legal-entity"]
-    number: Number
+    number: IinOrBin
     name: Name
     phone: Phone
     email: Email | None = Field(None, description="Who has none is told in the cabinet and on paper")
@@ -43,8 +47,8 @@ class RepresentativeGiven(Command):
     """Who acts for the applicant; `power_of_attorney`: the code of its document in the package."""
 
     name: Name
-    number: Number
-    power_of_attorney: CodeGiven = "power-of-attorney"
+    number: IinOrBin
+    power_of_attorney: CodeInput = "power-of-attorney"
     until: date | None = Field(
         None,
         lt=date(2099, 1, 1),
@@ -56,11 +60,11 @@ class RepresentativeGiven(Command):
 class RelativeGiven(Command):
     """Somebody who lives with the applicant."""
 
-    number: Number
+    number: IinOrBin
     name: Name
 
 
-EITHER: list[JsonValue] = [
+DIGEST_OR_SHEETS_SCHEMA: list[JsonValue] = [
     {"required": [name], "properties": {name: {"type": kind}}}
     for name, kind in (("digest", "string"), ("sheets", "integer"))
 ]
@@ -70,15 +74,15 @@ class DocumentGiven(Command):
     """A document: the digest of a scan uploaded before, or a count of paper sheets. `compared`: with the original, which was
     given back."""
 
-    model_config = ConfigDict(json_schema_extra={"oneOf": EITHER})
+    model_config = ConfigDict(json_schema_extra={"oneOf": DIGEST_OR_SHEETS_SCHEMA})
 
-    code: CodeGiven = Field(examples=["business-plan"])
+    code: CodeInput = Field(examples=["business-plan"])
     digest: ScanDigest | None = None
     sheets: Annotated[int, Field(ge=1, le=10_000, examples=[12])] | None = None
     compared: bool = False
 
     @model_validator(mode="after")
-    def scan_or_sheets(self) -> Self:
+    def require_scan_or_sheets(self) -> Self:
         if (self.digest is None) == (self.sheets is None):
             raise ScanOrSheets
         return self
@@ -90,7 +94,7 @@ class RegisterApplication(Command):
 
     procedure: str = Field(max_length=130, examples=["karaganda-2019/new-business-ideas"])
     receipt: Instant = Field(examples=["2019-11-25T10:05:00+06:00"])
-    at: OnPaper = None
+    at: EffectiveTime = None
     applicant: ApplicantGiven
     representative: RepresentativeGiven | None = None
     project: dict[str, FormField] = Field(
@@ -99,9 +103,9 @@ class RegisterApplication(Command):
     )
     consent: bool = Field(description="To the processing of personal data")
     documents: tuple[DocumentGiven, ...] = Field(min_length=1, max_length=100)
-    unit: CodeGiven | None = None
-    counter: CodeGiven | None = None
-    what: CodeGiven | None = Field(None, description="What everybody on a list is to be given, where it is one")
+    unit: CodeInput | None = None
+    counter: CodeInput | None = None
+    what: CodeInput | None = Field(None, description="What everybody on a list is to be given, where it is one")
     household: tuple[RelativeGiven, ...] = Field(
         (), max_length=30, description="Who lives with the applicant, if that counts"
     )
@@ -117,9 +121,9 @@ class CorrectRegistration(Command):
     language: Language | None = None
     representative_name: Name | None = None
     project: dict[str, FormField] | None = Field(None, examples=[{"title": "Наубайхана мен дүкен"}])
-    at: OnPaper = None
+    at: EffectiveTime = None
 
-    def changes(self) -> Iterator[tuple[str, str]]:
+    def changed_fields(self) -> Iterator[tuple[str, str]]:
         """Field and new value of everything but the project."""
         for name in ("name", "phone", "email", "language"):
             if (value := getattr(self, name)) is not None:
@@ -137,15 +141,15 @@ class NameRepresentative(Command):
 
 class NameExecutor(Command):
     executor: UUID
-    at: OnPaper = None
+    at: EffectiveTime = None
 
 
 class AskForCorrections(Command):
     """Ask the applicant to put documents right; `reasons` are told to the applicant. Terms stand still meanwhile."""
 
-    documents: tuple[CodeGiven, ...] = Field(min_length=1, max_length=100, examples=[["business-plan"]])
+    documents: tuple[CodeInput, ...] = Field(min_length=1, max_length=100, examples=[["business-plan"]])
     reasons: Reasons
-    at: OnPaper = None
+    at: EffectiveTime = None
 
 
 class CorrectPackage(Command):
@@ -153,14 +157,14 @@ class CorrectPackage(Command):
     it is always now."""
 
     documents: tuple[DocumentGiven, ...] = Field(min_length=1, max_length=100)
-    at: OnPaper = None
+    at: EffectiveTime = None
 
 
 class BringDocuments(Command):
     """What the procedure asks of the applicant now. `at`: when it came to the counter; from the cabinet it is always now."""
 
     documents: tuple[DocumentGiven, ...] = Field(min_length=1, max_length=100)
-    at: OnPaper = None
+    at: EffectiveTime = None
 
 
 class RecordMissed(Command):
@@ -168,26 +172,26 @@ class RecordMissed(Command):
 
 
 class Admit(Command):
-    at: OnPaper = None
+    at: EffectiveTime = None
 
 
 class Refuse(Command):
     """`ground`: a code of the procedure's data. `reasons` are told to the applicant."""
 
-    ground: CodeGiven = Field(examples=["incomplete-package"])
+    ground: CodeInput = Field(examples=["incomplete-package"])
     reasons: Reasons
-    at: OnPaper = None
+    at: EffectiveTime = None
     signature: Signature | None = None
 
 
 class SendMaterials(Command):
     """`scans`: digests of scans, uploaded before, of the documents that came on paper alone."""
 
-    scans: dict[CodeGiven, ScanDigest] = Field(default_factory=dict, max_length=100)
-    at: OnPaper = None
+    scans: dict[CodeInput, ScanDigest] = Field(default_factory=dict, max_length=100)
+    at: EffectiveTime = None
 
 
 class AskToWithdraw(Command):
     """`at`: when the applicant asked at the counter; from the cabinet it is always now."""
 
-    at: OnPaper = None
+    at: EffectiveTime = None

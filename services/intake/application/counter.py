@@ -11,38 +11,38 @@ from shared.procedure.format import PROVIDER
 from shared.refusal import Refused
 
 
-def against(unit: str | None, edition: Edition) -> Iterator[Refused]:
+def check_settlement(unit: str | None, edition: Edition) -> Iterator[Refused]:
     """Whose offices act, where each settlement has its own."""
-    if of_units(edition) and unit not in edition.act.units:
+    if has_settlement_offices(edition) and unit not in edition.act.units:
         yield UnitMissing(units=list(edition.act.units.values()))
 
 
-def of_units(edition: Edition) -> bool:
+def has_settlement_offices(edition: Edition) -> bool:
     """Whether somebody acts in the procedure whom each settlement has of its own."""
-    named = {
+    office_codes = {
         o
         for _, s in edition.procedure.steps.values()
         for o in (s.office if isinstance(s.office, tuple) else [s.office])
     }
-    return any(office.per_unit and code in named for code, office in edition.act.offices.items())
+    return any(office.per_unit and code in office_codes for code, office in edition.act.offices.items())
 
 
-def counters_of(edition: Edition) -> tuple[str, ...]:
+def list_counters(edition: Edition) -> tuple[str, ...]:
     """Where an application can be registered: offices of the act, or the provider."""
     step = next(step for _, step in edition.procedure.steps.values() if step.kind == "register")
     return step.office if isinstance(step.office, tuple) else (PROVIDER,)
 
 
-def places_of(edition: Edition, office: str, unit: str | None = None) -> list[str]:
+def list_grant_scopes(edition: Edition, office: str, unit: str | None = None) -> list[str]:
     """For whom roles are held at this office of the act, or at the provider; in every settlement, unless there is this one."""
     if office == PROVIDER:
         return [edition.procedure.provider.code]
     act = edition.act
-    return [act.office(office, unit)] if unit in act.units else act.all_offices(of=office)
+    return [act.office_scope(office, unit)] if unit in act.units else act.office_scopes(office_code=office)
 
 
-def counter_of(caller: Caller, edition: Edition, role: Role, command: RegisterApplication) -> str:
+def find_caller_counter(caller: Caller, edition: Edition, role: Role, command: RegisterApplication) -> str:
     """Where the caller registers it: at the provider, or at an office. Empty where they can't."""
-    counters = [code for code in counters_of(edition) if command.counter in (None, code)]
-    places = (place for code in counters for place in places_of(edition, code, command.unit))
-    return next((place for place in places if caller.holds(role, provider=place)), "")
+    counters = [code for code in list_counters(edition) if command.counter in (None, code)]
+    scopes = (scope for code in counters for scope in list_grant_scopes(edition, code, command.unit))
+    return next((scope for scope in scopes if caller.has_role(role, provider=scope)), "")

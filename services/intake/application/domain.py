@@ -15,9 +15,9 @@ from pydantic import BaseModel, ConfigDict
 from services.intake.application.refusals import NothingToCorrect
 from services.intake.application.registration import DocumentFiled, Registration, RepresentativeFiled
 from shared.contracts.personal import Personal
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
-Through = Literal["cabinet", "chancellery"]
+RequestChannel = Literal["cabinet", "chancellery"]
 
 
 class SignedApplication(BaseModel):
@@ -45,7 +45,7 @@ class Application(Aggregate):
         reason: str
         at: datetime
 
-    class CorrectionsAsked(Aggregate.Event):
+    class CorrectionsRequested(Aggregate.Event):
         documents: tuple[str, ...]
         reasons: Personal
         at: datetime
@@ -56,10 +56,10 @@ class Application(Aggregate):
 
         request: UUID
         documents: tuple[DocumentFiled, ...]
-        through: Through
+        through: RequestChannel
         at: datetime
 
-    class Brought(Aggregate.Event):
+    class LaterDocumentsRecorded(Aggregate.Event):
         """`outcome`: done, or missed."""
 
         step: str
@@ -90,15 +90,15 @@ class Application(Aggregate):
         at: datetime
         code: Personal | None = None
 
-    class Sent(Aggregate.Event):
+    class MaterialsForwarded(Aggregate.Event):
         """`digests`: of everything sent; none in old facts, where it was every scan of the package."""
 
         step: str
         at: datetime
         digests: tuple[str, ...] | None = None
 
-    class AskedToWithdraw(Aggregate.Event):
-        through: Through
+    class WithdrawalAsked(Aggregate.Event):
+        through: RequestChannel
         at: datetime
 
     @staticmethod
@@ -111,42 +111,42 @@ class Application(Aggregate):
     ) -> None:
         self.application, self.person = application, registration.applicant.person
         self.digests = tuple(d.digest for d in registration.documents if d.digest)
-        self.fields = registration.by_field()
+        self.fields = registration.as_flat_fields()
         self.executor: UUID | None = None
         self.signed = signed
 
     # -- rules
 
-    def correct(self, field: str, now: str, reason: str, at: datetime) -> None:
+    def correct(self, field: str, new_value: str, reason: str, at: datetime) -> None:
         """Put a clerk's slip right; the old value stays in the facts. Raises NothingToCorrect."""
         if field not in self.fields:
             raise NothingToCorrect
-        was = self.fields[field]
-        if was != now:
-            self._corrected(field, self._sealed(was), self._sealed(now), reason, at)
+        old_value = self.fields[field]
+        if old_value != new_value:
+            self._corrected(field, self._as_personal(old_value), self._as_personal(new_value), reason, at)
 
     def ask_for_corrections(self, documents: tuple[str, ...], reasons: str, at: datetime, until: datetime) -> None:
         """Ask the applicant to put these documents right until then."""
-        self._corrections_asked(documents, self._sealed(reasons), at, until)
+        self._corrections_requested(documents, self._as_personal(reasons), at, until)
 
     def correct_package(
-        self, request: UUID, documents: tuple[DocumentFiled, ...], through: Through, at: datetime
+        self, request: UUID, documents: tuple[DocumentFiled, ...], through: RequestChannel, at: datetime
     ) -> None:
         """The applicant's answer to a request."""
         self._package_corrected(request, documents, through, at)
 
-    def bring(self, step: str, documents: tuple[DocumentFiled, ...], at: datetime) -> None:
+    def record_later_documents(self, step: str, documents: tuple[DocumentFiled, ...], at: datetime) -> None:
         """What the procedure asks of the applicant; nothing, where the term went by without it."""
-        self._brought(step, "done" if documents else "missed", documents, at)
+        self._later_documents_recorded(step, "done" if documents else "missed", documents, at)
 
     def name_representative(
         self, representative: RepresentativeFiled | None, documents: tuple[DocumentFiled, ...], at: datetime
     ) -> None:
         self._representative_named(representative, documents, at)
 
-    def name_executor(self, executor: UUID, at: datetime, *, opened: bool = False) -> None:
+    def name_executor(self, executor: UUID, at: datetime, *, step_is_open: bool = False) -> None:
         """Name the executor, or another one. `opened`: a resolution is awaited, which may well name the same person."""
-        if opened or executor != self.executor:
+        if step_is_open or executor != self.executor:
             self._executor_named(executor, at)
 
     def admit(self, step: str, at: datetime, people: int | None) -> None:
@@ -155,18 +155,18 @@ class Application(Aggregate):
 
     def refuse(self, step: str, ground: str, reasons: str, at: datetime, code: Personal) -> None:
         """`code`: by which the refusal is found on paper."""
-        self._refused(step, ground, self._sealed(reasons), at, code)
+        self._refused(step, ground, self._as_personal(reasons), at, code)
 
     def send(self, step: str, digests: tuple[str, ...], at: datetime) -> None:
         """Send the materials on to the national institute."""
-        self._sent(step, at, digests)
+        self._materials_forwarded(step, at, digests)
 
-    def ask_to_withdraw(self, through: Through, at: datetime, *, waiting: bool) -> None:
+    def ask_to_withdraw(self, through: RequestChannel, at: datetime, *, already_pending: bool) -> None:
         """`waiting`: an earlier request has no answer yet, so that asking again adds nothing."""
-        if not waiting:
-            self._asked_to_withdraw(through, at)
+        if not already_pending:
+            self._withdrawal_asked(through, at)
 
-    def _sealed(self, text: str) -> Personal:
+    def _as_personal(self, text: str) -> Personal:
         return Personal(person=self.person, text=text)
 
     # -- facts
@@ -175,18 +175,20 @@ class Application(Aggregate):
     def _corrected(self, field: str, was: Personal, now: Personal, reason: str, at: datetime) -> None:
         self.fields[field] = now.text or ""
 
-    @event(CorrectionsAsked)
-    def _corrections_asked(
+    @event(CorrectionsRequested)
+    def _corrections_requested(
         self, documents: tuple[str, ...], reasons: Personal, at: datetime, until: datetime
     ) -> None: ...
 
     @event(PackageCorrected)
     def _package_corrected(
-        self, request: UUID, documents: tuple[DocumentFiled, ...], through: Through, at: datetime
+        self, request: UUID, documents: tuple[DocumentFiled, ...], through: RequestChannel, at: datetime
     ) -> None: ...
 
-    @event(Brought)
-    def _brought(self, step: str, outcome: str, documents: tuple[DocumentFiled, ...], at: datetime) -> None: ...
+    @event(LaterDocumentsRecorded)
+    def _later_documents_recorded(
+        self, step: str, outcome: str, documents: tuple[DocumentFiled, ...], at: datetime
+    ) -> None: ...
 
     @event(RepresentativeNamed)
     def _representative_named(
@@ -203,23 +205,23 @@ class Application(Aggregate):
     @event(Refused)
     def _refused(self, step: str, ground: str, reasons: Personal, at: datetime, code: Personal) -> None: ...
 
-    @event(Sent)
-    def _sent(self, step: str, at: datetime, digests: tuple[str, ...]) -> None: ...
+    @event(MaterialsForwarded)
+    def _materials_forwarded(self, step: str, at: datetime, digests: tuple[str, ...]) -> None: ...
 
-    @event(AskedToWithdraw)
-    def _asked_to_withdraw(self, through: Through, at: datetime) -> None: ...
+    @event(WithdrawalAsked)
+    def _withdrawal_asked(self, through: RequestChannel, at: datetime) -> None: ...
 
 
 STORED: dict[str, type[DomainEvent]] = {
     "application.registered": Application.Registered,
     "application.corrected": Application.Corrected,
-    "application.corrections-asked": Application.CorrectionsAsked,
+    "application.corrections-asked": Application.CorrectionsRequested,
     "application.package-corrected": Application.PackageCorrected,
-    "application.brought": Application.Brought,
+    "application.brought": Application.LaterDocumentsRecorded,
     "application.representative-named": Application.RepresentativeNamed,
     "application.executor-named": Application.ExecutorNamed,
     "application.admitted": Application.Admitted,
     "application.refused": Application.Refused,
-    "application.sent": Application.Sent,
-    "application.asked-to-withdraw": Application.AskedToWithdraw,
+    "application.sent": Application.MaterialsForwarded,
+    "application.asked-to-withdraw": Application.WithdrawalAsked,
 }

@@ -7,28 +7,30 @@ from services.intake.application.commands import RegisterApplication, RelativeGi
 from services.intake.application.refusals import HouseholdNotAsked, NamedTwice, NotOfTheHousehold
 from services.intake.application.registration import Registration, RelativeFiled
 from shared.contracts.personal import Personal
-from shared.identity.digests import mark_of
-from shared.identity.number import warning
+from shared.identity.digests import compute_person_pseudonym
+from shared.identity.number import find_number_warning
 from shared.procedure.format import Procedure
 from shared.refusal import Refused
 
 
-def counted(procedure: Procedure) -> bool:
+def needs_household(procedure: Procedure) -> bool:
     """Whether it matters who lives with the applicant: their incomes, or what they were given."""
-    return bool(procedure.means or (procedure.gives and any(what.family for what in procedure.gives.what)))
+    return bool(procedure.means or (procedure.gives and any(benefit.family for benefit in procedure.gives.what)))
 
 
-def against(relatives: Sequence[RelativeGiven], applicant: str, procedure: Procedure) -> Iterator[Refused]:
+def check_household(
+    relatives: Sequence[RelativeGiven], applicant_number: str, procedure: Procedure
+) -> Iterator[Refused]:
     """What isn't asked isn't kept, and no organisation lives there, nor anybody twice. `applicant`: their number."""
-    if relatives and not counted(procedure):
+    if relatives and not needs_household(procedure):
         yield HouseholdNotAsked()
-    known = {applicant}
-    for place, relative in enumerate(relatives):
-        if relative.number in known:
-            yield NamedTwice().about(f"/household/{place}/number")
-        elif warning(relative.number, "legal-entity") is None:
-            yield NotOfTheHousehold().about(f"/household/{place}/number")
-        known.add(relative.number)
+    seen = {applicant_number}
+    for index, relative in enumerate(relatives):
+        if relative.number in seen:
+            yield NamedTwice().for_field(f"/household/{index}/number")
+        elif find_number_warning(relative.number, "legal-entity") is None:
+            yield NotOfTheHousehold().for_field(f"/household/{index}/number")
+        seen.add(relative.number)
 
 
 def with_household(
@@ -37,12 +39,12 @@ def with_household(
     """Under the applicant's key: they are mentioned, and have no account."""
     if procedure.gives is None:
         return draft
-    person, mark = draft.applicant.person, mark_of(secret, command.applicant.number)
-    household = tuple(_filed(person, secret, one.number, one.name) for one in command.household)
+    person, mark = draft.applicant.person, compute_person_pseudonym(secret, command.applicant.number)
+    household = tuple(_build_relative(person, secret, member.number, member.name) for member in command.household)
     applicant = draft.applicant.model_copy(update={"mark": mark})
     return draft.model_copy(update={"applicant": applicant, "household": household})
 
 
-def _filed(person: UUID, secret: bytes, number: str, name: str) -> RelativeFiled:
-    said = {"number": Personal(person=person, text=number), "name": Personal(person=person, text=name)}
-    return RelativeFiled(**said, mark=mark_of(secret, number))
+def _build_relative(person: UUID, secret: bytes, number: str, name: str) -> RelativeFiled:
+    fields = {"number": Personal(person=person, text=number), "name": Personal(person=person, text=name)}
+    return RelativeFiled(**fields, mark=compute_person_pseudonym(secret, number))

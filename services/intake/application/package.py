@@ -13,16 +13,16 @@ from eventsourcing.domain import event
 from services.intake.application.commands import DocumentGiven
 from services.intake.application.refusals import SamePackage
 from shared.identity.digests import keyed_digest
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 def package_digest(
-    secret: bytes, number: str, procedure: str, documents: Iterable[DocumentGiven], what: str | None = None
+    secret: bytes, number: str, procedure: str, documents: Iterable[DocumentGiven], benefit_code: str | None = None
 ) -> str:
     """What stands for applicant (IIN or BIN), procedure and the set of documents; paper counts by code and sheets. `what`: a
     list is for; an organisation has as many as there are categories."""
     contents = {d.digest or f"{d.code}:{d.sheets}" for d in documents}
-    return keyed_digest(secret, "package", number, procedure, *sorted(contents), *filter(None, [what]))
+    return keyed_digest(secret, "package", number, procedure, *sorted(contents), *filter(None, [benefit_code]))
 
 
 class Package(Aggregate):
@@ -45,7 +45,7 @@ class Package(Aggregate):
     def __init__(self, package: str, application: UUID, number: str) -> None:
         self.application, self.number = application, number
 
-    def must_be_free(self, *, ended: bool) -> None:
+    def require_free(self, *, ended: bool) -> None:
         """`ended`: whether the case that took it last has ended. Raises SamePackage."""
         if not ended:
             raise SamePackage(number=self.number)

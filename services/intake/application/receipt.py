@@ -5,14 +5,14 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.intake.application.shown import Deadline, sentences
+from services.intake.application.schemas import Deadline, render_deadline_reasons
 from shared.case.case import Case
 from shared.contracts.common import StepDone
 from shared.contracts.intake import Document
-from shared.identity.number import warning
-from shared.procedure.words import words_of
+from shared.identity.number import find_number_warning
+from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
-from shared.texts.texts import name_of
+from shared.texts.texts import display_name
 
 
 class ReceiptCode(NamedTuple):
@@ -42,40 +42,40 @@ class Receipt(BaseModel):
     warning: str | None = Field(description="For the clerk: what looks odd in the applicant's number")
 
 
-def receipt_of(case: Case, by: UUID | None, code: ReceiptCode | None, language: Language) -> Receipt:
+def build_receipt_response(case: Case, clerk: UUID | None, code: ReceiptCode | None, language: Language) -> Receipt:
     registered = case.registered
     return Receipt(
         id=case.application,
         number=registered.number,
         procedure=registered.procedure,
-        title=getattr(words_of(case.edition).service, language),
-        short=getattr(words_of(case.edition).short, language),
+        title=getattr(get_display_names(case.edition).service, language),
+        short=getattr(get_display_names(case.edition).short, language),
         provider=getattr(case.procedure.provider.title, language),
         received_at=registered.moments["receipt"],
         registered_at=registered.happened_at,
-        registered_by=by,
+        registered_by=clerk,
         documents=registered.documents,
-        register_by=_of_step(case, registered.step, language) if registered.step else None,
-        total=_total(case, language) if registered.total_due else None,
+        register_by=_step_deadline(case, registered.step, language) if registered.step else None,
+        total=_total_deadline(case, language) if registered.total_due else None,
         code=code and code.code,
         code_for=code and code.holder,
-        warning=_odd(case, language),
+        warning=_number_warning(case, language),
     )
 
 
-def _odd(case: Case, language: Language) -> str | None:
+def _number_warning(case: Case, language: Language) -> str | None:
     applicant = case.registered.applicant
-    found = warning(applicant.number.text, applicant.kind) if applicant.number.text else None
-    return name_of("number-warnings", found, language) if found else None
+    warning_code = find_number_warning(applicant.number.text, applicant.kind) if applicant.number.text else None
+    return display_name("number-warnings", warning_code, language) if warning_code else None
 
 
-def _of_step(case: Case, step: StepDone, language: Language) -> Deadline:
-    because = sentences(case, step.because, language)
+def _step_deadline(case: Case, step: StepDone, language: Language) -> Deadline:
+    because = render_deadline_reasons(case, step.because, language)
     return Deadline(action=step.action, paragraph=step.paragraph, due=step.due, because=because)
 
 
-def _total(case: Case, language: Language) -> Deadline:
-    stated, registered = case.procedure.total, case.registered
-    because = sentences(case, registered.total_because, language)
-    paragraph = stated.paragraph if stated else None
+def _total_deadline(case: Case, language: Language) -> Deadline:
+    time_limit, registered = case.procedure.total, case.registered
+    because = render_deadline_reasons(case, registered.total_because, language)
+    paragraph = time_limit.paragraph if time_limit else None
     return Deadline(action="total", paragraph=paragraph, due=registered.total_due, because=because)

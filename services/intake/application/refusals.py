@@ -10,14 +10,14 @@ class ApplicantNotEligible(Refused):
 
     status = 422
     field = "/applicant/kind"
-    takes = ("kind", "allowed")
+    param_names = ("kind", "allowed")
 
 
 class ChannelNotOffered(Refused):
     """The procedure doesn't take applications this way."""
 
     status = 422
-    takes = ("channel", "offered")
+    param_names = ("channel", "offered")
 
 
 class ConsentNeeded(Refused):
@@ -34,7 +34,7 @@ class FormNotMet(Refused):
 
     def __init__(self, wrong: Collection[tuple[str, str, object]]) -> None:
         super().__init__()
-        self.wrong = wrong
+        self.schema_violations = wrong
 
 
 class UnknownDocuments(Refused):
@@ -42,7 +42,7 @@ class UnknownDocuments(Refused):
 
     status = 422
     field = "/documents"
-    takes = ("known",)
+    param_names = ("known",)
 
 
 class MissingDocuments(Refused):
@@ -50,7 +50,7 @@ class MissingDocuments(Refused):
 
     status = 422
     field = "/documents"
-    takes = ("codes",)
+    param_names = ("codes",)
 
 
 class DocumentsNotUploaded(Refused):
@@ -58,7 +58,7 @@ class DocumentsNotUploaded(Refused):
 
     status = 422
     field = "/documents"
-    takes = ("codes",)
+    param_names = ("codes",)
 
 
 class ScanOrSheets(Refused, ValueError):
@@ -72,7 +72,7 @@ class OriginalsNotCompared(Refused):
 
     status = 422
     field = "/documents"
-    takes = ("codes",)
+    param_names = ("codes",)
 
 
 class UnitMissing(Refused):
@@ -80,7 +80,7 @@ class UnitMissing(Refused):
 
     status = 422
     field = "/unit"
-    takes = ("units",)
+    param_names = ("units",)
 
 
 class WhatMissing(Refused):
@@ -121,7 +121,7 @@ class PowerOfAttorneyMissing(Refused):
 class SamePackage(Refused):
     """The same package lies in an application that is still open."""
 
-    takes = ("number",)
+    param_names = ("number",)
 
 
 class RepresentsThemselves(Refused):
@@ -136,7 +136,7 @@ class PowerOfAttorneyEnded(Refused):
 
     status = 422
     field = "/representative/until"
-    takes = ("until",)
+    param_names = ("until",)
 
 
 class NobodyNamed(Refused):
@@ -157,7 +157,7 @@ class DocumentsWithoutScan(Refused):
 
     status = 422
     field = "/scans"
-    takes = ("codes",)
+    param_names = ("codes",)
 
 
 class NoCallOpen(Refused):
@@ -165,13 +165,13 @@ class NoCallOpen(Refused):
 
     status = 422
     field = "/receipt"
-    takes = ("opens", "closes")
+    param_names = ("opens", "closes")
 
 
 class AskedTooOften(Refused):
     """Corrections may be asked of the applicant so many times only."""
 
-    takes = ("times",)
+    param_names = ("times",)
 
 
 class NothingAsked(Refused):
@@ -181,14 +181,14 @@ class NothingAsked(Refused):
 class StillTheirTurn(Refused):
     """The applicant's term to bring something isn't over."""
 
-    waits = True
-    takes = ("until",)
+    is_temporary = True
+    param_names = ("until",)
 
 
 class AnswerTooLate(Refused):
     """The applicant's term for the corrections is over."""
 
-    takes = ("until",)
+    param_names = ("until",)
 
 
 class NoSuchDay(Refused):

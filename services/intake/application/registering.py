@@ -7,36 +7,42 @@ from uuid import UUID, uuid4
 from services.intake.account import accounts
 from services.intake.application import submission
 from services.intake.application.commands import RegisterApplication
-from services.intake.application.counter import counter_of
+from services.intake.application.counter import find_caller_counter
 from services.intake.application.domain import Application, SignedApplication
 from services.intake.application.household import with_household
 from services.intake.application.package import Package, package_digest
-from services.intake.application.publish import public
+from services.intake.application.publish import to_public_registration
 from services.intake.application.registration import APPLICATION_FORM, DocumentFiled, Registration
-from services.intake.application.representing import account_of, let_act, must_run
+from services.intake.application.representatives import (
+    link_representative_account,
+    resolve_representative_account,
+    validate_representative,
+)
 from services.intake.edition import editions
 from services.intake.numbers import next_number
 from shared.case.case import Case
-from shared.case.facts import Fact
-from shared.case.read_case import case_of
+from shared.case.date_plausibility import require_plausible_date
+from shared.case.events import CaseEvent
+from shared.case.loading import load_case
 from shared.case.refusals import InTheFuture
-from shared.case.slips import must_be_near
 from shared.contracts.intake import AnyRegistered
 from shared.identity.tokens import Caller
-from shared.kernel import documents
-from shared.kernel.work import SYSTEM, UnitOfWork
-from shared.procedure.editions import Published
-from shared.web.commands import Acting
-from shared.web.performing import who
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
+from shared.kernel.store import documents
+from shared.procedure.editions import PublishedEdition
+from shared.web.command_execution import build_event_actor
+from shared.web.commands import ActorContext
 
 
-async def register_application(work: UnitOfWork, acting: Acting, secret: bytes, command: RegisterApplication) -> str:
+async def register_application(
+    work: UnitOfWork, acting: ActorContext, secret: bytes, command: RegisterApplication
+) -> str:
     """At the counter. Returns the application's id."""
-    case, draft = await considered(work, secret, command, acting.caller)
-    return await registered(work, secret, command, case, draft)
+    case, draft = await prepare_registration(work, secret, command, acting.caller)
+    return await complete_registration(work, secret, command, case, draft)
 
 
-async def registered(
+async def complete_registration(
     work: UnitOfWork,
     secret: bytes,
     command: RegisterApplication,
@@ -45,87 +51,99 @@ async def registered(
     signed: SignedApplication | None = None,
 ) -> str:
     """What was considered gets its number. Everything that may refuse comes before a number, a key or an account is made."""
-    package = _package(secret, command)
-    holder = await _holder(work, package)
+    package_key = _compute_package_key(secret, command)
+    package_aggregate = await _load_reusable_package(work, package_key)
     day = draft.happened_at.astimezone(case.calendar.zone).date()
-    number = await next_number(work.log.pool, case.procedure.provider, day)
-    papers = _with_form(draft.documents, signed.file) if signed else draft.documents
-    registration = draft.model_copy(update={"number": number, "documents": papers})
-    case.registered = public(registration)
-    account = await accounts.open_for(work, secret, command.applicant.number, case.person)
+    number = await next_number(work.store.pool, case.procedure.provider, day)
+    filed_documents = _with_rendered_form(draft.documents, signed.file) if signed else draft.documents
+    registration = draft.model_copy(update={"number": number, "documents": filed_documents})
+    case.registered = to_public_registration(registration)
+    account = await accounts.get_or_open(work, secret, command.applicant.number, case.person)
     if not account.offices:  # a clerk doesn't rename an official who applies
-        account.call(draft.applicant.name, command.applicant.language)
-    account.apply(case.application)
-    if holder:
-        holder.take(case.application, number)
+        account.set_name(draft.applicant.name, command.applicant.language)
+    account.record_application(case.application)
+    if package_aggregate:
+        package_aggregate.take(case.application, number)
     else:
-        holder = Package(package=package, application=case.application, number=number)
-    work.who = replace(work.who, on_behalf=case.person)
-    work.seen[case.subject] = case
+        package_aggregate = Package(package=package_key, application=case.application, number=number)
+    work.actor = replace(work.actor, on_behalf=case.person)
+    work.loaded_subjects[case.subject] = case
     if command.representative and registration.representative:
-        await let_act(work, secret, case.application, command.representative, registration.representative)
-    for aggregate in (account, holder, Application(case.application, registration, command.consent, signed)):
+        await link_representative_account(
+            work, secret, case.application, command.representative, registration.representative
+        )
+    for aggregate in (account, package_aggregate, Application(case.application, registration, command.consent, signed)):
         work.save(aggregate)
     return case.subject
 
 
-def _with_form(package: Iterable[DocumentFiled], file: str) -> tuple[DocumentFiled, ...]:
+def _with_rendered_form(package: Iterable[DocumentFiled], form_digest: str) -> tuple[DocumentFiled, ...]:
     """With the application as it was drawn from what was filled in."""
-    form = DocumentFiled(code=APPLICATION_FORM, digest=file, media_type="application/pdf")
+    form = DocumentFiled(code=APPLICATION_FORM, digest=form_digest, media_type="application/pdf")
     return tuple(form if document.code == APPLICATION_FORM else document for document in package)
 
 
-async def considered(
+async def prepare_registration(
     work: UnitOfWork,
     secret: bytes,
     command: RegisterApplication,
     caller: Caller | None,
     application: UUID | None = None,
-    under: Published | None = None,
+    signed_edition: PublishedEdition | None = None,
 ) -> tuple[Case, Registration]:
     """The case and its registration, but for the number, when the procedure and its data allow them. `caller`: None where the
     system registers what came over the portal; `application`: its id, where that is chosen already; `under`: its edition,
     where it was signed before."""
     at = command.at or work.now
-    published = under or await editions.in_force(work.log, command.procedure, at)
+    published = signed_edition or await editions.load_edition_in_force(work.store, command.procedure, at)
     procedure = published.edition.procedure
     step = next(step for _, step in procedure.steps.values() if step.kind == "register")
-    provider, channel = procedure.provider.code, submission.AT_THE_COUNTER if caller else submission.FROM_HOME
-    place = counter_of(caller, published.edition, step.role, command) if caller else provider
-    work.who = who(caller, step.role, provider=place) if caller else replace(SYSTEM, provider=provider)
-    submission.check(command, published.edition, channel)
+    provider, channel = procedure.provider.code, submission.PAPER_CHANNEL if caller else submission.PORTAL_CHANNEL
+    counter_scope = find_caller_counter(caller, published.edition, step.role, command) if caller else provider
+    work.actor = (
+        build_event_actor(caller, step.role, provider=counter_scope)
+        if caller
+        else replace(SYSTEM_ACTOR, provider=provider)
+    )
+    submission.validate_submission(command, published.edition, channel)
     number = command.applicant.number
-    await work.expect((), [accounts.stream_of(secret, number), Package.create_id(_package(secret, command))])
-    person = await accounts.person_of(work, secret, number)
+    await work.prefetch(
+        (), [accounts.account_stream_id(secret, number), Package.create_id(_compute_package_key(secret, command))]
+    )
+    person = await accounts.resolve_person_id(work, secret, number)
     scans = [d.digest for d in command.documents if d.digest]
-    kept = await documents.kept(work.log.pool, person, scans)
-    represented_by = await account_of(work, secret, command.representative) if command.representative else None
-    draft = submission.draft(command, published, person, at, kept, represented_by, channel)
-    draft = draft.model_copy(update={"received_by": None if place == provider else place})
+    stored_scans = await documents.find_stored_documents(work.store.pool, person, scans)
+    represented_by = (
+        await resolve_representative_account(work, secret, command.representative) if command.representative else None
+    )
+    draft = submission.build_registration(command, published, person, at, stored_scans, represented_by, channel)
+    draft = draft.model_copy(update={"received_by": None if counter_scope == provider else counter_scope})
     draft = with_household(draft, secret, command, procedure)
-    case = _opening(work, application or uuid4(), public(draft), published)
+    case = _provisional_case(work, application or uuid4(), to_public_registration(draft), published)
     if command.receipt > work.now:
-        raise InTheFuture(stated=case.local(command.receipt), now=case.local(work.now)).about("/receipt")
-    must_be_near(command.receipt, work.now, "/receipt")
-    must_run(command.representative, number, case.calendar.day_of(at))
-    case.open_for(step.code, caller, at, work.now)
+        raise InTheFuture(
+            stated=case.format_local_time(command.receipt), now=case.format_local_time(work.now)
+        ).for_field("/receipt")
+    require_plausible_date(command.receipt, work.now, "/receipt")
+    validate_representative(command.representative, number, case.calendar.local_date(at))
+    case.require_open_step(step.code, caller, at, work.now)
     return case, draft
 
 
-def _package(secret: bytes, command: RegisterApplication) -> str:
+def _compute_package_key(secret: bytes, command: RegisterApplication) -> str:
     return package_digest(secret, command.applicant.number, command.procedure, command.documents, command.what)
 
 
-async def _holder(work: UnitOfWork, package: str) -> Package | None:
+async def _load_reusable_package(work: UnitOfWork, package_key: str) -> Package | None:
     """Who took the package last, if anybody did and has come to an end. Raises SamePackage."""
-    holder = await work.find(Package, Package.create_id(package))
-    if holder:
-        earlier = await case_of(work, holder.application)
-        holder.must_be_free(ended=earlier.progress.ended is not None)
-    return holder
+    aggregate = await work.find(Package, Package.create_id(package_key))
+    if aggregate:
+        earlier = await load_case(work, aggregate.application)
+        aggregate.require_free(ended=earlier.progress.ended is not None)
+    return aggregate
 
 
-def _opening(work: UnitOfWork, application: UUID, draft: AnyRegistered, published: Published) -> Case:
+def _provisional_case(work: UnitOfWork, application: UUID, draft: AnyRegistered, published: PublishedEdition) -> Case:
     """The case when only the receipt is known, before its registration is a fact."""
-    receipt = Fact(UUID(int=0), work.service.name, 0, draft.name(), draft)
+    receipt = CaseEvent(UUID(int=0), work.service.name, 0, draft.name(), draft)
     return Case(work.service.name, str(application), [receipt], draft, published)

@@ -13,7 +13,7 @@ from shared.contracts.common import Instant
 from shared.contracts.personal import Personal
 from shared.texts.languages import Language
 
-IN_MOST_FORMS = ("title", "kind_of_activity", "amount")
+COMMON_PROJECT_FIELDS = ("title", "kind_of_activity", "amount")
 """What the forms of most procedures ask of a project; the rest is the one procedure's own."""
 
 APPLICATION_FORM = "application-form"
@@ -61,7 +61,7 @@ class ProjectFiled(Filed):
 
     def as_form(self) -> dict[str, str]:
         """As the procedure's form has it: a flat object of texts."""
-        named = {name: getattr(self, name) for name in IN_MOST_FORMS}
+        named = {name: getattr(self, name) for name in COMMON_PROJECT_FIELDS}
         return {name: text for name, text in named.items() if text is not None} | self.other
 
 
@@ -76,14 +76,14 @@ class DocumentFiled(Filed):
     compared: bool = False
 
 
-class Correctable(Filed):
+class CorrectableFields(Filed):
     """The part of a registration that can be put right."""
 
     applicant: ApplicantFiled
     representative: RepresentativeFiled | None = None
     project: ProjectFiled
 
-    def by_field(self) -> dict[str, str]:
+    def as_flat_fields(self) -> dict[str, str]:
         """As text; empty where the person was erased."""
         applicant, representative = self.applicant, self.representative
         fields = {
@@ -97,7 +97,7 @@ class Correctable(Filed):
         return {field: text or "" for field, text in fields.items()}
 
 
-class Registration(Correctable):
+class Registration(CorrectableFields):
     """`step`, `ends` and the total term are said by the public fact alone: here they are empty, and stored so."""
 
     happened_at: Instant

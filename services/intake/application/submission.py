@@ -5,14 +5,14 @@ from datetime import datetime
 from typing import Literal
 from uuid import UUID
 
-from services.intake.application import counter, household, memorial
+from services.intake.application import counter, household, list_benefit
 from services.intake.application.commands import (
     ApplicantGiven,
     DocumentGiven,
     RegisterApplication,
     RepresentativeGiven,
 )
-from services.intake.application.project import against_the_calendar, against_the_form, project_of
+from services.intake.application.project import build_project, check_form, check_occurrence_date
 from services.intake.application.refusals import (
     ApplicantNotEligible,
     ChannelNotOffered,
@@ -28,90 +28,94 @@ from services.intake.application.refusals import (
 from services.intake.application.registration import ApplicantFiled, DocumentFiled, Registration, RepresentativeFiled
 from shared.contracts.intake import Document
 from shared.contracts.personal import Personal
-from shared.kernel.documents import Kept
+from shared.kernel.store.documents import StoredDocument
 from shared.procedure.act import Edition
 from shared.procedure.basics import Names
-from shared.procedure.calls import Call, instant
-from shared.procedure.editions import Published
-from shared.procedure.words import words_of
+from shared.procedure.calls import Call, local_time_to_instant
+from shared.procedure.display_names import get_display_names
+from shared.procedure.editions import PublishedEdition
 from shared.refusal import Refused, raise_together
 
 Channel = Literal["paper", "portal"]
-AT_THE_COUNTER: Channel = "paper"
-FROM_HOME: Channel = "portal"
+PAPER_CHANNEL: Channel = "paper"
+PORTAL_CHANNEL: Channel = "portal"
 
 
-def check(command: RegisterApplication, edition: Edition, channel: Channel) -> None:
+def validate_submission(command: RegisterApplication, edition: Edition, channel: Channel) -> None:
     """Refuses what the procedure's data don't allow, all of it at once."""
-    raise_together(_against(command, edition, channel))
+    raise_together(_iter_violations(command, edition, channel))
 
 
-def _against(command: RegisterApplication, edition: Edition, channel: Channel) -> Iterator[Refused]:
-    procedure, given = edition.procedure, {d.code for d in command.documents}
+def _iter_violations(command: RegisterApplication, edition: Edition, channel: Channel) -> Iterator[Refused]:
+    procedure, submitted_codes = edition.procedure, {d.code for d in command.documents}
     if not command.consent:
         yield ConsentNeeded()
     if channel not in procedure.channels:
         yield ChannelNotOffered(channel=channel, offered=procedure.channels)
     if command.applicant.kind not in procedure.applicants:
         yield ApplicantNotEligible(kind=command.applicant.kind, allowed=procedure.applicants)
-    yield from unknown(given, edition)
-    yield from missing((d.code for d in procedure.documents if d.required), given, edition)
-    if command.representative and command.representative.power_of_attorney not in given:
+    yield from check_unknown_documents(submitted_codes, edition)
+    yield from check_missing_documents((d.code for d in procedure.documents if d.required), submitted_codes, edition)
+    if command.representative and command.representative.power_of_attorney not in submitted_codes:
         yield PowerOfAttorneyMissing()
-    at_the_counter = procedure.originals and channel == AT_THE_COUNTER
-    if at_the_counter and (not_compared := [d.code for d in command.documents if not d.compared]):
-        yield OriginalsNotCompared(codes=titled((c for c in not_compared if c in words_of(edition).documents), edition))
-    yield from counter.against(command.unit, edition)
-    yield from household.against(command.household, command.applicant.number, procedure)
-    yield from memorial.against(command, procedure)
-    yield from [*against_the_form(procedure, command.project)] or against_the_calendar(
+    needs_originals = procedure.originals and channel == PAPER_CHANNEL
+    if needs_originals and (not_compared := [d.code for d in command.documents if not d.compared]):
+        yield OriginalsNotCompared(
+            codes=document_titles((c for c in not_compared if c in get_display_names(edition).documents), edition)
+        )
+    yield from counter.check_settlement(command.unit, edition)
+    yield from household.check_household(command.household, command.applicant.number, procedure)
+    yield from list_benefit.check_benefit_choice(command, procedure)
+    yield from [*check_form(procedure, command.project)] or check_occurrence_date(
         edition, command.project, command.receipt
     )
 
 
-def unknown(codes: Iterable[str], edition: Edition) -> Iterator[UnknownDocuments]:
+def check_unknown_documents(codes: Iterable[str], edition: Edition) -> Iterator[UnknownDocuments]:
     """Whether the package has documents that the procedure doesn't know."""
-    known = [d.code for d in edition.procedure.documents]
-    if set(codes) - set(known):
-        yield UnknownDocuments(known=titled(known, edition))
+    known_codes = [d.code for d in edition.procedure.documents]
+    if set(codes) - set(known_codes):
+        yield UnknownDocuments(known=document_titles(known_codes, edition))
 
 
-def not_uploaded(
-    given: Mapping[str, str], kept: Mapping[str, Kept], edition: Edition
+def check_scans_uploaded(
+    digest_by_code: Mapping[str, str], stored_scans: Mapping[str, StoredDocument], edition: Edition
 ) -> Iterator[DocumentsNotUploaded]:
     """Whether scans are named, by the documents' codes, that nobody sent."""
-    if absent := [code for code, digest in given.items() if digest not in kept]:
-        yield DocumentsNotUploaded(codes=titled(absent, edition))
+    if absent := [code for code, digest in digest_by_code.items() if digest not in stored_scans]:
+        yield DocumentsNotUploaded(codes=document_titles(absent, edition))
 
 
-def missing(asked: Iterable[str], given: Iterable[str], edition: Edition) -> Iterator[MissingDocuments]:
+def check_missing_documents(
+    required_codes: Iterable[str], submitted_codes: Iterable[str], edition: Edition
+) -> Iterator[MissingDocuments]:
     """Whether documents that are asked for lack in the package."""
-    if absent := [code for code in asked if code not in given]:
-        yield MissingDocuments(codes=titled(absent, edition))
+    if absent := [code for code in required_codes if code not in submitted_codes]:
+        yield MissingDocuments(codes=document_titles(absent, edition))
 
 
-def titled(codes: Iterable[str], edition: Edition) -> list[Names]:
+def document_titles(codes: Iterable[str], edition: Edition) -> list[Names]:
     """What people call these documents."""
-    titles = words_of(edition).documents
+    titles = get_display_names(edition).documents
     return [titles[code].title for code in codes]
 
 
-def draft(
+def build_registration(
     command: RegisterApplication,
-    published: Published,
+    published: PublishedEdition,
     person: UUID,
     at: datetime,
-    kept: dict[str, Kept],
+    stored_scans: dict[str, StoredDocument],
     represented_by: UUID | None,
     channel: Channel,
 ) -> Registration:
     """The registration but for its number; `represented_by`: the representative's account.
     Raises DocumentsNotUploaded, NoCallOpen."""
     edition, procedure, moments = published.edition, published.edition.procedure, {"receipt": command.receipt}
-    if call := call_of(published, command.receipt):
-        moments["call-close"] = instant(call.closes, edition.act.zone)
-    if what := memorial.what_of(command.what, procedure):
-        moments["day"] = memorial.day_of(what, command.receipt, edition.days)
+    if call := find_open_call(published, command.receipt):
+        moments["call-close"] = local_time_to_instant(call.closes, edition.act.zone)
+    if benefit := list_benefit.find_benefit(command.what, procedure):
+        moments["day"] = list_benefit.benefit_day_start(benefit, command.receipt, edition.provider_calendar)
     return Registration(
         happened_at=at,
         moments=moments,
@@ -120,36 +124,38 @@ def draft(
         procedure=edition.code,
         provider=procedure.provider.code,
         channel=channel,
-        applicant=_applicant(command.applicant, person),
-        representative=command.representative and representative(command.representative, person, represented_by),
-        project=project_of(command.project),
-        documents=documents_of(command.documents, kept, edition),
-        unit=command.unit if counter.of_units(edition) else None,
-        what=what.code if what else None,
+        applicant=_build_applicant(command.applicant, person),
+        representative=command.representative and build_representative(command.representative, person, represented_by),
+        project=build_project(command.project),
+        documents=build_filed_documents(command.documents, stored_scans, edition),
+        unit=command.unit if counter.has_settlement_offices(edition) else None,
+        what=benefit.code if benefit else None,
     )
 
 
-def documents_of(given: Iterable[DocumentGiven], kept: dict[str, Kept], edition: Edition) -> tuple[DocumentFiled, ...]:
+def build_filed_documents(
+    submitted: Iterable[DocumentGiven], stored_scans: dict[str, StoredDocument], edition: Edition
+) -> tuple[DocumentFiled, ...]:
     """The documents with what the store knows of their scans. Raises DocumentsNotUploaded."""
-    raise_together(not_uploaded({d.code: d.digest for d in given if d.digest}, kept, edition))
-    return tuple(_document(d, kept) for d in given)
+    raise_together(check_scans_uploaded({d.code: d.digest for d in submitted if d.digest}, stored_scans, edition))
+    return tuple(_build_document(d, stored_scans) for d in submitted)
 
 
-def materials(
-    package: Iterable[Document], scans: Mapping[str, str], kept: Mapping[str, Kept], edition: Edition
+def collect_material_digests(
+    package: Iterable[Document], scans: Mapping[str, str], stored_scans: Mapping[str, StoredDocument], edition: Edition
 ) -> tuple[str, ...]:
     """The digest of each document of the package, in its order. Raises UnknownDocuments, DocumentsNotUploaded,
     DocumentsWithoutScan."""
     digests = {d.code: d.digest or scans.get(d.code) for d in package}
     if scans.keys() - digests.keys():
-        raise UnknownDocuments(known=titled(digests, edition))
-    raise_together(not_uploaded(scans, kept, edition))
+        raise UnknownDocuments(known=document_titles(digests, edition))
+    raise_together(check_scans_uploaded(scans, stored_scans, edition))
     if missing := [code for code, digest in digests.items() if digest is None]:
-        raise DocumentsWithoutScan(codes=titled(missing, edition))
+        raise DocumentsWithoutScan(codes=document_titles(missing, edition))
     return tuple(digest for digest in digests.values() if digest)
 
 
-def call_of(published: Published, receipt: datetime) -> Call | None:
+def find_open_call(published: PublishedEdition, receipt: datetime) -> Call | None:
     """The call in which the application was filed; none where the procedure takes applications at any time.
 
     Raises NoCallOpen, with the next one's dates.
@@ -157,42 +163,44 @@ def call_of(published: Published, receipt: datetime) -> Call | None:
     calls, zone = published.edition.procedure.calls, published.edition.act.zone
     if calls is None:
         return None
-    if call := calls.at(receipt, zone):
+    if call := calls.find_open(receipt, zone):
         return call
-    following = calls.after(receipt, zone)
-    opens, closes = (instant(at, zone) for at in (following.opens, following.closes)) if following else ("-", "-")
+    next_call = calls.find_next(receipt, zone)
+    opens, closes = (
+        (local_time_to_instant(at, zone) for at in (next_call.opens, next_call.closes)) if next_call else ("-", "-")
+    )
     raise NoCallOpen(opens=opens, closes=closes, paragraph=calls.paragraph)
 
 
-def _document(given: DocumentGiven, kept: dict[str, Kept]) -> DocumentFiled:
-    if given.digest is None:
-        return DocumentFiled(code=given.code, sheets=given.sheets, compared=given.compared)
-    scan = kept[given.digest]
-    of_scan = {"digest": scan.digest, "media_type": scan.media_type, "size": scan.size}
-    return DocumentFiled(code=given.code, compared=given.compared, **of_scan)
+def _build_document(submitted: DocumentGiven, stored_scans: dict[str, StoredDocument]) -> DocumentFiled:
+    if submitted.digest is None:
+        return DocumentFiled(code=submitted.code, sheets=submitted.sheets, compared=submitted.compared)
+    scan = stored_scans[submitted.digest]
+    scan_fields = {"digest": scan.digest, "media_type": scan.media_type, "size": scan.size}
+    return DocumentFiled(code=submitted.code, compared=submitted.compared, **scan_fields)
 
 
-def _applicant(given: ApplicantGiven, person: UUID) -> ApplicantFiled:
+def _build_applicant(submitted: ApplicantGiven, person: UUID) -> ApplicantFiled:
     return ApplicantFiled(
-        kind=given.kind,
+        kind=submitted.kind,
         account=person,
         person=person,
-        number=Personal(person=person, text=given.number),
-        name=Personal(person=person, text=given.name),
-        phone=Personal(person=person, text=given.phone),
-        email=Personal(person=person, text=given.email or ""),
-        language=given.language,
+        number=Personal(person=person, text=submitted.number),
+        name=Personal(person=person, text=submitted.name),
+        phone=Personal(person=person, text=submitted.phone),
+        email=Personal(person=person, text=submitted.email or ""),
+        language=submitted.language,
     )
 
 
-def representative(given: RepresentativeGiven, person: UUID, account: UUID | None) -> RepresentativeFiled:
+def build_representative(submitted: RepresentativeGiven, person: UUID, account: UUID | None) -> RepresentativeFiled:
     """Sealed under their own key where they have an account to act with, else under the applicant's (`person`)."""
-    own = account if account and given.until else person
+    key_owner = account if account and submitted.until else person
     return RepresentativeFiled(
-        name=Personal(person=own, text=given.name),
-        number=Personal(person=own, text=given.number),
-        power_of_attorney=given.power_of_attorney,
+        name=Personal(person=key_owner, text=submitted.name),
+        number=Personal(person=key_owner, text=submitted.number),
+        power_of_attorney=submitted.power_of_attorney,
         account=account,
-        until=given.until,
-        signs=given.signs,
+        until=submitted.until,
+        signs=submitted.signs,
     )

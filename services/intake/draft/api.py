@@ -6,106 +6,118 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request, Response, UploadFile
 
 from services.intake.access import PREFIX
-from services.intake.account.login import secret_of
-from services.intake.application.reading_api import scan
+from services.intake.account.login import get_installation_secret
+from services.intake.application.queries_api import build_scan_response
 from services.intake.draft import commands, filing, handlers
-from services.intake.draft.shown import DraftLine, DraftShown, draft_shown, line
+from services.intake.draft.schemas import DraftLine, DraftShown, build_draft_response, build_draft_summary
 from shared.eds.refusals import RevocationUnknown
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
-from shared.kernel import documents
+from shared.kernel.store import documents
 from shared.refusal import NotFound
 from shared.web.access import allow
-from shared.web.language import Spoken
-from shared.web.openapi import file as file_of
-from shared.web.papers import PDF, given, only_specimens
-from shared.web.performing import Accepted, node_of
-from shared.web.sent import By, by, in_earnest
+from shared.web.command_execution import Accepted, get_node
+from shared.web.command_request import CommandRequest, command_from, plain_command_from
+from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf
+from shared.web.language import RequestLanguage
+from shared.web.openapi import describe_file_response as file_of
 
-Applicant = Annotated[Caller, Depends(allow(Role.APPLICANT))]
-ByApplicant = Annotated[By, by(Role.APPLICANT)]
-ByUploading = Annotated[By, in_earnest(Role.APPLICANT)]
+ApplicantCaller = Annotated[Caller, Depends(allow(Role.APPLICANT))]
+ByApplicant = Annotated[CommandRequest, command_from(Role.APPLICANT)]
+ByApplicantNoDryRun = Annotated[CommandRequest, plain_command_from(Role.APPLICANT)]
 
 router = APIRouter(prefix=f"{PREFIX}/drafts", tags=["drafts"])
 
 
 @router.post("", status_code=201, summary="Begin an application, or go on with the one that was begun")
 async def begin(by: ByApplicant, command: commands.BeginApplication) -> Accepted:
-    return await by.perform(handlers.begin, command)
+    return await by.execute(handlers.start_draft, command)
 
 
-@router.get("", summary="The caller's own drafts, the last changed first")
-async def mine(request: Request, caller: Applicant, language: Spoken) -> list[DraftLine]:
-    return [line(found, language) for found in await handlers.all_of(await node_of(request).work(), caller.account)]
+@router.get("", name="mine", summary="The caller's own drafts, the last changed first")
+async def list_my_drafts(request: Request, caller: ApplicantCaller, language: RequestLanguage) -> list[DraftLine]:
+    return [
+        build_draft_summary(current_draft, language)
+        for current_draft in await handlers.list_own_drafts(await get_node(request).begin_work(), caller.account)
+    ]
 
 
-@router.get("/{draft}", summary="One draft: what it says, and what it lacks")
-async def show(request: Request, draft: UUID, caller: Applicant, language: Spoken) -> DraftShown:
-    work = await node_of(request).work()
-    found = await handlers.theirs(work, caller.account, draft)
-    scans = await documents.kept(work.log.pool, caller.account, [*found.content.documents.values()])
-    calls, zone = found.edition.procedure.calls, found.edition.act.zone
-    call = (calls.at(work.now, zone), calls.after(work.now, zone)) if calls else (None, None)
-    return draft_shown(found, scans, call, language)
+@router.get("/{draft}", name="show", summary="One draft: what it says, and what it lacks")
+async def get_draft(request: Request, draft: UUID, caller: ApplicantCaller, language: RequestLanguage) -> DraftShown:
+    work = await get_node(request).begin_work()
+    current_draft = await handlers.load_own_draft(work, caller.account, draft)
+    scans = await documents.find_stored_documents(
+        work.store.pool, caller.account, [*current_draft.content.documents.values()]
+    )
+    calls, zone = current_draft.edition.procedure.calls, current_draft.edition.act.zone
+    call = (calls.find_open(work.now, zone), calls.find_next(work.now, zone)) if calls else (None, None)
+    return build_draft_response(current_draft, scans, call, language)
 
 
 @router.post("/{draft}/own-data", summary="Say who applies")
 async def give_own_data(draft: UUID, by: ByApplicant, command: commands.GiveOwnData) -> Accepted:
-    return await by.perform(handlers.give_own_data, draft, command)
+    return await by.execute(handlers.set_applicant_details, draft, command)
 
 
 @router.post("/{draft}/project", summary="Say what the application is about")
 async def give_project(draft: UUID, by: ByApplicant, command: commands.GiveProject) -> Accepted:
-    return await by.perform(handlers.give_project, draft, command)
+    return await by.execute(handlers.set_project, draft, command)
 
 
 @router.post("/{draft}/package", summary="Attach documents, or take some out")
 async def give_documents(draft: UUID, by: ByApplicant, command: commands.GiveDocuments) -> Accepted:
-    return await by.perform(handlers.give_documents, draft, command)
+    return await by.execute(handlers.update_documents, draft, command)
 
 
 @router.post("/{draft}/representative", summary="Say who acts for the applicant, or nobody")
 async def give_representative(draft: UUID, by: ByApplicant, command: commands.GiveRepresentative) -> Accepted:
-    return await by.perform(handlers.give_representative, draft, command)
+    return await by.execute(handlers.set_representative, draft, command)
 
 
 @router.post("/{draft}/documents", status_code=201, summary="Upload a scan: PDF, JPEG or PNG, 20 MB at most")
-async def upload(draft: UUID, by: ByUploading, file: UploadFile) -> Accepted:
+async def upload(draft: UUID, by: ByApplicantNoDryRun, file: UploadFile) -> Accepted:
     content = await file.read()
-    documents.media_type_of(content)
-    return await by.perform(handlers.keep_scan, draft, content)
+    documents.detect_media_type(content)
+    return await by.execute(handlers.store_draft_scan, draft, content)
 
 
 @router.get(
     "/{draft}/documents/{digest}",
+    name="document",
     summary="The bytes of a scan",
     response_class=Response,
-    responses=file_of(*documents.SIGNATURES.values()),
+    responses=file_of(*documents.MEDIA_TYPE_BY_MAGIC_BYTES.values()),
 )
-async def document(request: Request, draft: UUID, digest: str, caller: Applicant) -> Response:
-    found = await handlers.theirs(await node_of(request).work(), caller.account, draft)
-    if digest not in found.content.documents.values():
+async def download_scan(request: Request, draft: UUID, digest: str, caller: ApplicantCaller) -> Response:
+    current_draft = await handlers.load_own_draft(await get_node(request).begin_work(), caller.account, draft)
+    if digest not in current_draft.content.documents.values():
         raise NotFound
-    return await scan(request, caller.account, digest)
+    return await build_scan_response(request, caller.account, digest)
 
 
-@router.get("/{draft}/paper", summary="The application as it would be signed", **PDF)
-async def paper(request: Request, draft: UUID, caller: Applicant) -> Response:
-    work = await node_of(request).work()
-    found = await handlers.theirs(work, caller.account, draft)
-    return await given(request, await filing.paper_of(work, secret_of(request), found, only_specimens(request)), None)
+@router.get("/{draft}/paper", name="paper", summary="The application as it would be signed", **PDF_ROUTE_OPTIONS)
+async def download_draft_application(request: Request, draft: UUID, caller: ApplicantCaller) -> Response:
+    work = await get_node(request).begin_work()
+    current_draft = await handlers.load_own_draft(work, caller.account, draft)
+    return await serve_pdf(
+        request,
+        await filing.preview_application_form(
+            work, get_installation_secret(request), current_draft, is_demo_installation(request)
+        ),
+        None,
+    )
 
 
-@router.post("/{draft}/filing", summary="Sign the application and file it")
-async def file(request: Request, draft: UUID, by: ByApplicant, command: commands.FileApplication) -> Accepted:
+@router.post("/{draft}/filing", name="file", summary="Sign the application and file it")
+async def sign_and_file(request: Request, draft: UUID, by: ByApplicant, command: commands.FileApplication) -> Accepted:
     """Its number is given at once. While the certification authority is silent it counts as handed in, and `after` is empty."""
-    at = await node_of(request).clock.now()
+    at = await get_node(request).clock.now()
     try:
-        return await by.perform(filing.file_application, draft, command, at, by.press)
+        return await by.execute(filing.file_application, draft, command, at, by.document_press)
     except RevocationUnknown:
-        return await by.perform(filing.hand_in, draft, command, at, by.press)
+        return await by.execute(filing.submit_pending, draft, command, at, by.document_press)
 
 
 @router.post("/{draft}/end", summary="Discard a draft")
 async def discard(draft: UUID, by: ByApplicant, command: commands.DiscardDraft) -> Accepted:
-    return await by.perform(handlers.discard, draft, command)
+    return await by.execute(handlers.discard, draft, command)

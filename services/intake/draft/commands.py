@@ -7,7 +7,7 @@ from pydantic import Field
 
 from services.intake.account.commands import Email, Name
 from services.intake.application.commands import (
-    CodeGiven,
+    CodeInput,
     FormField,
     Phone,
     RelativeGiven,
@@ -17,7 +17,7 @@ from services.intake.application.commands import (
 from shared.texts.languages import Language
 from shared.web.commands import Command, Digest, Signature
 
-Seen = Digest | None
+ExpectedDigest = Digest | None
 
 
 class BeginApplication(Command):
@@ -29,25 +29,25 @@ class BeginApplication(Command):
 class ScanGiven(Command):
     """By the digest that its upload was answered with."""
 
-    code: CodeGiven = Field(examples=["business-plan"])
+    code: CodeInput = Field(examples=["business-plan"])
     digest: ScanDigest
 
 
 class GiveOwnData(Command):
     """Who applies; their number is that of the account."""
 
-    digest: Seen = None
+    digest: ExpectedDigest = None
     kind: Literal["citizen", "entrepreneur", "legal-entity"]
     name: Name
     phone: Phone
     email: Email
     language: Language
-    unit: CodeGiven | None = None
+    unit: CodeInput | None = None
     household: tuple[RelativeGiven, ...] = Field((), max_length=30)
 
 
 class GiveProject(Command):
-    digest: Seen = None
+    digest: ExpectedDigest = None
     project: dict[str, FormField] = Field(
         description="As the procedure's form asks", examples=[{"title": "Наубайхана"}]
     )
@@ -57,13 +57,13 @@ class GiveDocuments(Command):
     """Those given take the place of earlier ones with the same code; `removed`: by their codes."""
 
     documents: tuple[ScanGiven, ...] = Field((), max_length=100)
-    removed: Annotated[tuple[CodeGiven, ...], Field(max_length=100)] = ()
+    removed: Annotated[tuple[CodeInput, ...], Field(max_length=100)] = ()
 
 
 class GiveRepresentative(Command):
     """Nobody, where it is left out."""
 
-    digest: Seen = None
+    digest: ExpectedDigest = None
     representative: RepresentativeGiven | None = None
 
 

@@ -11,14 +11,14 @@ from services.intake.draft.refusals import DraftIncomplete
 from shared.contracts.canonical import canonical, digest_of
 from shared.procedure.format import Document, Procedure
 from shared.texts.languages import Language
-from shared.texts.texts import Told
+from shared.texts.texts import RenderedProblem
 
 
-def asked_from_home(procedure: Procedure) -> list[Document]:
+def documents_to_upload(procedure: Procedure) -> list[Document]:
     return [document for document in procedure.documents if document.code != APPLICATION_FORM]
 
 
-class HandedIn(BaseModel):
+class PendingSubmission(BaseModel):
     """Signed at this legal instant, which is its receipt once the authority says that the certificate stands. The `edition`'s
     digest and the `paper` are those that were signed, whatever is published meanwhile; older drafts have neither."""
 
@@ -30,7 +30,7 @@ class HandedIn(BaseModel):
     paper: bytes | None = None
 
 
-class Content(BaseModel):
+class DraftContent(BaseModel):
     """Each part as it was given; `documents`: digests of scans by code. `refused`: why it came back after it was handed in."""
 
     model_config = ConfigDict(frozen=True)
@@ -39,50 +39,50 @@ class Content(BaseModel):
     project: dict[str, str] | None = None
     documents: dict[str, str] = {}
     representative: dict[str, Any] | None = None
-    handed_in: HandedIn | None = None
-    refused: dict[Language, Told] | None = None
+    handed_in: PendingSubmission | None = None
+    refused: dict[Language, RenderedProblem] | None = None
 
     def digest(self, part: str | None = None) -> str:
         """Of one part, or of all that is filed."""
-        said = self.model_dump(mode="json", exclude={"handed_in", "refused"})
-        return digest_of(canonical({"said": said[part] if part else said}))
+        data = self.model_dump(mode="json", exclude={"handed_in", "refused"})
+        return digest_of(canonical({"said": data[part] if part else data}))
 
-    def as_asked_by(self, procedure: Procedure) -> "Content":
+    def without_obsolete_documents(self, procedure: Procedure) -> "DraftContent":
         """Without documents that a later edition asks for no more. What was signed stays as it is."""
         if self.handed_in:
             return self
-        known = {document.code for document in asked_from_home(procedure)}
-        documents = {code: digest for code, digest in self.documents.items() if code in known}
+        accepted_codes = {document.code for document in documents_to_upload(procedure)}
+        documents = {code: digest for code, digest in self.documents.items() if code in accepted_codes}
         return self.model_copy(update={"documents": documents})
 
-    def lacks(self, procedure: Procedure) -> dict[str, list[str]]:
+    def missing_parts(self, procedure: Procedure) -> dict[str, list[str]]:
         """By part; of the documents by their codes."""
-        needed = [document.code for document in asked_from_home(procedure) if document.required]
+        required = [document.code for document in documents_to_upload(procedure) if document.required]
         if self.representative:
-            needed.append(self.representative["power_of_attorney"])
-        absent = [code for code in needed if code not in self.documents]
-        if not (absent or self.documents) and len(asked_from_home(procedure)) == len(procedure.documents):
+            required.append(self.representative["power_of_attorney"])
+        absent = [code for code in required if code not in self.documents]
+        if not (absent or self.documents) and len(documents_to_upload(procedure)) == len(procedure.documents):
             absent = [document.code for document in procedure.documents]  # any of them: no package is empty
         empty: dict[str, list[str]] = {name: [] for name in ("applicant", "project") if getattr(self, name) is None}
         return empty | ({"documents": absent} if absent else {})
 
     def as_command(self, procedure: Procedure, code: str, number: str, at: datetime) -> RegisterApplication:
         """Raises DraftIncomplete."""
-        if self.applicant is None or self.project is None or self.lacks(procedure):
+        if self.applicant is None or self.project is None or self.missing_parts(procedure):
             raise DraftIncomplete
         documents = [{"code": code, "digest": digest} for code, digest in self.documents.items()]
-        drawn = [{"code": d.code, "sheets": 1} for d in procedure.documents if d.code == APPLICATION_FORM]
-        own = {name: value for name, value in self.applicant.items() if name not in ("unit", "household")}
+        rendered_form = [{"code": d.code, "sheets": 1} for d in procedure.documents if d.code == APPLICATION_FORM]
+        applicant_fields = {name: value for name, value in self.applicant.items() if name not in ("unit", "household")}
         return RegisterApplication.model_validate(
             {
                 "procedure": code,
                 "receipt": at,
                 "at": at,
-                "applicant": {**own, "number": number},
+                "applicant": {**applicant_fields, "number": number},
                 "representative": self.representative,
                 "project": self.project,
                 "consent": True,
-                "documents": [*drawn, *documents],
+                "documents": [*rendered_form, *documents],
                 "unit": self.applicant["unit"],
                 "household": self.applicant["household"],
             }

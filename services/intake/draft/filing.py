@@ -11,123 +11,130 @@ from datetime import datetime
 from functools import partial
 from uuid import UUID
 
-from services.intake.account import drafts
-from services.intake.application import papers
+from services.intake.account import draft_store
+from services.intake.application import documents
 from services.intake.application.domain import Application, SignedApplication
-from services.intake.application.registering import considered, registered
+from services.intake.application.registering import complete_registration, prepare_registration
 from services.intake.draft.commands import FileApplication
-from services.intake.draft.content import HandedIn
-from services.intake.draft.handlers import Draft, saved, theirs, to_be_changed
-from services.intake.draft.scans import forget_scans
+from services.intake.draft.content import PendingSubmission
+from services.intake.draft.handlers import Draft, load_editable_draft, load_own_draft, save_draft
+from services.intake.draft.scan_cleanup import delete_orphaned_scans
 from shared.contracts.canonical import canonical
-from shared.eds.evidence import AWAITED
-from shared.eds.notary import Notary
-from shared.eds.pen import Pen
-from shared.kernel.demonstration_clock import DemonstrationClock
+from shared.documents.codes import derive_document_code
+from shared.documents.issuing import DocumentIssuer, document_location
+from shared.documents.rendering import PdfDocument
+from shared.eds.command_signer import CommandSigner
+from shared.eds.evidence import MAX_OCSP_WAIT
+from shared.eds.notary import SignatureVerifier
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import Node
-from shared.kernel.work import SYSTEM, UnitOfWork
-from shared.papers.codes import code_of
-from shared.papers.drawing import Paper
-from shared.papers.press import Press, place_of
+from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.refusal import NotFound, Refused
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import problem_text
-from shared.web.commands import Acting
+from shared.web.commands import ActorContext
 
-PAUSE = 20
-SILENT = 500
+RETRY_INTERVAL_SECONDS = 20
+MIN_TRANSIENT_STATUS = 500
 """From this status on a refusal says nothing about the application."""
 
 
 async def file_application(
-    work: UnitOfWork, acting: Acting, draft: UUID, command: FileApplication, at: datetime, press: Press
+    work: UnitOfWork, acting: ActorContext, draft: UUID, command: FileApplication, at: datetime, press: DocumentIssuer
 ) -> str:
     """`at`: when it came, however long deciding takes. Raises DraftHandedIn, DraftChanged, DraftIncomplete, whatever a
     registration at the counter is refused with, and what is wrong with the signature."""
-    filed = await work.find(Application, Application.create_id(draft))
-    if filed and filed.person == acting.account:
+    existing = await work.find(Application, Application.create_id(draft))
+    if existing and existing.person == acting.account:
         return str(draft)
-    found = await to_be_changed(work, acting, draft, seen=command.digest)
-    return await _register(work, found, command.consent, command.signature, at, press)
+    current_draft = await load_editable_draft(work, acting, draft, expected_digest=command.digest)
+    return await _register(work, current_draft, command.consent, command.signature, at, press)
 
 
-async def hand_in(
-    work: UnitOfWork, acting: Acting, draft: UUID, command: FileApplication, at: datetime, press: Press
+async def submit_pending(
+    work: UnitOfWork, acting: ActorContext, draft: UUID, command: FileApplication, at: datetime, press: DocumentIssuer
 ) -> str:
     """What the authority was silent about: signed at this legal instant. Sent twice, the first one counts. Raises
     DraftChanged."""
-    if (await theirs(work, acting.account, draft)).content.handed_in:
+    if (await load_own_draft(work, acting.account, draft)).content.handed_in:
         return str(draft)
-    found = await to_be_changed(work, acting, draft, seen=command.digest)
-    case, _ = await considered(work, press.pen.secret, found.as_command(at), None, draft)
-    paper = await press.drawn(work, papers.application(case, press.specimens), place_of("application", draft))
-    waits = HandedIn(at=at, signature=command.signature or "", edition=case.digest, paper=paper)
-    return await saved(work, found, handed_in=waits)
+    current_draft = await load_editable_draft(work, acting, draft, expected_digest=command.digest)
+    case, _ = await prepare_registration(work, press.pen.secret, current_draft.as_command(at), None, draft)
+    form = await press.render(
+        work, documents.build_application_form(case, press.specimens), document_location("application", draft)
+    )
+    pending = PendingSubmission(at=at, signature=command.signature or "", edition=case.digest, paper=form)
+    return await save_draft(work, current_draft, handed_in=pending)
 
 
-async def keep_filing(node: Node, secret: bytes, notary: Notary) -> None:
+async def run_filing_loop(node: Node, secret: bytes, notary: SignatureVerifier) -> None:
     """A loop of the service, which registers what was handed in once the authority answers, and forgets old drafts
     with their scans."""
-    press = Press(Pen(notary, secret), isinstance(node.clock, DemonstrationClock))
+    press = DocumentIssuer(CommandSigner(notary, secret), isinstance(node.clock, DemonstrationClock))
     while True:
-        await file_what_waits(node, press)
-        await drafts.forget_old(node.log.pool)
-        await forget_scans(node)
-        await asyncio.sleep(PAUSE)
+        await retry_pending_submissions(node, press)
+        await draft_store.delete_expired(node.store.pool)
+        await delete_orphaned_scans(node)
+        await asyncio.sleep(RETRY_INTERVAL_SECONDS)
 
 
-async def file_what_waits(node: Node, press: Press) -> None:
+async def retry_pending_submissions(node: Node, press: DocumentIssuer) -> None:
     """Every application that is handed in, once more; what is refused now comes back to the applicant, with the reason."""
-    for draft, account in await drafts.handed_in(node.log.pool):
+    for draft, account in await draft_store.list_submitted(node.store.pool):
         try:
-            await node.perform(partial(_once_more, draft=draft, account=account, press=press), SYSTEM)
+            await node.execute(partial(_retry_submission, draft=draft, account=account, press=press), SYSTEM_ACTOR)
         except Refused as refused:
             with suppress(NotFound):  # another worker filed it, or its holder was erased
-                await node.perform(partial(_give_back, draft=draft, account=account, refused=refused), SYSTEM)
+                await node.execute(
+                    partial(_return_to_applicant, draft=draft, account=account, refused=refused), SYSTEM_ACTOR
+                )
 
 
-async def _once_more(work: UnitOfWork, draft: UUID, account: UUID, press: Press) -> str:
-    found = await theirs(work, account, draft)
-    if (waits := found.content.handed_in) is None:
+async def _retry_submission(work: UnitOfWork, draft: UUID, account: UUID, press: DocumentIssuer) -> str:
+    current_draft = await load_own_draft(work, account, draft)
+    if (pending := current_draft.content.handed_in) is None:
         return ""
-    applicants = replace(press, pen=replace(press.pen, holder=found.account.holder))
-    return await _register(work, found, True, waits.signature, waits.at, applicants)
+    applicant_press = replace(press, pen=replace(press.pen, holder=current_draft.account.holder))
+    return await _register(work, current_draft, True, pending.signature, pending.at, applicant_press)
 
 
-async def _give_back(work: UnitOfWork, draft: UUID, account: UUID, refused: Refused) -> str:
+async def _return_to_applicant(work: UnitOfWork, draft: UUID, account: UUID, refused: Refused) -> str:
     """Unless it may still be answered otherwise."""
-    found = await theirs(work, account, draft)
-    waits = found.content.handed_in
-    if waits and (refused.status < SILENT or work.now > waits.at + AWAITED):
-        told = {language: problem_text(refused.code(), language, refused.params) for language in LANGUAGES}
-        await saved(work, found, handed_in=None, refused=told)
+    current_draft = await load_own_draft(work, account, draft)
+    pending = current_draft.content.handed_in
+    if pending and (refused.status < MIN_TRANSIENT_STATUS or work.now > pending.at + MAX_OCSP_WAIT):
+        messages = {language: problem_text(refused.code(), language, refused.params) for language in LANGUAGES}
+        await save_draft(work, current_draft, handed_in=None, refused=messages)
     return ""
 
 
-async def paper_of(work: UnitOfWork, secret: bytes, draft: Draft, specimen: bool) -> Paper:
+async def preview_application_form(work: UnitOfWork, secret: bytes, draft: Draft, specimen: bool) -> PdfDocument:
     """As it would be signed now. Raises DraftIncomplete, and what a registration is refused with."""
     command = draft.as_command(work.now)
-    case, _ = await considered(work, secret, command, None, draft.id)
-    return replace(papers.application(case, specimen), code=code_of(secret, place_of("application", draft.id)))
+    case, _ = await prepare_registration(work, secret, command, None, draft.id)
+    return replace(
+        documents.build_application_form(case, specimen),
+        code=derive_document_code(secret, document_location("application", draft.id)),
+    )
 
 
 async def _register(
-    work: UnitOfWork, draft: Draft, consent: bool, signature: str | None, at: datetime, press: Press
+    work: UnitOfWork, draft: Draft, consent: bool, signature: str | None, at: datetime, press: DocumentIssuer
 ) -> str:
-    command, waits = draft.as_command(at).model_copy(update={"consent": consent}), draft.content.handed_in
-    under = draft.published if waits and waits.edition else None
-    case, registration = await considered(work, press.pen.secret, command, None, draft.id, under)
-    paper = waits.paper if waits and waits.paper else papers.application(case, press.specimens)
-    kept = await press.keep(work, case.person, paper, place_of("application", draft.id))
+    command, pending = draft.as_command(at).model_copy(update={"consent": consent}), draft.content.handed_in
+    signed_edition = draft.published if pending and pending.edition else None
+    case, registration = await prepare_registration(work, press.pen.secret, command, None, draft.id, signed_edition)
+    form = pending.paper if pending and pending.paper else documents.build_application_form(case, press.specimens)
+    stored_form = await press.store(work, case.person, form, document_location("application", draft.id))
     text = canonical(
         {
             "application": case.subject,
             "procedure": draft.edition.code,
             "edition": case.digest,
-            "file": kept.digest,
+            "file": stored_form.digest,
             "documents": draft.content.documents,
         }
     )
-    await press.pen.sign(work, signature, case.person, text, came=at)
-    signed = SignedApplication(text=text, file=kept.digest)
-    return await registered(work, press.pen.secret, command, case, registration, signed)
+    await press.pen.sign(work, signature, case.person, text, received_at=at)
+    signed = SignedApplication(text=text, file=stored_form.digest)
+    return await complete_registration(work, press.pen.secret, command, case, registration, signed)

@@ -4,14 +4,14 @@ from datetime import datetime
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from services.intake.account import accounts, drafts
+from services.intake.account import accounts, draft_store
 from services.intake.account.domain import Account
 from services.intake.application import counter, household, submission
 from services.intake.application.commands import RegisterApplication
-from services.intake.application.project import against_the_form
+from services.intake.application.project import check_form
 from services.intake.application.refusals import ApplicantNotEligible, ChannelNotOffered
-from services.intake.application.representing import must_run
-from services.intake.application.uploads import kept_for
+from services.intake.application.representatives import validate_representative
+from services.intake.application.uploads import store_scan
 from services.intake.draft.commands import (
     BeginApplication,
     DiscardDraft,
@@ -20,15 +20,15 @@ from services.intake.draft.commands import (
     GiveProject,
     GiveRepresentative,
 )
-from services.intake.draft.content import Content
+from services.intake.draft.content import DraftContent
 from services.intake.draft.refusals import DraftChanged, DraftHandedIn
-from services.intake.edition.editions import current, editions_of, in_force
-from shared.kernel import documents
-from shared.kernel.work import UnitOfWork
+from services.intake.edition.editions import load_edition_in_force, load_editions, select_current_edition
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store import documents
 from shared.procedure.act import Edition
-from shared.procedure.editions import Published
+from shared.procedure.editions import PublishedEdition
 from shared.refusal import NotFound, Refused, raise_together
-from shared.web.commands import Acting
+from shared.web.commands import ActorContext
 
 
 class Draft(NamedTuple):
@@ -36,8 +36,8 @@ class Draft(NamedTuple):
 
     id: UUID
     account: Account
-    published: Published
-    content: Content
+    published: PublishedEdition
+    content: DraftContent
     saved: datetime
 
     @property
@@ -49,110 +49,124 @@ class Draft(NamedTuple):
         return self.content.as_command(self.edition.procedure, self.edition.code, self.account.number.text or "", at)
 
 
-async def begin(work: UnitOfWork, acting: Acting, command: BeginApplication) -> str:
+async def start_draft(work: UnitOfWork, acting: ActorContext, command: BeginApplication) -> str:
     """Its id becomes the application's. Raises UnknownProcedure, NotInForce, ChannelNotOffered."""
-    account = await accounts.by_id(work, acting.account)
-    procedure = (await in_force(work.log, command.procedure, work.now)).edition.procedure
-    if submission.FROM_HOME not in procedure.channels:
-        raise ChannelNotOffered(channel=submission.FROM_HOME, offered=procedure.channels)
-    await work.learn_persons([account.account])
-    empty = Content().model_dump_json().encode()
-    return str(await drafts.begin(work.log.pool, work.keys, account.account, command.procedure, empty))
+    account = await accounts.load_by_id(work, acting.account)
+    procedure = (await load_edition_in_force(work.store, command.procedure, work.now)).edition.procedure
+    if submission.PORTAL_CHANNEL not in procedure.channels:
+        raise ChannelNotOffered(channel=submission.PORTAL_CHANNEL, offered=procedure.channels)
+    await work.load_person_keys([account.account])
+    empty = DraftContent().model_dump_json().encode()
+    return str(await draft_store.get_or_create(work.store.pool, work.keys, account.account, command.procedure, empty))
 
 
-async def theirs(work: UnitOfWork, account: UUID, draft: UUID) -> Draft:
+async def load_own_draft(work: UnitOfWork, account: UUID, draft: UUID) -> Draft:
     """Raises NotFound, also once it was filed."""
-    holder = await accounts.by_id(work, account)
-    await work.learn_persons([account])
-    kept = await drafts.find(work.log.pool, work.keys, draft)
-    if kept is None or kept.account != account or kept.content is None:
+    owner = await accounts.load_by_id(work, account)
+    await work.load_person_keys([account])
+    stored = await draft_store.find(work.store.pool, work.keys, draft)
+    if stored is None or stored.account != account or stored.content is None:
         raise NotFound
-    return await _opened(work, holder, kept, kept.content)
+    return await _build_draft(work, owner, stored, stored.content)
 
 
-async def all_of(work: UnitOfWork, account: UUID) -> list[Draft]:
+async def list_own_drafts(work: UnitOfWork, account: UUID) -> list[Draft]:
     """The last changed first."""
-    await work.learn_persons([account])
-    found = await drafts.of_account(work.log.pool, work.keys, account)
-    return [await _opened(work, await accounts.by_id(work, account), k, k.content) for k in found if k.content]
+    await work.load_person_keys([account])
+    stored_drafts = await draft_store.list_for_account(work.store.pool, work.keys, account)
+    return [
+        await _build_draft(work, await accounts.load_by_id(work, account), k, k.content)
+        for k in stored_drafts
+        if k.content
+    ]
 
 
-async def _opened(work: UnitOfWork, holder: Account, kept: drafts.KeptDraft, content: bytes) -> Draft:
+async def _build_draft(work: UnitOfWork, owner: Account, stored: draft_store.StoredDraft, content: bytes) -> Draft:
     """A draft can be read and discarded after its act has ended, too."""
-    editions, said = await editions_of(work.log, kept.procedure), Content.model_validate_json(content)
-    signed = [one for one in editions if said.handed_in and one.digest == said.handed_in.edition]
-    published, _ = current(signed or editions, work.now)
-    return Draft(kept.id, holder, published, said.as_asked_by(published.edition.procedure), kept.saved)
+    editions, parsed = await load_editions(work.store, stored.procedure), DraftContent.model_validate_json(content)
+    signed = [candidate for candidate in editions if parsed.handed_in and candidate.digest == parsed.handed_in.edition]
+    published, _ = select_current_edition(signed or editions, work.now)
+    return Draft(
+        stored.id, owner, published, parsed.without_obsolete_documents(published.edition.procedure), stored.saved
+    )
 
 
-async def give_own_data(work: UnitOfWork, acting: Acting, draft: UUID, command: GiveOwnData) -> str:
-    found = await to_be_changed(work, acting, draft, "applicant", command.digest)
-    procedure, wrong = found.edition.procedure, list[Refused]()
+async def set_applicant_details(work: UnitOfWork, acting: ActorContext, draft: UUID, command: GiveOwnData) -> str:
+    current = await load_editable_draft(work, acting, draft, "applicant", command.digest)
+    procedure, errors = current.edition.procedure, list[Refused]()
     if command.kind not in procedure.applicants:
-        wrong.append(ApplicantNotEligible(kind=command.kind, allowed=procedure.applicants).about("/kind"))
-    wrong += counter.against(command.unit, found.edition)
-    wrong += household.against(command.household, found.account.number.text or "", procedure)
-    raise_together(wrong)
-    return await saved(work, found, applicant=command.model_dump(mode="json", exclude={"digest"}))
+        errors.append(ApplicantNotEligible(kind=command.kind, allowed=procedure.applicants).for_field("/kind"))
+    errors += counter.check_settlement(command.unit, current.edition)
+    errors += household.check_household(command.household, current.account.number.text or "", procedure)
+    raise_together(errors)
+    return await save_draft(work, current, applicant=command.model_dump(mode="json", exclude={"digest"}))
 
 
-async def give_project(work: UnitOfWork, acting: Acting, draft: UUID, command: GiveProject) -> str:
+async def set_project(work: UnitOfWork, acting: ActorContext, draft: UUID, command: GiveProject) -> str:
     """Raises FormNotMet."""
-    found = await to_be_changed(work, acting, draft, "project", command.digest)
-    raise_together(against_the_form(found.edition.procedure, command.project))
-    return await saved(work, found, project=command.project)
+    current = await load_editable_draft(work, acting, draft, "project", command.digest)
+    raise_together(check_form(current.edition.procedure, command.project))
+    return await save_draft(work, current, project=command.project)
 
 
-async def give_documents(work: UnitOfWork, acting: Acting, draft: UUID, command: GiveDocuments) -> str:
+async def update_documents(work: UnitOfWork, acting: ActorContext, draft: UUID, command: GiveDocuments) -> str:
     """Raises UnknownDocuments, DocumentsNotUploaded."""
-    found = await to_be_changed(work, acting, draft)
-    given = {document.code: document.digest for document in command.documents}
-    raise_together(submission.unknown([*given, *command.removed], found.edition))
-    there = await documents.kept(work.log.pool, acting.account, [*given.values()])
-    raise_together(submission.not_uploaded(given, there, found.edition))
-    stay = {code: digest for code, digest in found.content.documents.items() if code not in command.removed}
-    return await saved(work, found, documents=stay | given)
+    current = await load_editable_draft(work, acting, draft)
+    attached = {document.code: document.digest for document in command.documents}
+    raise_together(submission.check_unknown_documents([*attached, *command.removed], current.edition))
+    stored_scans = await documents.find_stored_documents(work.store.pool, acting.account, [*attached.values()])
+    raise_together(submission.check_scans_uploaded(attached, stored_scans, current.edition))
+    remaining = {code: digest for code, digest in current.content.documents.items() if code not in command.removed}
+    return await save_draft(work, current, documents=remaining | attached)
 
 
-async def give_representative(work: UnitOfWork, acting: Acting, draft: UUID, command: GiveRepresentative) -> str:
+async def set_representative(work: UnitOfWork, acting: ActorContext, draft: UUID, command: GiveRepresentative) -> str:
     """Raises RepresentsThemselves, PowerOfAttorneyEnded."""
-    found = await to_be_changed(work, acting, draft, "representative", command.digest)
-    must_run(command.representative, found.account.number.text, found.edition.days.day_of(work.now))
-    given = command.representative
-    return await saved(work, found, representative=given and given.model_dump(mode="json"))
+    current = await load_editable_draft(work, acting, draft, "representative", command.digest)
+    validate_representative(
+        command.representative, current.account.number.text, current.edition.provider_calendar.local_date(work.now)
+    )
+    representative = command.representative
+    return await save_draft(work, current, representative=representative and representative.model_dump(mode="json"))
 
 
-async def keep_scan(work: UnitOfWork, acting: Acting, draft: UUID, content: bytes) -> str:
+async def store_draft_scan(work: UnitOfWork, acting: ActorContext, draft: UUID, content: bytes) -> str:
     """Returns its digest."""
-    await to_be_changed(work, acting, draft)
-    digest = await kept_for(work, acting.account, content)
-    await drafts.note_scan(work.log.pool, acting.account, digest)
+    await load_editable_draft(work, acting, draft)
+    digest = await store_scan(work, acting.account, content)
+    await draft_store.track_scan(work.store.pool, acting.account, digest)
     return digest
 
 
-async def discard(work: UnitOfWork, acting: Acting, draft: UUID, _: DiscardDraft) -> str:
-    await to_be_changed(work, acting, draft)
-    await drafts.discard(work.log.pool, draft, acting.account)
+async def discard(work: UnitOfWork, acting: ActorContext, draft: UUID, _: DiscardDraft) -> str:
+    await load_editable_draft(work, acting, draft)
+    await draft_store.discard(work.store.pool, draft, acting.account)
     return str(draft)
 
 
-async def to_be_changed(
-    work: UnitOfWork, acting: Acting, draft: UUID, part: str | None = None, seen: str | None = None
+async def load_editable_draft(
+    work: UnitOfWork, acting: ActorContext, draft: UUID, part: str | None = None, expected_digest: str | None = None
 ) -> Draft:
     """`seen`: the digest of this part, or of all, that the caller decided on. Raises DraftHandedIn, DraftChanged."""
-    found = await theirs(work, acting.account, draft)
-    if found.content.handed_in:
+    current = await load_own_draft(work, acting.account, draft)
+    if current.content.handed_in:
         raise DraftHandedIn
-    if seen and seen != found.content.digest(part):
+    if expected_digest and expected_digest != current.content.digest(part):
         raise DraftChanged
-    return found
+    return current
 
 
-async def saved(work: UnitOfWork, draft: Draft, **parts: Any) -> str:
+async def save_draft(work: UnitOfWork, draft: Draft, **parts: Any) -> str:
     """With these parts changed. Whatever it came back for is over with that."""
     content = draft.content.model_copy(update={"refused": None, **parts})
-    text, waits = content.model_dump_json().encode(), content.handed_in is not None
-    await drafts.save(
-        work.log.pool, work.keys, draft.id, draft.account.account, text, read=draft.saved, handed_in=waits
+    text, is_pending = content.model_dump_json().encode(), content.handed_in is not None
+    await draft_store.save(
+        work.store.pool,
+        work.keys,
+        draft.id,
+        draft.account.account,
+        text,
+        expected_saved_at=draft.saved,
+        handed_in=is_pending,
     )
     return str(draft.id)

@@ -4,89 +4,99 @@ from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from services.intake.edition.refusals import NotInForce, UnknownProcedure
-from shared.case import read_case
+from shared.case import loading
 from shared.contracts.intake import EditionPublished
-from shared.kernel.log import Log
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventStore
 from shared.procedure.act import Act
-from shared.procedure.editions import Published
-from shared.procedure.words import words_of
+from shared.procedure.display_names import get_display_names
+from shared.procedure.editions import PublishedEdition
 
-OF_PROCEDURE = """select subject from events where type = 'EditionPublished' and data::jsonb ->> 'procedure' = $1
+EDITION_DIGESTS_SQL = """select subject from events where type = 'EditionPublished' and data::jsonb ->> 'procedure' = $1
   order by at, subject"""
 
 
-async def publish_edition(work: UnitOfWork, published: Published) -> str:
+async def publish_edition(work: UnitOfWork, published: PublishedEdition) -> str:
     """Make this edition known to every service; one that is known already changes nothing. Returns its digest."""
-    if not await work.facts(published.digest):
-        fact = EditionPublished(happened_at=work.now, procedure=published.edition.code, edition=published.text)
-        work.record(published.digest, fact)
+    if not await work.load_events(published.digest):
+        event = EditionPublished(happened_at=work.now, procedure=published.edition.code, edition=published.text)
+        work.record(published.digest, event)
     return published.digest
 
 
-async def publish_anew(work: UnitOfWork, published: Published) -> None:
+async def publish_as_latest(work: UnitOfWork, published: PublishedEdition) -> None:
     """From now on it is the one published last, also where it was so before and was replaced."""
-    await work.about(published.digest)
-    fact = EditionPublished(happened_at=work.now, procedure=published.edition.code, edition=published.text)
-    work.record(published.digest, fact)
+    await work.prepare_to_record(published.digest)
+    event = EditionPublished(happened_at=work.now, procedure=published.edition.code, edition=published.text)
+    work.record(published.digest, event)
 
 
-async def editions_of(log: Log, procedure: str) -> list[Published]:
+async def load_editions(store: EventStore, procedure: str) -> list[PublishedEdition]:
     """Every edition of `act/procedure`, in the order of publication."""
-    digests = [row["subject"] for row in await log.pool.fetch(OF_PROCEDURE, procedure)]
-    known = await read_case.editions(log, set(digests))
-    return [known[digest] for digest in digests]
+    digests = [row["subject"] for row in await store.pool.fetch(EDITION_DIGESTS_SQL, procedure)]
+    by_digest = await loading.load_editions(store, set(digests))
+    return [by_digest[digest] for digest in digests]
 
 
-async def in_force(log: Log, procedure: str, at: datetime) -> Published:
+async def load_edition_in_force(store: EventStore, procedure: str, at: datetime) -> PublishedEdition:
     """The edition for a registration at that instant: of those in force on its day in the act's zone, the last
     published. Raises UnknownProcedure, NotInForce."""
-    editions = await editions_of(log, procedure)
+    editions = await load_editions(store, procedure)
     if not editions:
         raise UnknownProcedure
-    editions = _not_ended(editions, local_day(editions[-1], at))
-    current = [p for p in editions if p.edition.act.in_force.on(local_day(p, at))]
-    if not current:
+    editions = _exclude_ended(editions, local_day(editions[-1], at))
+    candidates = [p for p in editions if p.edition.act.in_force.includes(local_day(p, at))]
+    if not candidates:
         raise NotInForce(
-            procedure=words_of(editions[-1].edition).short,
+            procedure=get_display_names(editions[-1].edition).short,
             day=local_day(editions[-1], at),
-            in_force=sorted({_stretch(p) for p in editions}),
+            in_force=sorted({_format_validity_period(p) for p in editions}),
         )
-    return current[-1]
+    return candidates[-1]
 
 
-async def of_every_procedure(log: Log, now: datetime, on: date | None = None) -> list[tuple[Published, date]]:
+async def list_current_editions(
+    store: EventStore, now: datetime, on: date | None = None
+) -> list[tuple[PublishedEdition, date]]:
     """In the order of their codes, each as `current` has it."""
-    by_code: dict[str, list[Published]] = {}
-    for published in await read_case.all_editions(log):
+    by_code: dict[str, list[PublishedEdition]] = {}
+    for published in await loading.load_published_editions(store):
         by_code.setdefault(published.edition.code, []).append(published)
-    return [current(editions, now, on) for _, editions in sorted(by_code.items())]
+    return [select_current_edition(editions, now, on) for _, editions in sorted(by_code.items())]
 
 
-def current(editions: list[Published], now: datetime, on: date | None = None) -> tuple[Published, date]:
+def select_current_edition(
+    editions: list[PublishedEdition], now: datetime, on: date | None = None
+) -> tuple[PublishedEdition, date]:
     """Of one procedure, the edition in force on that day (today, if left out), else the last published; and the day."""
     day = on or local_day(editions[-1], now)
-    return next((p for p in reversed(_not_ended(editions, day)) if p.edition.act.in_force.on(day)), editions[-1]), day
+    return next(
+        (p for p in reversed(_exclude_ended(editions, day)) if p.edition.act.in_force.includes(day)), editions[-1]
+    ), day
 
 
-def _not_ended(editions: list[Published], day: date) -> list[Published]:
+def _exclude_ended(editions: list[PublishedEdition], day: date) -> list[PublishedEdition]:
     """An act is published without an end, which comes with a later edition: the earlier ones don't outlive that."""
     acts = [published.edition.act for published in editions]
-    return [p for i, p in enumerate(editions) if not any(_ends(later, acts[i], day) for later in acts[i + 1 :])]
+    return [
+        p
+        for i, p in enumerate(editions)
+        if not any(_has_ended_earlier_edition(later, acts[i], day) for later in acts[i + 1 :])
+    ]
 
 
-def _ends(later: Act, earlier: Act, day: date) -> bool:
+def _has_ended_earlier_edition(later: Act, earlier: Act, day: date) -> bool:
     """An amendment for a while ends only itself; a repeal all that began before it."""
     since, until = earlier.in_force.since, later.in_force.until
     return until is not None and since < until <= day and (bool(later.repealed_by) or since == later.in_force.since)
 
 
-def local_day(published: Published, at: datetime) -> date:
+def local_day(published: PublishedEdition, at: datetime) -> date:
     """The day that it was then where the act is in force."""
     return at.astimezone(ZoneInfo(published.edition.act.zone)).date()
 
 
-def _stretch(published: Published) -> str:
+def _format_validity_period(published: PublishedEdition) -> str:
     """The days on which it is in force, the last one open where it isn't known."""
     interval = published.edition.act.in_force
     return f"{interval.since}/{interval.until - timedelta(days=1) if interval.until else ''}"

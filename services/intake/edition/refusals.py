@@ -15,4 +15,4 @@ class NotInForce(Refused):
 
     status = 422
     field = "/procedure"
-    takes = ("procedure", "day", "in_force")
+    param_names = ("procedure", "day", "in_force")

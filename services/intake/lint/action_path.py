@@ -12,52 +12,54 @@ class ActionPath:
 
     procedure: Procedure
     since: Moment
-    terms: dict[str, int]
+    durations: dict[str, int]
     _ends: dict[str, int | None] = field(default_factory=dict)
 
-    def added(self) -> int:
+    def sequential_duration(self) -> int:
         """All actions on the way one after another."""
-        return sum(count for code, count in self.terms.items() if self._end(self._action(code)) is not None)
+        return sum(
+            count for code, count in self.durations.items() if self._end_offset(self._find_action(code)) is not None
+        )
 
-    def longest(self) -> int:
+    def critical_path_duration(self) -> int:
         """To the end of the last, those side by side at once."""
-        return max((self._end(self._action(code)) or 0 for code in self.terms), default=0)
+        return max((self._end_offset(self._find_action(code)) or 0 for code in self.durations), default=0)
 
-    def instead(self, code: str, count: int) -> "ActionPath":
+    def with_duration(self, code: str, count: int) -> "ActionPath":
         """The same way, if this action counted so much."""
-        return ActionPath(self.procedure, self.since, self.terms | {code: count})
+        return ActionPath(self.procedure, self.since, self.durations | {code: count})
 
-    def _action(self, code: str) -> Action:
+    def _find_action(self, code: str) -> Action:
         return next(a for a in self.procedure.actions if a.code == code)
 
-    def _end(self, action: Action) -> int | None:
+    def _end_offset(self, action: Action) -> int | None:
         """None where the action doesn't come after the moment that the way begins with."""
         if action.code not in self._ends:
             self._ends[action.code] = 0  # a moment within the action itself adds nothing
-            start = self._start(action)
-            self._ends[action.code] = None if start is None else start + self.terms.get(action.code, 0)
+            start = self._start_offset(action)
+            self._ends[action.code] = None if start is None else start + self.durations.get(action.code, 0)
         return self._ends[action.code]
 
-    def _start(self, action: Action) -> int | None:
-        if action.runs_from and self._begins_at(action.runs_from):
+    def _start_offset(self, action: Action) -> int | None:
+        if action.runs_from and self._is_path_start(action.runs_from):
             return 0
-        before = [self.procedure.steps[code][0] for code in _awaited(action)]
-        if not before:
+        predecessors = [self.procedure.steps[code][0] for code in _preceding_steps(action)]
+        if not predecessors:
             return 0 if self.since.moment == "receipt" else None
-        return max((end for end in map(self._end, before) if end is not None), default=None)
+        return max((end for end in map(self._end_offset, predecessors) if end is not None), default=None)
 
-    def _begins_at(self, moment: Moment) -> bool:
-        return moment == self.since or _step(moment) == _step(self.since) is not None
+    def _is_path_start(self, moment: Moment) -> bool:
+        return moment == self.since or _step_of_moment(moment) == _step_of_moment(self.since) is not None
 
 
-def _step(moment: Moment | None) -> str | None:
+def _step_of_moment(moment: Moment | None) -> str | None:
     return (moment.first or moment.latest) if moment else None
 
 
-def _awaited(action: Action) -> list[str]:
+def _preceding_steps(action: Action) -> list[str]:
     """The steps that the action begins after: that of its moment, or where it has none all that its steps wait for."""
     if action.runs_from and action.runs_from.moment != "ready":
-        step = _step(action.runs_from)
+        step = _step_of_moment(action.runs_from)
         return [step] if step else []
-    own = {s.code for s in action.steps}
-    return [a.step for s in action.steps for a in s.after if a.step not in own]
+    own_steps = {s.code for s in action.steps}
+    return [a.step for s in action.steps for a in s.after if a.step not in own_steps]

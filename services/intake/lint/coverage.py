@@ -10,59 +10,59 @@ from services.intake.lint.finding import ProcedureText
 
 
 @dataclass(frozen=True, slots=True)
-class Covered:
+class SubItemCoverage:
     """One sub-item of the text with the facts that point at it."""
 
     procedure: str
     about: str
     paragraph: str
-    facts: tuple[str, ...]
+    entries: tuple[str, ...]
 
 
-def covered(text: ProcedureText) -> list[Covered]:
+def list_sub_item_coverage(text: ProcedureText) -> list[SubItemCoverage]:
     """Each sub-item that the act counts for this procedure."""
-    pointing = facts(text)
+    citations = list_citations(text)
     return [
-        Covered(text.code, section.about, item, tuple(f for f, p in pointing if p == item))
+        SubItemCoverage(text.code, section.about, item, tuple(f for f, p in citations if p == item))
         for section in text.act.sections
         if section.procedure == text.procedure.code
         for item in (f"{section.paragraph}.{n}" for n in range(1, section.items + 1))
     ]
 
 
-def astray(text: ProcedureText) -> list[tuple[str, str]]:
+def find_invalid_citations(text: ProcedureText) -> list[tuple[str, str]]:
     """Facts with a paragraph that the act doesn't have."""
-    return [(fact, paragraph) for fact, paragraph in facts(text) if not _there(text, paragraph)]
+    return [(entry, paragraph) for entry, paragraph in list_citations(text) if not _paragraph_exists(text, paragraph)]
 
 
-def facts(text: ProcedureText) -> list[tuple[str, str]]:
+def list_citations(text: ProcedureText) -> list[tuple[str, str]]:
     """Every fact of the procedure that names its paragraph, with it."""
-    listed = text.procedure.participants
+    participants = text.procedure.participants
     numbered = [
-        (f"participants.{who}", f"{listed.paragraph}.{n}")
-        for n, who in enumerate(listed.listed if listed else (), 1)
-        if listed
+        (f"participants.{participant}", f"{participants.paragraph}.{n}")
+        for n, participant in enumerate(participants.listed if participants else (), 1)
+        if participants
     ]
-    return [*_named(text.procedure, ""), *numbered]
+    return [*_iter_citations(text.procedure, ""), *numbered]
 
 
-def _named(value: Any, name: str) -> Iterator[tuple[str, str]]:
+def _iter_citations(value: Any, name: str) -> Iterator[tuple[str, str]]:
     if isinstance(value, BaseModel):
         paragraph = getattr(value, "paragraph", None)
         if paragraph:
             yield name, paragraph
         for key in type(value).model_fields:
-            yield from _named(getattr(value, key), f"{name}.{key}".strip("."))
+            yield from _iter_citations(getattr(value, key), f"{name}.{key}".strip("."))
     elif isinstance(value, tuple):
         for n, item in enumerate(value):
-            yield from _named(item, f"{name}.{getattr(item, 'code', n)}")
+            yield from _iter_citations(item, f"{name}.{getattr(item, 'code', n)}")
 
 
-def _there(text: ProcedureText, paragraph: str) -> bool:
+def _paragraph_exists(text: ProcedureText, paragraph: str) -> bool:
     part, _, number = paragraph.rpartition(" §")
-    top, _, item = number.removeprefix("§").partition(".")
+    top_number, _, item = number.removeprefix("§").partition(".")
     last = text.act.paragraphs.get(part or text.act.unnamed_part, 0)
-    counted = {s.paragraph: s.items for s in text.act.sections if s.procedure == text.procedure.code}
-    whole = paragraph.partition(".")[0]
-    within = not item or whole not in counted or int(item.split(".")[0]) <= counted[whole]
-    return int(top.split("-")[0]) <= last and within
+    item_counts = {s.paragraph: s.items for s in text.act.sections if s.procedure == text.procedure.code}
+    section = paragraph.partition(".")[0]
+    item_exists = not item or section not in item_counts or int(item.split(".")[0]) <= item_counts[section]
+    return int(top_number.split("-")[0]) <= last and item_exists

@@ -15,7 +15,7 @@ class Finding:
     procedure: str
     rule: str
     subject: str
-    says: str
+    message: str
     paragraphs: tuple[str, ...] = ()
     numbers: str = ""
 
@@ -24,12 +24,12 @@ class Finding:
         """What a contradiction names in `shows`."""
         return f"{self.rule}:{self.subject}{f'={self.numbers}' if self.numbers else ''}"
 
-    def shown(self, declared: Contradiction | None) -> dict[str, Any]:
+    def to_dict(self, declared: Contradiction | None) -> dict[str, Any]:
         return {
             "key": self.key,
             "rule": self.rule,
             "subject": self.subject,
-            "says": self.says,
+            "says": self.message,
             "paragraphs": list(self.paragraphs),
             "declared": declared and declared.model_dump(mode="json", exclude_unset=True),
         }
@@ -41,7 +41,7 @@ class ProcedureText:
 
     act: Act
     procedure: Procedure
-    sisters: tuple[Procedure, ...] = field(default=())
+    siblings: tuple[Procedure, ...] = field(default=())
 
     @property
     def code(self) -> str:
@@ -54,5 +54,7 @@ class ProcedureText:
     def action_of(self, step: str) -> Action:
         return self.procedure.steps[step][0]
 
-    def found(self, rule: str, subject: str, says: str, *paragraphs: str | None, numbers: str = "") -> Finding:
-        return Finding(self.code, rule, subject, says, tuple(p for p in paragraphs if p), numbers)
+    def make_finding(
+        self, rule: str, subject: str, message: str, *paragraphs: str | None, numbers: str = ""
+    ) -> Finding:
+        return Finding(self.code, rule, subject, message, tuple(p for p in paragraphs if p), numbers)

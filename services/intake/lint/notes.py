@@ -8,22 +8,22 @@ from typing import Any
 from pydantic import BaseModel
 
 from services.intake.lint import coverage
-from services.intake.lint.calls import closes_after_work
+from services.intake.lint.calls import find_calls_closing_after_hours
 from services.intake.lint.finding import Finding, ProcedureText
-from services.intake.lint.report import report
+from services.intake.lint.report import lint_procedure
 from shared.procedure.checks import Fault
-from shared.procedure.editions import FileFault, procedure_files, wrong_in
+from shared.procedure.editions import FileFault, locate_fault, procedure_files
 from shared.procedure.format import Procedure
-from shared.procedure.wording import FILE
-from shared.texts.sentences import say
+from shared.procedure.wording import WORDING_FILE
+from shared.texts.sentences import translate
 
-Place = tuple[str | int, ...]
+YamlPath = tuple[str | int, ...]
 """In a file, by its keys."""
-TAKEN_OVER = "# taken over"
+COPIED_MARKER = "# taken over"
 """Written behind whatever came from another act and wasn't compared with this one's text. A comment: no edition changes when
 it goes."""
-MARKED = re.compile(rf"\s*(?:- )?(?:code: )?(?P<what>[^\s:]+).*\s{TAKEN_OVER}\s*")
-PLACES: dict[str, Place] = {
+MARKED_LINE_PATTERN = re.compile(rf"\s*(?:- )?(?:code: )?(?P<what>[^\s:]+).*\s{COPIED_MARKER}\s*")
+DEFAULT_PATH_BY_RULE: dict[str, YamlPath] = {
     "unlisted-actor": ("participants",),
     "parties-without-signature": ("result",),
     "sum": ("total",),
@@ -31,48 +31,54 @@ PLACES: dict[str, Place] = {
 """Of findings that are about no action and no step; others are about the actions as a whole."""
 
 
-def notes(folder: Path, texts: Sequence[ProcedureText]) -> Iterator[FileFault]:
+def collect_open_questions(folder: Path, texts: Sequence[ProcedureText]) -> Iterator[FileFault]:
     """`texts`: of the act in this folder, in the order of its files."""
-    yield from taken_over(folder)
+    yield from find_copied_lines(folder)
     for path, text in zip(procedure_files(folder), texts, strict=True):
-        undeclared = (Fault(_place(text.procedure, found), found.says) for found in report(text).undeclared)
-        yield from (wrong_in(path, fault) for fault in (*undeclared, *_astray(text), *closes_after_work(text)))
+        undeclared = (
+            Fault(_locate_finding(text.procedure, finding), finding.message)
+            for finding in lint_procedure(text).undeclared
+        )
+        yield from (
+            locate_fault(path, fault)
+            for fault in (*undeclared, *_invalid_citation_faults(text), *find_calls_closing_after_hours(text))
+        )
 
 
-def taken_over(folder: Path) -> Iterator[FileFault]:
+def find_copied_lines(folder: Path) -> Iterator[FileFault]:
     """What came from another act and is marked so."""
-    for path in (folder / "act.yaml", *procedure_files(folder), *folder.glob(FILE)):
+    for path in (folder / "act.yaml", *procedure_files(folder), *folder.glob(WORDING_FILE)):
         for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
-            if found := MARKED.fullmatch(line):
-                what = say("copied from another act: compare it, then delete the note")
-                yield FileFault(path, number, found["what"], what)
+            if match := MARKED_LINE_PATTERN.fullmatch(line):
+                message = translate("copied from another act: compare it, then delete the note")
+                yield FileFault(path, number, match["what"], message)
 
 
-def _astray(text: ProcedureText) -> Iterator[Fault]:
-    for fact, paragraph in coverage.astray(text):
-        what = say(
+def _invalid_citation_faults(text: ProcedureText) -> Iterator[Fault]:
+    for entry, paragraph in coverage.find_invalid_citations(text):
+        message = translate(
             "{paragraph} isn't in the act; correct it, or how many paragraphs act.yaml counts", paragraph=paragraph
         )
-        yield Fault(_along(text.procedure, fact.split(".")), what)
+        yield Fault(_resolve_path(text.procedure, entry.split(".")), message)
 
 
-def _place(procedure: Procedure, found: Finding) -> Place:
+def _locate_finding(procedure: Procedure, finding: Finding) -> YamlPath:
     """Of the action or step that it is about."""
-    name = found.subject.partition(":")[0]
+    name = finding.subject.partition(":")[0]
     actions = [("actions", i) for i, action in enumerate(procedure.actions) if action.code == name]
-    steps = [loc for loc, _, step in procedure.placed if name in (step.code, step.kind)]
+    steps = [loc for loc, _, step in procedure.located_steps if name in (step.code, step.kind)]
     portal = [("portal", i) for i, step in enumerate(procedure.portal) if step.code == name]
-    return next(iter([*actions, *steps, *portal]), PLACES.get(found.rule, ("actions",)))
+    return next(iter([*actions, *steps, *portal]), DEFAULT_PATH_BY_RULE.get(finding.rule, ("actions",)))
 
 
-def _along(value: Any, names: Sequence[str]) -> Place:
+def _resolve_path(value: Any, names: Sequence[str]) -> YamlPath:
     """The place of what is named by fields and by codes of entries, as far as there is one."""
     if not names:
         return ()
     name, *rest = names
     if isinstance(value, BaseModel) and name in type(value).model_fields:
-        return (type(value).model_fields[name].alias or name, *_along(getattr(value, name), rest))
+        return (type(value).model_fields[name].alias or name, *_resolve_path(getattr(value, name), rest))
     if isinstance(value, tuple):
-        found = next((i for i, item in enumerate(value) if getattr(item, "code", str(i)) == name), None)
-        return () if found is None else (found, *_along(value[found], rest))
+        index = next((i for i, item in enumerate(value) if getattr(item, "code", str(i)) == name), None)
+        return () if index is None else (index, *_resolve_path(value[index], rest))
     return ()

@@ -6,19 +6,23 @@ from typing import Annotated
 from fastapi import Depends
 
 from shared.case.case import Case
-from shared.case.readers import has_to_do_with
+from shared.case.read_access import is_involved_official
 from shared.case.refusals import UnknownApplication
-from shared.case.representation import speaks
-from shared.identity.roles import OFFICIALS, Role
+from shared.case.representation import can_act_for_applicant
+from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller, NotYourProvider
 from shared.web.access import allow
 
-Reader = Annotated[Caller, Depends(allow(*OFFICIALS, Role.APPLICANT, Role.AUDITOR))]
+ListReader = Annotated[Caller, Depends(allow(*OFFICIAL_ROLES, Role.APPLICANT, Role.AUDITOR))]
 
 
-def must_read(case: Case, caller: Caller, now: datetime) -> None:
+def require_list_access(case: Case, caller: Caller, now: datetime) -> None:
     """Raises NotYourProvider for an official, UnknownApplication for anybody else."""
-    if caller.holds(Role.AUDITOR) or has_to_do_with(case, caller) or speaks(case, caller.account, now):
+    if (
+        caller.has_role(Role.AUDITOR)
+        or is_involved_official(case, caller)
+        or can_act_for_applicant(case, caller.account, now)
+    ):
         return
-    role = next((role for role in OFFICIALS if caller.holds(role)), None)
+    role = next((role for role in OFFICIAL_ROLES if caller.has_role(role)), None)
     raise NotYourProvider(role=role) if role else UnknownApplication

@@ -6,114 +6,138 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, File, Query, Request, Response, UploadFile
 
-from services.intake.access import PREFIX, ByOfficial, Official
-from services.intake.account.login import secret_of
+from services.intake.access import PREFIX, ByOfficial, OfficialCaller
+from services.intake.account.login import get_installation_secret
 from services.intake.people import handlers
-from services.intake.people.access import Reader, must_read
+from services.intake.people.access import ListReader, require_list_access
 from services.intake.people.commands import StrikePerson
-from services.intake.people.papers import letters
-from services.intake.people.reading import ListRead, page_left_out, page_of, read
+from services.intake.people.documents import build_letters
+from services.intake.people.queries import ListState, load_excluded_page, load_list_state, load_page
 from services.intake.people.refusals import WrongList
-from services.intake.people.shown import PeopleShown, people_shown
-from services.intake.people.template import template
+from services.intake.people.schemas import PeopleShown, build_people_page
+from services.intake.people.template import build_people_template
 from services.intake.people.upload import ListUpload
 from shared.case.case import Case
-from shared.case.read_case import case_of
+from shared.case.loading import load_case
+from shared.documents.published import load_document_settings
 from shared.identity.tokens import Caller
-from shared.kernel.work import UnitOfWork
-from shared.papers.published import papers_of
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 from shared.tables.check import WrongTable
-from shared.tables.xlsx import XLSX
+from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
-from shared.web.language import Spoken
-from shared.web.openapi import file
-from shared.web.overload import Turns
-from shared.web.papers import PDF, given, only_specimens
-from shared.web.performing import Accepted
-from shared.web.sent import note_opening, reading
-from shared.web.tables import wrong_cells
+from shared.web.command_execution import Accepted
+from shared.web.command_request import begin_read_work, log_data_access
+from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf
+from shared.web.language import RequestLanguage
+from shared.web.load_shedding import ConcurrencyLimit
+from shared.web.openapi import describe_file_response
+from shared.web.table_uploads import build_cell_errors_response
 
-MEGABYTES = 60
-LARGER_BODIES = {f"{PREFIX}/applications/[^/]+/people": MEGABYTES}
-TURNS = Turns(2, wait=10)
+MAX_TABLE_MEGABYTES = 60
+UPLOAD_LIMITS_MEGABYTES = {f"{PREFIX}/applications/[^/]+/people": MAX_TABLE_MEGABYTES}
+UPLOAD_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
 """Lists at once in a process; each takes a processor for seconds, and room for its file."""
-Unit = Annotated[int | None, Query(ge=1, description="Its place among the list's `units`")]
+UnitIndex = Annotated[int | None, Query(ge=1, description="Its place among the list's `units`")]
 PageNumber = Annotated[int, Query(ge=1)]
 
 router = APIRouter(prefix=PREFIX + "/applications/{application}", tags=["people"])
 
 
 @router.post(
-    "/people", status_code=201, summary="Send the list of people as XLSX or CSV", dependencies=[Depends(TURNS)]
+    "/people",
+    status_code=201,
+    summary="Send the list of people as XLSX or CSV",
+    dependencies=[Depends(UPLOAD_CONCURRENCY_LIMIT)],
 )
 async def propose(
     application: UUID, request: Request, by: ByOfficial, table: Annotated[UploadFile, File()]
 ) -> Accepted:
     """All of it, or a list of what is wrong in it. The same file again changes nothing, and goes on with what broke off."""
-    if by.key_if_earnest is None:
-        return await by.perform(handlers.await_table, application)
+    if by.optional_key is None:
+        return await by.execute(handlers.probe_table_upload, application)
     try:
-        return await ListUpload(by, secret_of(request), application).take(table)
-    except WrongTable as wrong:
-        return wrong_cells(request, WrongList(problems=len(wrong.checked.problems)), wrong)  # type: ignore[return-value]
+        return await ListUpload(by, get_installation_secret(request), application).import_table(table)
+    except WrongTable as error:
+        return build_cell_errors_response(request, WrongList(problems=len(error.checked.problems)), error)  # type: ignore[return-value]
 
 
 @router.post("/people/struck", status_code=201, summary="Strike somebody from the list")
 async def strike(application: UUID, request: Request, by: ByOfficial, command: StrikePerson) -> Accepted:
-    return await by.perform(handlers.strike, secret_of(request), application, command)
+    return await by.execute(handlers.strike, get_installation_secret(request), application, command)
 
 
-@router.get("/people", summary="The people on the list, a page of them")
-async def people(
-    application: UUID, request: Request, caller: Reader, language: Spoken, unit: Unit = None, page: PageNumber = 1
+@router.get("/people", name="people", summary="The people on the list, a page of them")
+async def list_people(
+    application: UUID,
+    request: Request,
+    caller: ListReader,
+    language: RequestLanguage,
+    unit: UnitIndex = None,
+    page: PageNumber = 1,
 ) -> PeopleShown:
-    work, case, listed = await _read(request, application, caller)
-    places = listed.places(unit)
-    return people_shown(case, listed, await page_of(work, listed, places, page), page, len(places), language)
+    work, case, state = await _load_list_for_reader(request, application, caller)
+    positions = state.positions(unit)
+    return build_people_page(case, state, await load_page(work, state, positions, page), page, len(positions), language)
 
 
-@router.get("/people/repeated", summary="Who stood in the table more than once: their further rows were struck")
-async def repeated(
-    application: UUID, request: Request, caller: Reader, language: Spoken, page: PageNumber = 1
+@router.get(
+    "/people/repeated", name="repeated", summary="Who stood in the table more than once: their further rows were struck"
+)
+async def list_repeated_people(
+    application: UUID, request: Request, caller: ListReader, language: RequestLanguage, page: PageNumber = 1
 ) -> PeopleShown:
-    work, case, listed = await _read(request, application, caller)
-    places = listed.found.repeated
-    found = await page_of(work, listed, places, page) if places else []
-    return people_shown(case, listed, found, page, len(places), language)
+    work, case, state = await _load_list_for_reader(request, application, caller)
+    positions = state.people_list.repeated
+    on_page = await load_page(work, state, positions, page) if positions else []
+    return build_people_page(case, state, on_page, page, len(positions), language)
 
 
-@router.get("/people/struck", summary="Who of them gets nothing, and why")
-async def struck(
-    application: UUID, request: Request, caller: Reader, language: Spoken, page: PageNumber = 1
+@router.get("/people/struck", name="struck", summary="Who of them gets nothing, and why")
+async def list_struck_people(
+    application: UUID, request: Request, caller: ListReader, language: RequestLanguage, page: PageNumber = 1
 ) -> PeopleShown:
-    work, case, listed = await _read(request, application, caller)
-    return people_shown(case, listed, await page_left_out(work, listed, page), page, len(listed.left_out), language)
+    work, case, state = await _load_list_for_reader(request, application, caller)
+    return build_people_page(
+        case, state, await load_excluded_page(work, state, page), page, len(state.exclusions), language
+    )
 
 
-@router.get("/people/letters", summary="Letters to those on a page of the list who are given something", **PDF)
+@router.get(
+    "/people/letters", summary="Letters to those on a page of the list who are given something", **PDF_ROUTE_OPTIONS
+)
 async def print_letters(
-    application: UUID, request: Request, caller: Official, unit: Unit = None, page: PageNumber = 1
+    application: UUID, request: Request, caller: OfficialCaller, unit: UnitIndex = None, page: PageNumber = 1
 ) -> Response:
-    work, case, listed = await _read(request, application, caller)
-    if not (people := listed.written_to(await page_of(work, listed, listed.places(unit), page))):
+    work, case, state = await _load_list_for_reader(request, application, caller)
+    if not (people := state.letter_recipients(await load_page(work, state, state.positions(unit), page))):
         raise NotFound
-    own = await papers_of(work, case.edition.act.code)
-    return await given(request, letters(case, own, people, listed.granted[1], only_specimens(request)), None)
+    act_templates = await load_document_settings(work, case.edition.act.code)
+    return await serve_pdf(
+        request, build_letters(case, act_templates, people, state.granted[1], is_demo_installation(request)), None
+    )
 
 
-@router.get("/people/template.xlsx", summary="An empty table to fill in", response_class=Response, responses=file(XLSX))
-async def empty_table(application: UUID, caller: Official, lang: Language | None = None) -> Response:
+@router.get(
+    "/people/template.xlsx",
+    name="empty_table",
+    summary="An empty table to fill in",
+    response_class=Response,
+    responses=describe_file_response(XLSX_MEDIA_TYPE),
+)
+async def download_list_template(application: UUID, caller: OfficialCaller, lang: Language | None = None) -> Response:
     """The same for all lists; headings in any of the three languages are understood."""
-    made = await asyncio.to_thread(template, lang or caller.language)
+    workbook = await asyncio.to_thread(build_people_template, lang or caller.language)
     name = f"attachment; filename=people-{application}.xlsx"
-    return Response(made, media_type=XLSX, headers={"Content-Disposition": name})
+    return Response(workbook, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": name})
 
 
-async def _read(request: Request, application: UUID, caller: Caller) -> tuple[UnitOfWork, Case, ListRead]:
+async def _load_list_for_reader(
+    request: Request, application: UUID, caller: Caller
+) -> tuple[UnitOfWork, Case, ListState]:
     """Raises NotYourProvider."""
-    work = await reading(request, caller)
-    case = await case_of(work, application)
-    must_read(case, caller, work.now)
-    await note_opening(request, caller, [application])
-    return work, case, await read(work, await handlers.list_of(work, application))
+    work = await begin_read_work(request, caller)
+    case = await load_case(work, application)
+    require_list_access(case, caller, work.now)
+    await log_data_access(request, caller, [application])
+    return work, case, await load_list_state(work, await handlers.load_people_list(work, application))

@@ -7,39 +7,44 @@ from datetime import date
 from operator import itemgetter
 from pathlib import Path
 
-from services.intake.people.rows import Person, ProposedPeople
+from services.intake.people.rows import Person, PersonRowParser
 from shared.tables import check as tables
-from shared.tables.check import CheckedTable, Progress, silent
-from shared.tables.people import the_table
+from shared.tables.check import CheckedTable, ProgressCallback, ignore_progress
+from shared.tables.people import people_table
 
-MOST_UNITS = 100
+MAX_UNITS = 100
 """With more the column holds something else than a district's units."""
 
 
-def check(file: Path, today: date, into: Path, progress: Progress = silent) -> CheckedTable:
+def check_people_table(
+    file: Path, today: date, output_path: Path, progress: ProgressCallback = ignore_progress
+) -> CheckedTable:
     """Check an XLSX or CSV file of people; when nothing is wrong they are kept in `into`, for `people`: unit by unit, as
     its `counts` say, so that each one's letters are printed together."""
-    proposed = ProposedPeople(today)
-    checked = tables.check(file, the_table(), proposed.person_in, into, progress)
+    parser = PersonRowParser(today)
+    checked = tables.check_table(file, people_table(), parser.parse_row, output_path, progress)
     if checked.problems:
         return checked
-    units = Counter(person.unit for person in people(into))
-    if not 1 < len(units) <= MOST_UNITS:
+    units = Counter(person.unit for person in read_checked_people(output_path))
+    if not 1 < len(units) <= MAX_UNITS:
         units.clear()
-    if not (units or proposed.repeated):
+    if not (units or parser.repeated):
         return checked
-    marked = (one.model_copy(update={"repeated": one.number in proposed.repeated}) for one in people(into))
-    lines = sorted(((one.unit if units else "", one.model_dump_json()) for one in marked), key=itemgetter(0))
-    with gzip.open(into, "wt", 1, encoding="utf-8") as written:
-        written.writelines(f"{line}\n" for _, line in lines)
+    marked = (
+        entry.model_copy(update={"repeated": entry.number in parser.repeated})
+        for entry in read_checked_people(output_path)
+    )
+    lines = sorted(((entry.unit if units else "", entry.model_dump_json()) for entry in marked), key=itemgetter(0))
+    with gzip.open(output_path, "wt", 1, encoding="utf-8") as output:
+        output.writelines(f"{line}\n" for _, line in lines)
     return checked._replace(counts=dict(sorted(units.items())))
 
 
-def repeated(kept: Path) -> tuple[int, ...]:
+def find_repeated_positions(checked_path: Path) -> tuple[int, ...]:
     """The places, from 0 on, of those who stood in the file more than once."""
-    return tuple(place for place, person in enumerate(people(kept)) if person.repeated)
+    return tuple(position for position, person in enumerate(read_checked_people(checked_path)) if person.repeated)
 
 
-def people(kept: Path) -> Iterator[Person]:
+def read_checked_people(checked_path: Path) -> Iterator[Person]:
     """Those whom `check` kept, one at a time."""
-    return tables.kept(kept, Person)
+    return tables.read_checked_rows(checked_path, Person)

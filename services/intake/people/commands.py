@@ -2,12 +2,12 @@
 
 from pydantic import Field
 
-from services.intake.account.commands import Number
+from services.intake.account.commands import IinOrBin
 from shared.web.commands import Command
 
 
 class StrikePerson(Command):
     """`ground`: a code of the procedure's data, by which this person gets nothing."""
 
-    number: Number
+    number: IinOrBin
     ground: str = Field(max_length=64, examples=["death"])

@@ -11,13 +11,13 @@ from pydantic import BaseModel, ConfigDict
 
 from services.intake.people.refusals import AnotherList, StruckAlready
 from shared.contracts.personal import Personal
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
-PART = 100
+PEOPLE_PER_PART = 100
 """People in a fact: with every column filled they take about half of what one may."""
 
 
-class Listed(BaseModel):
+class ListEntry(BaseModel):
     """Somebody on the list, sealed under their own key; `mark` as in registrations."""
 
     model_config = ConfigDict(frozen=True)
@@ -76,13 +76,13 @@ class PeopleList(Aggregate):
         self.units, self.repeated = units, repeated
         self.struck: dict[UUID, tuple[int, str]] = {}
 
-    def must_be(self, file: str) -> None:
+    def require_same_file(self, file: str) -> None:
         """The same file goes on with what broke off. Raises AnotherList."""
         if file != self.file:
             raise AnotherList
 
     @property
-    def left(self) -> int:
+    def remaining_count(self) -> int:
         return self.people - len(self.struck)
 
     def strike(self, person: UUID, part: int, ground: str, by: UUID, at: datetime) -> None:
@@ -99,23 +99,23 @@ class PeopleList(Aggregate):
 class ListPart(Aggregate):
     """So many people of a list, as they stand in the table."""
 
-    class Taken(Aggregate.Created):
+    class Imported(Aggregate.Created):
         application: UUID
         part: int
-        people: tuple[Listed, ...]
+        people: tuple[ListEntry, ...]
         at: datetime
 
     @staticmethod
     def create_id(application: UUID, part: int) -> str:
         return f"people:{application}:{part}"
 
-    @event(Taken)
-    def __init__(self, application: UUID, part: int, people: tuple[Listed, ...], at: datetime) -> None:
+    @event(Imported)
+    def __init__(self, application: UUID, part: int, people: tuple[ListEntry, ...], at: datetime) -> None:
         self.application, self.part, self.people = application, part, people
 
 
 STORED: Mapping[str, type[DomainEvent]] = {
     "people.proposed": PeopleList.Proposed,
     "people.struck": PeopleList.Struck,
-    "people.part-taken": ListPart.Taken,
+    "people.part-taken": ListPart.Imported,
 }

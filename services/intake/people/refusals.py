@@ -15,7 +15,7 @@ class NoDayOfBirth(Unimportable):
 class ListedTwice(Unimportable):
     """The same IIN stands in an earlier row too, with another name or account."""
 
-    takes = ("earlier",)
+    param_names = ("earlier",)
 
 
 class WrongList(Refused):
@@ -23,7 +23,7 @@ class WrongList(Refused):
 
     status = 422
     field = "/table"
-    takes = ("problems",)
+    param_names = ("problems",)
 
 
 class NobodyProposed(Refused):
@@ -37,7 +37,7 @@ class AnotherList(Refused):
 class ListIncomplete(Refused):
     """The list broke off while it was taken: it is gone on with by sending the same file again."""
 
-    waits = True
+    is_temporary = True
 
 
 class NotOnTheList(Refused):

@@ -6,13 +6,13 @@ from typing import Any
 from pydantic import Field, TypeAdapter
 
 from services.intake.people import refusals
-from shared.identity.number import Iin, born
-from shared.procedure.basics import Data
-from shared.tables.people import is_meant, the_table
+from shared.identity.number import Iin, parse_birth_date
+from shared.procedure.basics import RegulationModel
+from shared.tables.people import is_person_row, people_table
 from shared.tables.rows import Row
 
 
-class Person(Data):
+class Person(RegulationModel):
     """Somebody who is proposed. `address` and `account` (an IBAN) may be empty, and so may `unit`: the rural district or
     else the settlement, where it has a column of its own. `repeated`: later rows named them again, and were struck."""
 
@@ -24,55 +24,57 @@ class Person(Data):
     repeated: bool = False
 
 
-_PERSON = TypeAdapter(Person)
+_PERSON_ADAPTER = TypeAdapter(Person)
 
 
-class ProposedPeople:
+class PersonRowParser:
     """The people of a file's rows, each of whom is there once and was born by `today`."""
 
     def __init__(self, today: date) -> None:
         self.today = today
-        self.columns = [column for column in the_table().columns if column.reads]
-        self.earlier: dict[str, tuple[str, int]] = {}
+        self.columns = [column for column in people_table().columns if column.reads]
+        self.first_seen: dict[str, tuple[str, int]] = {}
         self.repeated = set[str]()
 
-    def person_in(self, row: Row) -> Person | None:
+    def parse_row(self, row: Row) -> Person | None:
         """None for a row that is about nobody, that repeats an earlier one, or in which something is wrong."""
-        if not is_meant(row):
+        if not is_person_row(row):
             return None
         if "iin" not in row.cells:  # what else is wrong there can't be told: it may be a signature
-            row.refuse("iin", refusals.NoIinInRow())
+            row.add_error("iin", refusals.NoIinInRow())
             return None
-        said = row.values(self.columns)
-        if "iin" in said:
-            self._look_at(said["iin"], row)
-        if row.wrong:
+        values = row.read_values(self.columns)
+        if "iin" in values:
+            self._check_birth_date(values["iin"], row)
+        if row.errors:
             return None
         person = {
-            "number": said["iin"],
-            "name": self._together("name", " ", said),
-            "address": self._together("address", ", ", said),
-            "account": said.get("account", ""),
-            "unit": said.get("rural-district") or said.get("settlement", ""),
+            "number": values["iin"],
+            "name": self._join_columns("name", " ", values),
+            "address": self._join_columns("address", ", ", values),
+            "account": values.get("account", ""),
+            "unit": values.get("rural-district") or values.get("settlement", ""),
         }
-        return row.made(_PERSON, person, self.columns) if self._is_first(person, row) else None
+        return (
+            row.build_model(_PERSON_ADAPTER, person, self.columns) if self._is_first_occurrence(person, row) else None
+        )
 
-    def _look_at(self, number: Iin, row: Row) -> None:
-        day = born(number)
+    def _check_birth_date(self, number: Iin, row: Row) -> None:
+        day = parse_birth_date(number)
         if day is None or day > self.today:
-            row.refuse("iin", refusals.NoDayOfBirth())
+            row.add_error("iin", refusals.NoDayOfBirth())
 
-    def _is_first(self, person: dict[str, str], row: Row) -> bool:
+    def _is_first_occurrence(self, person: dict[str, str], row: Row) -> bool:
         """Where two rows differ in name or account, nobody can tell who is to be paid, or where to."""
-        here, payee = row.place("iin"), hash((person["name"].casefold(), person["account"]))
-        earlier, first_payee = self.earlier.setdefault(person["number"], (here, payee))
+        cell_address, payee = row.qualified_address("iin"), hash((person["name"].casefold(), person["account"]))
+        earlier, first_payee = self.first_seen.setdefault(person["number"], (cell_address, payee))
         if payee != first_payee:
-            row.refuse("iin", refusals.ListedTwice(earlier=earlier))
-        elif earlier != here:
+            row.add_error("iin", refusals.ListedTwice(earlier=earlier))
+        elif earlier != cell_address:
             self.repeated.add(person["number"])
-        return earlier == here
+        return earlier == cell_address
 
-    def _together(self, field: str, between: str, said: dict[str, Any]) -> str:
+    def _join_columns(self, field: str, separator: str, values: dict[str, Any]) -> str:
         """What the columns of a field say, in their order."""
-        parts = (said.get(column.code) for column in self.columns if column.field == field)
-        return between.join(part for part in parts if part)
+        parts = (values.get(column.code) for column in self.columns if column.field == field)
+        return separator.join(part for part in parts if part)

@@ -14,45 +14,50 @@ from uuid import UUID
 from fastapi import UploadFile
 
 from services.intake.people import handlers
-from services.intake.people.check import check, people, repeated
-from services.intake.people.domain import PART
-from shared.case.read_case import case_of
-from shared.kernel.work import UnitOfWork
-from shared.tables.check import WrongTable, in_parts
-from shared.tables.check_process import check_apart
-from shared.web.performing import Accepted, node_of
-from shared.web.sent import By
-from shared.web.tables import received
+from services.intake.people.check import check_people_table, find_repeated_positions, read_checked_people
+from services.intake.people.domain import PEOPLE_PER_PART
+from shared.case.loading import load_case
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.tables.check import WrongTable, iter_batches
+from shared.tables.check_process import check_in_subprocess
+from shared.web.command_execution import Accepted, get_node
+from shared.web.command_request import CommandRequest
+from shared.web.table_uploads import save_upload
 
 
 @dataclass(frozen=True)
 class ListUpload:
     """One sending of a table."""
 
-    by: By
+    by: CommandRequest
     secret: bytes
     application: UUID
 
-    async def take(self, sent: UploadFile) -> Accepted:
+    async def import_table(self, upload: UploadFile) -> Accepted:
         """Raises WrongTable, CheckFailed, and what the commands refuse with."""
-        node = node_of(self.by.request)
+        node = get_node(self.by.request)
         with TemporaryDirectory(prefix="reglament-people-") as folder:
             file = Path(folder) / "table.xlsx"  # openpyxl asks for the name
-            name, rows = await asyncio.to_thread(received, sent.file, file), file.with_name("rows")
-            await sent.close()
-            work = await node.work(self.by.who)
-            today = (await case_of(work, self.application)).calendar.day_of(work.now)
-            checked = await check_apart(partial(check, file, today, rows))
+            file_digest, rows_path = await asyncio.to_thread(save_upload, upload.file, file), file.with_name("rows")
+            await upload.close()
+            work = await node.begin_work(self.by.event_actor)
+            today = (await load_case(work, self.application)).calendar.local_date(work.now)
+            checked = await check_in_subprocess(partial(check_people_table, file, today, rows_path))
             if checked.problems:
                 raise WrongTable(checked)
-            proposed = name, checked.rows, tuple(checked.counts.values()), await asyncio.to_thread(repeated, rows)
-            await self._do(handlers.propose, self.application, *proposed)
-            for number, part in enumerate(in_parts(people(rows), PART), 1):
-                await self._do(handlers.take_part, self.secret, self.application, number, part)
-        return await self.by.perform(handlers.propose, self.application, *proposed)
+            list_args = (
+                file_digest,
+                checked.rows,
+                tuple(checked.counts.values()),
+                await asyncio.to_thread(find_repeated_positions, rows_path),
+            )
+            await self._run_handler(handlers.propose_list, self.application, *list_args)
+            for number, part in enumerate(iter_batches(read_checked_people(rows_path), PEOPLE_PER_PART), 1):
+                await self._run_handler(handlers.import_part, self.secret, self.application, number, part)
+        return await self.by.execute(handlers.propose_list, self.application, *list_args)
 
-    async def _do(self, handler: object, *args: object) -> None:
+    async def _run_handler(self, handler: object, *args: object) -> None:
         async def command(work: UnitOfWork) -> str:
-            return await handler(work, self.by.acting, *args)  # type: ignore[no-any-return,operator]
+            return await handler(work, self.by.actor_context, *args)  # type: ignore[no-any-return,operator]
 
-        await node_of(self.by.request).perform(command, self.by.who)
+        await get_node(self.by.request).execute(command, self.by.event_actor)

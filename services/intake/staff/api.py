@@ -5,91 +5,117 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
 
-from services.intake.access import PREFIX, ByOperator, Overseer
+from services.intake.access import PREFIX, ByOperator, OperatorOrAuditorCaller
 from services.intake.account import accounts
-from services.intake.account.handlers import CODE_GOOD_FOR
-from services.intake.account.login import secret_of
-from services.intake.account.shown import PasswordCodeShown
-from services.intake.edition.editions import of_every_procedure
+from services.intake.account.handlers import PASSWORD_CODE_LIFETIME
+from services.intake.account.login import get_installation_secret
+from services.intake.account.schemas import PasswordCodeShown
+from services.intake.edition.editions import list_current_editions
 from services.intake.staff import commands, handlers
-from services.intake.staff.looking import named, of_number, with_offices
-from services.intake.staff.posts import posts, titles
-from services.intake.staff.shown import OfficialLine, PersonShown, PostShown, office_shown, person_shown
-from shared.case.read_case import every_edition
-from shared.identity.digests import one_time_code
+from services.intake.staff.lookup import build_official_lines, search_by_iin_or_bin, search_officials
+from services.intake.staff.posts import build_scope_titles, list_required_posts
+from services.intake.staff.schemas import (
+    OfficialLine,
+    PersonShown,
+    PostShown,
+    build_office_response,
+    build_person_response,
+)
+from shared.case.loading import load_edition_contents
+from shared.identity.digests import derive_one_time_code
 from shared.identity.roles import Grant, Role
-from shared.kernel.told import numbers
+from shared.kernel.store.lookups import find_application_numbers
 from shared.pagination import Cursor, Page, PageSize
-from shared.web.after import Awaits
+from shared.web.command_execution import Accepted
+from shared.web.command_request import begin_read_work, log_data_access
 from shared.web.idempotency import no_key_needed
-from shared.web.language import Spoken
-from shared.web.performing import Accepted
-from shared.web.sent import note_opening, reading
+from shared.web.language import RequestLanguage
+from shared.web.read_your_writes import ReadYourWrites
 
-ONE = "/accounts/{account}"
+ACCOUNT_PATH = "/accounts/{account}"
 
 router = APIRouter(prefix=PREFIX, tags=["staff"])
 
 
 @router.get("/posts", summary="Roles that the procedures in force need, where, and how many hold each")
-async def list_posts(request: Request, caller: Overseer, language: Spoken) -> list[PostShown]:
-    work = await reading(request, caller)
-    current = (published.edition for published, _ in await of_every_procedure(work.log, work.now))
-    editions = [edition for edition in current if not edition.act.is_over(work.now)]
-    needed, called = posts(editions), titles(editions)
-    held = Counter(grant for account in await accounts.holding(work, *needed) for grant in account.grants)
-    return [PostShown(**dict(office_shown(post, called, language)), people=held[post]) for post in needed]
+async def list_posts(request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage) -> list[PostShown]:
+    work = await begin_read_work(request, caller)
+    current = (published.edition for published, _ in await list_current_editions(work.store, work.now))
+    editions = [edition for edition in current if not edition.act.has_expired(work.now)]
+    required_posts, scope_titles = list_required_posts(editions), build_scope_titles(editions)
+    holder_counts = Counter(
+        grant for account in await accounts.list_role_holders(work, *required_posts) for grant in account.grants
+    )
+    return [
+        PostShown(**dict(build_office_response(post, scope_titles, language)), people=holder_counts[post])
+        for post in required_posts
+    ]
 
 
-@router.get("/accounts", summary="Officials, by name", dependencies=[Depends(Awaits("officials"))])
-async def officials(
+@router.get(
+    "/accounts", name="officials", summary="Officials, by name", dependencies=[Depends(ReadYourWrites("officials"))]
+)
+async def list_officials(
     request: Request,
-    caller: Overseer,
-    language: Spoken,
+    caller: OperatorOrAuditorCaller,
+    language: RequestLanguage,
     role: Role | None = None,
     provider: str | None = None,
     cursor: Cursor = None,
     limit: PageSize = 50,
 ) -> Page[OfficialLine]:
     """All of them, or who holds this role for this provider."""
-    work = await reading(request, caller)
-    holding = await accounts.holding(work, Grant(role=role, provider=provider)) if role else None
-    among = None if holding is None else [account.account for account in holding]
-    return await named(work, language, None, among, cursor, limit)
+    work = await begin_read_work(request, caller)
+    holders = await accounts.list_role_holders(work, Grant(role=role, provider=provider)) if role else None
+    account_ids = None if holders is None else [account.account for account in holders]
+    return await search_officials(work, language, None, account_ids, cursor, limit)
 
 
 @router.post("/accounts/searches", summary="Look somebody up", dependencies=[Depends(no_key_needed)])
-async def look_up(request: Request, caller: Overseer, language: Spoken, command: commands.LookUp) -> Page[OfficialLine]:
+async def look_up(
+    request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage, command: commands.LookUp
+) -> Page[OfficialLine]:
     """Whoever has this IIN or BIN, applicants too; else the first officials whose name has this in it."""
-    work = await reading(request, caller)
-    found = await of_number(work, secret_of(request), command.who)
-    if found is None:
-        return await named(work, language, command.who, None, None, 50)
-    await note_opening(request, caller, [account.account for account in found])
-    return Page(items=await with_offices(work, found, language))
+    work = await begin_read_work(request, caller)
+    matches = await search_by_iin_or_bin(work, get_installation_secret(request), command.who)
+    if matches is None:
+        return await search_officials(work, language, command.who, None, None, 50)
+    await log_data_access(request, caller, [account.account for account in matches])
+    return Page(items=await build_official_lines(work, matches, language))
 
 
-@router.get(ONE, summary="An account", dependencies=[Depends(Awaits())])
-async def show(request: Request, account: UUID, caller: Overseer, language: Spoken) -> PersonShown:
-    work = await reading(request, caller)
-    found = await accounts.by_id(work, account)
-    await note_opening(request, caller, [account])
-    filed = await numbers(work.log, map(str, (*found.applications, *found.represented, *found.lists)))
-    return person_shown(found, filed, titles(await every_edition(work.log)), language)
+@router.get(ACCOUNT_PATH, name="show", summary="An account", dependencies=[Depends(ReadYourWrites())])
+async def get_account(
+    request: Request, account: UUID, caller: OperatorOrAuditorCaller, language: RequestLanguage
+) -> PersonShown:
+    work = await begin_read_work(request, caller)
+    aggregate = await accounts.load_by_id(work, account)
+    await log_data_access(request, caller, [account])
+    application_numbers = await find_application_numbers(
+        work.store,
+        map(str, (*aggregate.applications, *aggregate.represented_applications, *aggregate.list_part_by_application)),
+    )
+    return build_person_response(
+        aggregate, application_numbers, build_scope_titles(await load_edition_contents(work.store)), language
+    )
 
 
-@router.put(f"{ONE}/grants", summary="Say which roles somebody holds")
-async def hold_roles(account: UUID, by: ByOperator, command: commands.HoldRoles) -> Accepted:
+@router.put(f"{ACCOUNT_PATH}/grants", name="hold_roles", summary="Say which roles somebody holds")
+async def set_roles(account: UUID, by: ByOperator, command: commands.HoldRoles) -> Accepted:
     """Tokens given out run on to their end."""
-    return await by.perform(handlers.hold_roles, account, command)
+    return await by.execute(handlers.replace_roles, account, command)
 
 
-@router.post(f"{ONE}/name", summary="Put somebody's name right")
-async def call(account: UUID, by: ByOperator, command: commands.Call) -> Accepted:
-    return await by.perform(handlers.call, account, command)
+@router.post(f"{ACCOUNT_PATH}/name", name="call", summary="Put somebody's name right")
+async def correct_name(account: UUID, by: ByOperator, command: commands.Call) -> Accepted:
+    return await by.execute(handlers.rename_account, account, command)
 
 
-@router.post(f"{ONE}/codes", status_code=201, summary="Give somebody a one-time code to choose a password with")
+@router.post(
+    f"{ACCOUNT_PATH}/codes", status_code=201, summary="Give somebody a one-time code to choose a password with"
+)
 async def give_code(request: Request, account: UUID, by: ByOperator) -> PasswordCodeShown:
-    given = await by.perform(handlers.give_code, account)
-    return PasswordCodeShown(code=one_time_code(secret_of(request), UUID(given.id)), days=CODE_GOOD_FOR.days)
+    accepted = await by.execute(handlers.issue_code, account)
+    return PasswordCodeShown(
+        code=derive_one_time_code(get_installation_secret(request), UUID(accepted.id)), days=PASSWORD_CODE_LIFETIME.days
+    )

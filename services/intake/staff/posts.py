@@ -2,62 +2,66 @@
 
 from collections.abc import Iterable, Iterator
 
-from services.intake.account.grants import SEATED
-from services.intake.application.counter import counters_of, places_of
+from services.intake.account.grants import BODY_SEAT_ROLES
+from services.intake.application.counter import list_counters, list_grant_scopes
 from shared.identity.roles import Grant, Role
 from shared.procedure.act import Edition
 from shared.procedure.basics import Names
+from shared.procedure.display_names import get_display_names
 from shared.procedure.format import PROVIDER, RECEIVER, Step
 from shared.procedure.kinds import PARTY_ROLES
-from shared.procedure.words import words_of
 from shared.texts.languages import LANGUAGES
 
-NOBODYS = (Role.APPLICANT, Role.SYSTEM)
+UNSTAFFED_ROLES = (Role.APPLICANT, Role.SYSTEM)
 """They come by themselves."""
-NAMED_BY = {Role.INSTITUTE_EXPERT: Role.INSTITUTE_HEAD}
+ASSIGNER_BY_ROLE = {Role.INSTITUTE_EXPERT: Role.INSTITUTE_HEAD}
 """Who has to be there before these can do anything."""
 
 
-def posts(editions: Iterable[Edition]) -> list[Grant]:
+def list_required_posts(editions: Iterable[Edition]) -> list[Grant]:
     """Each once: place by place, as the procedures come to them."""
-    found: dict[str, set[Role]] = {}
+    roles_by_scope: dict[str, set[Role]] = {}
     for edition in editions:
         for _, step in edition.procedure.steps.values():
-            for place in _places(edition, step.office):
-                found.setdefault(place, set()).update(_roles(step))
+            for scope in _scopes_for_office(edition, step.office):
+                roles_by_scope.setdefault(scope, set()).update(_roles_for_step(step))
         if edition.procedure.body:  # it can't sit without a chair, though no step may be the chair's
-            found.setdefault(edition.procedure.provider.code, set()).update(SEATED)
-    return [Grant(role=role, provider=place) for place, named in found.items() for role in Role if role in named]
+            roles_by_scope.setdefault(edition.procedure.provider.code, set()).update(BODY_SEAT_ROLES)
+    return [
+        Grant(role=role, provider=scope) for scope, roles in roles_by_scope.items() for role in Role if role in roles
+    ]
 
 
-def _roles(step: Step) -> Iterator[Role]:
+def _roles_for_step(step: Step) -> Iterator[Role]:
     parties = (PARTY_ROLES[part] for part in step.parts if part in PARTY_ROLES)
-    for role in (NAMED_BY.get(step.role, step.role), step.role, *parties):
-        if role not in NOBODYS:
+    for role in (ASSIGNER_BY_ROLE.get(step.role, step.role), step.role, *parties):
+        if role not in UNSTAFFED_ROLES:
             yield role
 
 
-def _places(edition: Edition, office: str | tuple[str, ...] | None) -> list[str]:
+def _scopes_for_office(edition: Edition, office: str | tuple[str, ...] | None) -> list[str]:
     """For whom one holds the role of a step that names this office."""
-    named = (
-        counters_of(edition) if office == RECEIVER else office if isinstance(office, tuple) else [office or PROVIDER]
+    office_codes = (
+        list_counters(edition) if office == RECEIVER else office if isinstance(office, tuple) else [office or PROVIDER]
     )
-    return [place for code in named for place in places_of(edition, code)]
+    return [scope for code in office_codes for scope in list_grant_scopes(edition, code)]
 
 
-def titles(editions: Iterable[Edition]) -> dict[str, Names]:
+def build_scope_titles(editions: Iterable[Edition]) -> dict[str, Names]:
     """What each provider and office is called; that of a settlement with its name."""
-    found = dict[str, Names]()
+    title_by_scope = dict[str, Names]()
     for edition in editions:
         act = edition.act
-        found[edition.procedure.provider.code] = words_of(edition).provider
+        title_by_scope[edition.procedure.provider.code] = get_display_names(edition).provider
         for code, office in act.offices.items():
-            found |= {
-                act.office(code, unit): _of(office.title, act.units[unit]) for unit in act.units if office.per_unit
+            title_by_scope |= {
+                act.office_scope(code, unit): _join_titles(office.title, act.units[unit])
+                for unit in act.units
+                if office.per_unit
             }
-            found |= {} if office.per_unit else {code: office.title}
-    return found
+            title_by_scope |= {} if office.per_unit else {code: office.title}
+    return title_by_scope
 
 
-def _of(office: Names, unit: Names) -> Names:
+def _join_titles(office: Names, unit: Names) -> Names:
     return Names(**{language: f"{getattr(office, language)}, {getattr(unit, language)}" for language in LANGUAGES})

@@ -7,21 +7,21 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from uuid import UUID
 
-from services.notification.cabinet import views
+from services.notification.cabinet import projections
 from services.notification.cabinet.mailbox import Mailbox
-from services.notification.cabinet.views import CabinetRow
+from services.notification.cabinet.projections import CabinetRow
 from shared.calendar.clock import Clock
-from shared.kernel.bells import rung
-from shared.kernel.follow import TROUBLE
-from shared.kernel.log import START, Log, Place
+from shared.kernel.store.event_store import START_POSITION, EventStore, GlobalPosition
+from shared.kernel.subscriptions.notify import wait_for_wakeup
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from shared.telemetry.log import log_failure
 
-NET = 0.25
-PAUSE = 0.5
+POLL_SECONDS = 0.25
+RETRY_DELAY_SECONDS = 0.5
 
 
 @dataclass(eq=False, slots=True)
-class Watch:
+class Subscriber:
     """What a socket watches: an account's applications, or one application. `reader`: its applicant, or who acts for them, where
     they watch it."""
 
@@ -30,14 +30,16 @@ class Watch:
     application: str | None = None
     reader: UUID | None = None
 
-    def of(self, changes: "Changes") -> list[CabinetRow]:
+    def select_rows(self, changes: "ChangeIndex") -> list[CabinetRow]:
         """What of these it watches."""
-        one = changes.by_application.get(self.application, [])
-        seen = [row for row in one if self.reader is None or row.open_to(self.reader, changes.now)]
-        return changes.by_account.get(self.account, []) + seen
+        application_rows = changes.by_application.get(self.application, [])
+        visible_rows = [
+            row for row in application_rows if self.reader is None or row.is_visible_to(self.reader, changes.now)
+        ]
+        return changes.by_account.get(self.account, []) + visible_rows
 
 
-class Changes:
+class ChangeIndex:
     """Changed rows by what sockets watch: thousands of sockets each find theirs without looking through all."""
 
     def __init__(self, rows: Iterable[CabinetRow], now: datetime) -> None:
@@ -46,7 +48,7 @@ class Changes:
         self.by_application: dict[str | None, list[CabinetRow]] = {}
         for row in rows:
             for account in {row.account, row.representative}:
-                if account and row.open_to(account, now):
+                if account and row.is_visible_to(account, now):
                     self.by_account.setdefault(account, []).append(row)
             self.by_application.setdefault(row.application, []).append(row)
 
@@ -55,62 +57,64 @@ class Changes:
 class Dispatcher:
     """Runs while somebody watches. It wakes by the log's bell, and looks anyway for what another process did."""
 
-    log: Log
+    store: EventStore
     clock: Clock
-    _watches: set[Watch] = field(default_factory=set)
-    _seen: Place = START
+    _subscribers: set[Subscriber] = field(default_factory=set)
+    _position: GlobalPosition = START_POSITION
     _task: asyncio.Task[None] | None = None
     _lock: asyncio.Lock = field(default_factory=asyncio.Lock)
 
     @property
-    def watched(self) -> int:
+    def subscriber_count(self) -> int:
         """How many sockets watch."""
-        return len(self._watches)
+        return len(self._subscribers)
 
     @asynccontextmanager
-    async def watching(self, watch: Watch) -> AsyncIterator[None]:
+    async def subscribe(self, subscriber: Subscriber) -> AsyncIterator[None]:
         """Within it the mailbox gets every change that comes after the place that its cursor names."""
         async with self._lock:
-            if not self._watches:
-                self._seen = await views.seen(self.log)
+            if not self._subscribers:
+                self._position = await projections.fetch_checkpoint(self.store)
             if self._task is None or self._task.done():
                 self._task = asyncio.create_task(self._run())
-            self._watches.add(watch)
+            self._subscribers.add(subscriber)
         try:
-            after, now = watch.mailbox.cursor.place, await self.clock.now()
-            watch.mailbox.offer(*await views.changed(self.log, after, now, watch.account, watch.application))
+            after, now = subscriber.mailbox.cursor.position, await self.clock.now()
+            subscriber.mailbox.add_rows(
+                *await projections.fetch_changes(self.store, after, now, subscriber.account, subscriber.application)
+            )
             yield
         finally:
-            self._watches.discard(watch)
-            if not self._watches and self._task:
+            self._subscribers.discard(subscriber)
+            if not self._subscribers and self._task:
                 self._task.cancel()
                 self._task = None
 
     async def _run(self) -> None:
-        bell = asyncio.Event()
-        self.log.readers.add(bell)
+        wakeup = asyncio.Event()
+        self.store.reader_wakeups.add(wakeup)
         try:
             while True:
-                bell.clear()
-                await self._dispatch_or_pause()
-                await rung(bell, NET)
+                wakeup.clear()
+                await self._dispatch_or_back_off()
+                await wait_for_wakeup(wakeup, POLL_SECONDS)
         finally:
-            self.log.readers.discard(bell)
+            self.store.reader_wakeups.discard(wakeup)
 
-    async def _dispatch_or_pause(self) -> None:
+    async def _dispatch_or_back_off(self) -> None:
         """No error ends it: the sockets would stay open and hear nothing more. What wasn't handed out comes again."""
         try:
             await self._dispatch()
-        except TROUBLE:
-            await asyncio.sleep(PAUSE)
+        except TRANSIENT_ERRORS:
+            await asyncio.sleep(RETRY_DELAY_SECONDS)
         except Exception as error:
             log_failure("dispatch-failed", error)
-            await asyncio.sleep(PAUSE)
+            await asyncio.sleep(RETRY_DELAY_SECONDS)
 
     async def _dispatch(self) -> None:
         now = await self.clock.now()
-        rows, seen = await views.changed(self.log, self._seen, now)
-        changes = Changes(rows, now)
-        for watch in self._watches if rows or seen != self._seen else ():
-            watch.mailbox.offer(watch.of(changes), seen)
-        self._seen = seen
+        rows, position = await projections.fetch_changes(self.store, self._position, now)
+        changes = ChangeIndex(rows, now)
+        for subscriber in self._subscribers if rows or position != self._position else ():
+            subscriber.mailbox.add_rows(subscriber.select_rows(changes), position)
+        self._position = position

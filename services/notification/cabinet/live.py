@@ -13,32 +13,33 @@ from fastapi import WebSocket
 from pydantic import AwareDatetime, BaseModel
 from pydantic_core import to_json
 
-from services.notification.cabinet import views
-from services.notification.cabinet.access import WATCHING, must_be_shown
-from services.notification.cabinet.dispatch import Dispatcher, Watch
-from services.notification.cabinet.mailbox import Mailbox, decode
-from services.notification.cabinet.shown import State, render
-from services.notification.cabinet.views import SERVICE, CabinetRow
+from services.notification.cabinet import projections
+from services.notification.cabinet.access import READER_ROLES, require_read_access
+from services.notification.cabinet.dispatch import Dispatcher, Subscriber
+from services.notification.cabinet.mailbox import Mailbox, decode_cursor_text
+from services.notification.cabinet.projections import SERVICE, CabinetRow
+from services.notification.cabinet.schemas import State, render_state
 from shared.identity.tokens import Caller
-from shared.kernel import openings
-from shared.kernel.bells import rung
 from shared.kernel.node import Node
+from shared.kernel.store import access_log
+from shared.kernel.subscriptions.notify import wait_for_wakeup
 from shared.refusal import NotFound, Refused
-from shared.telemetry.metrics import FRAMES, SOCKETS
-from shared.telemetry.spans import span
-from shared.telemetry.tracing import continued
+from shared.telemetry.metrics import OPEN_SOCKETS, SENT_FRAMES
+from shared.telemetry.spans import start_span
+from shared.telemetry.tracing import continue_trace
 from shared.texts.languages import Language
-from shared.web import live
-from shared.web.live import Renewed, Socket, why
+from shared.web import live_socket
+from shared.web.live_socket import LiveSocket, Renewed, get_close_status
 
-OPEN, SENT = SOCKETS.labels(SERVICE), FRAMES.labels(SERVICE)
-STORE = "select md5(system_identifier::text || current_database()) from pg_control_system()"
+OPEN_SOCKETS_GAUGE = OPEN_SOCKETS.labels(SERVICE)
+FRAMES_SENT_COUNTER = SENT_FRAMES.labels(SERVICE)
+STORE_ID_SQL = "select md5(system_identifier::text || current_database()) from pg_control_system()"
 """Names this store: a cursor means something only where it was given."""
-REASON = 123
+MAX_CLOSE_REASON_BYTES = 123
 """Bytes that the reason of a close may have (RFC 6455)."""
 
 
-class Hello(live.Hello):
+class Hello(live_socket.Hello):
     """The first message. `cursor` of the last frame received: only what has changed since comes."""
 
     cursor: str | None = None
@@ -66,7 +67,7 @@ MESSAGES = (Hello, Renewed, Frame, Ping)
 
 
 @dataclass(frozen=True, slots=True)
-class Live:
+class LiveCabinet:
     """What all sockets of a process share."""
 
     node: Node
@@ -75,80 +76,80 @@ class Live:
 
 async def serve(websocket: WebSocket) -> None:
     """From the first message to the close."""
-    shared: Live = websocket.app.state.live
-    socket = Socket(websocket, websocket.app.state.sockets)
-    if (greeted := await socket.greeted(Hello)) is None:
+    shared: LiveCabinet = websocket.app.state.live
+    socket = LiveSocket(websocket, websocket.app.state.sockets)
+    if (greeting := await socket.accept_and_authenticate(Hello)) is None:
         return
-    hello, caller = greeted
+    hello, caller = greeting
     try:
-        watched = await _watched(shared, caller, hello.application)
+        scope = await _authorise_subscription(shared, caller, hello.application)
     except Refused as refused:
-        await socket.close(*why(refused))
+        await socket.close(*get_close_status(refused))
         return
-    store = str(await shared.node.log.pool.fetchval(STORE))[:8]
-    watch = Watch(Mailbox(decode(hello.cursor, store)), *watched)
-    reader = Reader(socket, shared, watch.mailbox, store, hello.language or caller.language)
-    with OPEN.track_inprogress():
-        async with shared.dispatcher.watching(watch):
-            end = await socket.tell(
+    store_id = str(await shared.node.store.pool.fetchval(STORE_ID_SQL))[:8]
+    subscriber = Subscriber(Mailbox(decode_cursor_text(hello.cursor, store_id)), *scope)
+    sender = StateSender(socket, shared, subscriber.mailbox, store_id, hello.language or caller.language)
+    with OPEN_SOCKETS_GAUGE.track_inprogress():
+        async with shared.dispatcher.subscribe(subscriber):
+            end = await socket.serve(
                 caller,
-                reader.send_all(),
-                may=lambda renewed: _watched(shared, renewed, hello.application),
-                resume=reader.cursor_for_reason,
+                sender.send_all(),
+                authorize=lambda renewed: _authorise_subscription(shared, renewed, hello.application),
+                get_resume_token=sender.cursor_for_close_reason,
             )
     if end:
         await socket.close(*end)
 
 
-async def _watched(
-    shared: Live, caller: Caller, application: UUID | None
+async def _authorise_subscription(
+    shared: LiveCabinet, caller: Caller, application: UUID | None
 ) -> tuple[UUID | None, str | None, UUID | None]:
     """The account or the application that is watched, and by whom where it is their own. Raises NotFound, NotYourProvider."""
     if application is None:
         return caller.account, None, None
-    shown = await views.one(shared.node.log, application)
-    if shown is None:
+    row = await projections.find_application(shared.node.store, application)
+    if row is None:
         raise NotFound
-    if not shown.open_to(caller.account, await shared.node.clock.now()):
-        if not any(caller.holds(role) for role in WATCHING):
+    if not row.is_visible_to(caller.account, await shared.node.clock.now()):
+        if not any(caller.has_role(role) for role in READER_ROLES):
             raise NotFound
-        must_be_shown(caller, shown)
-        await openings.record(shared.node.log.pool, caller.account, [application], "WEBSOCKET /live")
-        return None, shown.application, None
-    return None, shown.application, caller.account
+        require_read_access(caller, row)
+        await access_log.record_access(shared.node.store.pool, caller.account, [application], "WEBSOCKET /live")
+        return None, row.application, None
+    return None, row.application, caller.account
 
 
 @dataclass(frozen=True, slots=True)
-class Reader:
+class StateSender:
     """Who watches, and what they have been sent."""
 
-    socket: Socket
-    shared: Live
+    socket: LiveSocket
+    shared: LiveCabinet
     mailbox: Mailbox
-    store: str
+    store_id: str
     language: Language
 
-    def cursor_for_reason(self) -> str:
+    def cursor_for_close_reason(self) -> str:
         """Without what was sent beyond it where that is too long to fit: sent again, it has the same version."""
-        cursor = self.mailbox.cursor.encode(self.store)
-        return cursor if len(cursor) <= REASON else ".".join(cursor.split(".")[:3])
+        cursor = self.mailbox.cursor.encode(self.store_id)
+        return cursor if len(cursor) <= MAX_CLOSE_REASON_BYTES else ".".join(cursor.split(".")[:3])
 
     async def send_all(self) -> None:
         while True:
-            self.mailbox.bell.clear()
-            while row := self.mailbox.next():
+            self.mailbox.has_pending.clear()
+            while row := self.mailbox.peek():
                 await self._send_state(row)
-            if not await rung(self.mailbox.bell, self.socket.settings.heartbeat_seconds):
-                ping = {"ping": datetime.now(UTC), "cursor": self.mailbox.cursor.encode(self.store)}
+            if not await wait_for_wakeup(self.mailbox.has_pending, self.socket.settings.heartbeat_seconds):
+                ping = {"ping": datetime.now(UTC), "cursor": self.mailbox.cursor.encode(self.store_id)}
                 await self.socket.send(to_json(ping).decode())
 
     async def _send_state(self, row: CabinetRow) -> None:
-        if self.language not in row.told:
-            row.told[self.language] = render(row, self.language, await self.shared.node.clock.now())
-        state = row.told[self.language]
-        cursor = self.mailbox.cursor_after(row).encode(self.store)
+        if self.language not in row.rendered_states:
+            row.rendered_states[self.language] = render_state(row, self.language, await self.shared.node.clock.now())
+        state = row.rendered_states[self.language]
+        cursor = self.mailbox.cursor_after(row).encode(self.store_id)
         frame = f'{{"application":"{row.application}","version":{row.version},"state":{state},"cursor":"{cursor}"}}'
-        with continued(row.traceparent), span("frame", {"reglament.version": row.version}):
+        with continue_trace(row.traceparent), start_span("frame", {"reglament.version": row.version}):
             await self.socket.send(frame)
-        SENT.inc()
-        self.mailbox.note_sent(row)
+        FRAMES_SENT_COUNTER.inc()
+        self.mailbox.mark_sent(row)

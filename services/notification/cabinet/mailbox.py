@@ -10,91 +10,93 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from uuid import UUID
 
-from services.notification.cabinet.views import CabinetRow
-from shared.kernel.log import START, Place
+from services.notification.cabinet.projections import CabinetRow
+from shared.kernel.store.event_store import START_POSITION, GlobalPosition
 
-CURSOR = re.compile(r"([0-9a-f]{8})\.(\d{1,18})\.(\d{1,18})((?:\.[0-9a-f]{32}-\d{1,9})*)")
+CURSOR_PATTERN = re.compile(r"([0-9a-f]{8})\.(\d{1,18})\.(\d{1,18})((?:\.[0-9a-f]{32}-\d{1,9})*)")
 
 
 @dataclass(frozen=True, slots=True)
 class LiveCursor:
     """Everything up to `place` was sent; `ahead`: versions sent of applications that have newer facts than that."""
 
-    place: Place
+    position: GlobalPosition
     ahead: Mapping[str, int]
 
-    def encode(self, store: str) -> str:
-        beyond = "".join(f".{UUID(application).hex}-{version}" for application, version in sorted(self.ahead.items()))
-        return f"{store}.{self.place.tx}.{self.place.position}{beyond}"
+    def encode(self, store_id: str) -> str:
+        ahead_text = "".join(
+            f".{UUID(application).hex}-{version}" for application, version in sorted(self.ahead.items())
+        )
+        return f"{store_id}.{self.position.tx}.{self.position.position}{ahead_text}"
 
 
-NOTHING_SENT = LiveCursor(START, {})
-BEYOND = Place(2**63, 0)
+INITIAL_CURSOR = LiveCursor(START_POSITION, {})
+END_POSITION = GlobalPosition(2**63, 0)
 
 
-def decode(text: str | None, store: str) -> LiveCursor:
+def decode_cursor_text(text: str | None, store_id: str) -> LiveCursor:
     """The cursor in a text; one that this store didn't give means that nothing was sent."""
-    found = CURSOR.fullmatch(text or "")
-    if found is None or found[1] != store:
-        return NOTHING_SENT
-    beyond = (pair.split("-") for pair in found[4].split(".") if pair)
-    ahead = {str(UUID(application)): int(version) for application, version in beyond}
-    return LiveCursor(Place(int(found[2]), int(found[3])), ahead)
+    match = CURSOR_PATTERN.fullmatch(text or "")
+    if match is None or match[1] != store_id:
+        return INITIAL_CURSOR
+    pairs = (pair.split("-") for pair in match[4].split(".") if pair)
+    ahead = {str(UUID(application)): int(version) for application, version in pairs}
+    return LiveCursor(GlobalPosition(int(match[2]), int(match[3])), ahead)
 
 
 @dataclass(slots=True)
-class _Sent:
+class _SentState:
     version: int
-    place: Place
+    position: GlobalPosition
 
 
 class Mailbox:
     """Filled by the dispatcher, emptied by the socket."""
 
     def __init__(self, start: LiveCursor) -> None:
-        self.bell = asyncio.Event()
-        self._complete = self._reached = start.place
+        self.has_pending = asyncio.Event()
+        self._sent_position = self._projected_position = start.position
         self._pending: dict[str, CabinetRow] = {}
         # How new the facts were that were sent beyond the cursor isn't in it: newer than anything, until sent again.
-        self._sent = {application: _Sent(version, BEYOND) for application, version in start.ahead.items()}
+        self._sent = {application: _SentState(version, END_POSITION) for application, version in start.ahead.items()}
 
-    def offer(self, rows: Iterable[CabinetRow], reached: Place) -> None:
+    def add_rows(self, rows: Iterable[CabinetRow], projected_position: GlobalPosition) -> None:
         """States as of `reached`, where the view has come to; only what is newer than was sent or waits is taken."""
         for row in rows:
             sent, waiting = self._sent.get(row.application), self._pending.get(row.application)
             if row.version > max(sent.version if sent else 0, waiting.version if waiting else 0):
                 self._pending[row.application] = row
             elif sent and sent.version == row.version:
-                sent.place = row.place
-        self._reached = max(self._reached, reached)
-        self._settle()
+                sent.position = row.position
+        self._projected_position = max(self._projected_position, projected_position)
+        self._advance_if_empty()
         if self._pending:
-            self.bell.set()
+            self.has_pending.set()
 
-    def next(self) -> CabinetRow | None:
+    def peek(self) -> CabinetRow | None:
         """What is to be sent now; `note_sent` tells afterwards that it was."""
         return next(iter(self._pending.values()), None)
 
-    def note_sent(self, row: CabinetRow) -> None:
-        self._sent[row.application] = _Sent(row.version, row.place)
+    def mark_sent(self, row: CabinetRow) -> None:
+        self._sent[row.application] = _SentState(row.version, row.position)
         if self._pending.get(row.application) is row:
             del self._pending[row.application]
-        self._settle()
+        self._advance_if_empty()
 
     @property
     def cursor(self) -> LiveCursor:
         """What has been sent."""
-        return self._cursor(self._complete, self._sent)
+        return self._build_cursor(self._sent_position, self._sent)
 
     def cursor_after(self, row: CabinetRow) -> LiveCursor:
         """What will have been sent once this row is."""
         last = self._pending.keys() == {row.application}
-        sent = {**self._sent, row.application: _Sent(row.version, row.place)}
-        return self._cursor(self._reached if last else self._complete, sent)
+        sent = {**self._sent, row.application: _SentState(row.version, row.position)}
+        return self._build_cursor(self._projected_position if last else self._sent_position, sent)
 
-    def _cursor(self, complete: Place, sent: Mapping[str, _Sent]) -> LiveCursor:
-        return LiveCursor(complete, {a: s.version for a, s in sent.items() if s.place > complete})
+    def _build_cursor(self, sent_position: GlobalPosition, sent: Mapping[str, _SentState]) -> LiveCursor:
+        return LiveCursor(sent_position, {a: s.version for a, s in sent.items() if s.position > sent_position})
 
-    def _settle(self) -> None:
+    def _advance_if_empty(self) -> None:
         if not self._pending:
-            self._complete = self._reached
+            self._sent_position = self._projected_position

@@ -6,13 +6,13 @@ from decimal import Decimal
 from typing import Any
 from uuid import uuid5
 
-from services.notification.cabinet.decided import notice_params, who_decides
-from services.notification.cabinet.titles import action_title, document_titles, stop_title
+from services.notification.cabinet.notice_params import decision_maker_title, notice_params
+from services.notification.cabinet.titles import action_title, document_titles, stop_ground_title
+from shared.case.applicant_turns import ApplicantTurn, iter_applicant_turns
 from shared.case.case import Case
-from shared.case.facts import Fact, legal_order
-from shared.case.officials import UNKNOWN
-from shared.case.standing import in_kind
-from shared.case.turns import Turn, turns
+from shared.case.events import CaseEvent, legal_time_key
+from shared.case.officials import UNKNOWN_NAME
+from shared.case.payment_status import is_granted_in_kind
 from shared.contracts.case import ApplicationWithdrawn, CaseResumed, CaseSuspended, TermExtended, WithdrawalDeclined
 from shared.contracts.commission import (
     ApplicationDetermined,
@@ -44,170 +44,195 @@ from shared.contracts.intake import (
 from shared.contracts.money import GrantResumed
 from shared.contracts.notification import ActionEscalated, ApplicantNotified, EscalationWithdrawn
 from shared.contracts.result import ResultIssued
-from shared.procedure.messages import house
-from shared.procedure.words import who_is, words_of
-from shared.texts.commands import texts
+from shared.procedure.display_names import get_display_names, participant_title
+from shared.procedure.messages import built_in_messages
+from shared.texts.amounts import format_money
+from shared.texts.commands import load_command_texts
 from shared.texts.languages import LANGUAGES
-from shared.texts.sums import money
-from shared.texts.texts import names
+from shared.texts.texts import load_display_names
 
-SIGN_CONTRACT = "sign-contract"
+SIGN_CONTRACT_KIND = "sign-contract"
 Params = Mapping[str, Any]
 
 
-def messages_of(case: Case) -> list[dict[str, Any]]:
+def build_messages(case: Case) -> list[dict[str, Any]]:
     """Every message in order of legal time; what came after a hand-over isn't told."""
-    return [message for _, message in with_their_facts(case)]
+    return [message for _, message in build_messages_with_triggers(case)]
 
 
-def with_their_facts(case: Case) -> list[tuple[Fact, dict[str, Any]]]:
+def build_messages_with_triggers(case: Case) -> list[tuple[CaseEvent, dict[str, Any]]]:
     """The same, each behind the fact with which it is told."""
-    facts = (f for f in case.facts.values() if f not in case.progress.later)
-    found = [(by, by is not f, _message(case, f, by.at)) for f in facts if (by := _told_with(case, f))]
-    found += [(turn.by, True, _asked(case, turn)) for turn in turns(case)]
-    found.sort(key=lambda one: (legal_order(one[0]), one[1]))
-    return [(by, message) for by, _, message in found if message]
+    events = (f for f in case.events.values() if f not in case.progress.late_events)
+    entries = [
+        (trigger, trigger is not f, _build_message(case, f, trigger.at))
+        for f in events
+        if (trigger := _find_trigger(case, f))
+    ]
+    entries += [(turn.started_by, True, _build_documents_request(case, turn)) for turn in iter_applicant_turns(case)]
+    entries.sort(key=lambda entry: (legal_time_key(entry[0]), entry[1]))
+    return [(trigger, message) for trigger, _, message in entries if message]
 
 
-def _asked(case: Case, turn: Turn) -> dict[str, Any]:
+def _build_documents_request(case: Case, turn: ApplicantTurn) -> dict[str, Any]:
     """No fact says that the applicant's turn has begun, so the message is named by its step."""
-    at, documents = case.local(turn.by.at), document_titles(case.procedure, turn.step.documents)
-    due = {"due": case.local(turn.due)} if turn.due else {}
-    said = unrendered(case, "papers-asked", {"at": at, "documents": documents, **due})
-    return {"id": str(uuid5(case.application, turn.step.code)), "at": at, "event": turn.by.name, **said}
+    at, documents = case.format_local_time(turn.started_by.at), document_titles(case.procedure, turn.step.documents)
+    due = {"due": case.format_local_time(turn.due)} if turn.due else {}
+    content = build_message_content(case, "papers-asked", {"at": at, "documents": documents, **due})
+    return {"id": str(uuid5(case.application, turn.step.code)), "at": at, "event": turn.started_by.name, **content}
 
 
-def _told_with(case: Case, fact: Fact) -> Fact | None:
+def _find_trigger(case: Case, event: CaseEvent) -> CaseEvent | None:
     """The fact with which this one is told: a contract when it can be signed, anything else at once. None: not yet."""
-    if not isinstance(fact.body, ContractDrawn):
-        return fact
-    grounds = [fact]
-    for after in case.step_of_kind(SIGN_CONTRACT).after:
-        done = case.progress.completion(after.step)
+    if not isinstance(event.body, ContractDrawn):
+        return event
+    candidates = [event]
+    for after in case.get_current_step(SIGN_CONTRACT_KIND).after:
+        done = case.progress.get_completion(after.step)
         if done is None or after.outcome not in (None, done.outcome):
             return None
-        grounds += done.facts
-    return max(grounds, key=legal_order)
+        candidates += done.events
+    return max(candidates, key=legal_time_key)
 
 
-def _message(case: Case, fact: Fact, told_at: datetime) -> dict[str, Any] | None:
-    template, params = _told(case, fact, fact.body) or (None, {})
+def _build_message(case: Case, event: CaseEvent, sent_at: datetime) -> dict[str, Any] | None:
+    template, params = _select_template(case, event, event.body) or (None, {})
     if template is None:
         return None
-    at = case.local(told_at)
-    return {"id": str(fact.id), "at": at, "event": fact.name, **unrendered(case, template, {"at": at, **params})}
+    at = case.format_local_time(sent_at)
+    return {
+        "id": str(event.id),
+        "at": at,
+        "event": event.name,
+        **build_message_content(case, template, {"at": at, **params}),
+    }
 
 
-def unrendered(case: Case, template: str, params: Params) -> dict[str, Any]:
+def build_message_content(case: Case, template: str, params: Params) -> dict[str, Any]:
     """What a renderer needs; `says`: the procedure's own words, where it has any."""
-    own = case.procedure.messages.get(template)
-    return {"template": template, "params": params, **({"says": own.model_dump()} if own else {})}
+    custom_text = case.procedure.messages.get(template)
+    return {"template": template, "params": params, **({"says": custom_text.model_dump()} if custom_text else {})}
 
 
-def _told(case: Case, fact: Fact, body: CaseFact) -> tuple[str, Params] | None:
+def _select_template(case: Case, event: CaseEvent, body: CaseFact) -> tuple[str, Params] | None:
     match body:
         case AnyRegistered():
             return "registered", {
                 "number": body.number,
-                "receipt": case.local(body.moments.get("receipt", body.happened_at)),
-                **({"due": case.local(body.total_due)} if body.total_due else {}),
+                "receipt": case.format_local_time(body.moments.get("receipt", body.happened_at)),
+                **({"due": case.format_local_time(body.total_due)} if body.total_due else {}),
             }
         case RegistrationCorrected():
-            return _told_of_corrections(case, fact)
+            return _registration_correction_message(case, event)
         case ApplicantNotified():
-            return body.template if body.template in house() else "told", notice_params(case, body)
+            return body.template if body.template in built_in_messages() else "told", notice_params(case, body)
         case RepresentativeNamed(representative=None):
             return "representative-gone", {}
-        case RepresentativeNamed(representative=named) if named:
-            return "representative-named", {"name": named.name.text or UNKNOWN}
+        case RepresentativeNamed(representative=representative) if representative:
+            return "representative-named", {"name": representative.name.text or UNKNOWN_NAME}
         case PasswordCodeGiven():
-            return "code-given", {"clerk": body.clerk.text or UNKNOWN, "holder": body.holder.text or UNKNOWN}
+            return "code-given", {"clerk": body.clerk.text or UNKNOWN_NAME, "holder": body.holder.text or UNKNOWN_NAME}
         case WithdrawalRequested():
-            return "withdrawal-asked", {"asked_at": case.local(body.happened_at)}
+            return "withdrawal-asked", {"asked_at": case.format_local_time(body.happened_at)}
         case ApplicationWithdrawn():
-            return "withdrawal-granted", {"asked_at": case.local(body.asked_at)}
+            return "withdrawal-granted", {"asked_at": case.format_local_time(body.asked_at)}
         case WithdrawalDeclined():
             template = "withdrawal-declined-contract" if body.contract_can_be_declined else "withdrawal-declined"
-            return template, {"asked_at": case.local(body.asked_at), "shut_at": case.local(body.shut_at)}
+            return template, {
+                "asked_at": case.format_local_time(body.asked_at),
+                "shut_at": case.format_local_time(body.shut_at),
+            }
         case ActionEscalated() | EscalationWithdrawn():
-            outcome = {"outcome": names("outcomes")[body.outcome].model_dump()} if body.outcome else {}
-            return _escalation(body), {
+            outcome = {"outcome": load_display_names("outcomes")[body.outcome].model_dump()} if body.outcome else {}
+            return _escalation_template(body), {
                 "action": action_title(case.procedure, body.action),
-                "due": case.local(body.due),
+                "due": case.format_local_time(body.due),
                 **outcome,
             }
-    return _told_of_terms(case, body) or _told_by_experts(case, body) or _told_by_commission(case, fact, body)
+    return _time_limit_message(case, body) or _expertise_message(case, body) or _commission_message(case, event, body)
 
 
-def _told_of_corrections(case: Case, fact: Fact) -> tuple[str, Params] | None:
+def _registration_correction_message(case: Case, event: CaseEvent) -> tuple[str, Params] | None:
     """What was put right at once is told at once, by its last fact."""
-    mended = [
+    corrections = [
         (f.version, f.body.field)
-        for f in case.facts.values()
-        if isinstance(f.body, RegistrationCorrected) and f.at == fact.at
+        for f in case.events.values()
+        if isinstance(f.body, RegistrationCorrected) and f.at == event.at
     ]
-    if fact.version < max(mended)[0]:
+    if event.version < max(corrections)[0]:
         return None
-    return "registration-corrected", {"field": _corrected(case, (field for _, field in sorted(mended)))}
+    return "registration-corrected", {"field": _join_field_titles(case, (field for _, field in sorted(corrections)))}
 
 
-def _escalation(body: ActionEscalated | EscalationWithdrawn) -> str:
+def _escalation_template(body: ActionEscalated | EscalationWithdrawn) -> str:
     if isinstance(body, ActionEscalated):
         return "outcome-escalated" if body.outcome else "action-escalated"
     return "escalation-moved" if body.why == "term-moved" else "escalation-withdrawn"
 
 
-def _told_of_terms(case: Case, body: CaseFact) -> tuple[str, Params] | None:
+def _time_limit_message(case: Case, body: CaseFact) -> tuple[str, Params] | None:
     """What stopped the clock or let it run again, and what gave more time."""
     match body:
         case CorrectionsAsked():
-            asked = {"documents": document_titles(case.procedure, body.documents), "reasons": body.reasons.text}
-            return "corrections-asked", {**asked, "until": case.local(body.until)}
+            params = {"documents": document_titles(case.procedure, body.documents), "reasons": body.reasons.text}
+            return "corrections-asked", {**params, "until": case.format_local_time(body.until)}
         case PackageCorrected():
             return "package-corrected", {"documents": document_titles(case.procedure, [d.code for d in body.documents])}
         case PapersBrought(step=done) if done:
-            papers = document_titles(case.procedure, case.procedure.steps[done.step][1].documents)
-            due = {"due": case.local(done.due)} if done.due else {}
-            return "papers-brought" if body.documents else "papers-missed", {"documents": papers, **due}
+            titles = document_titles(case.procedure, case.procedure.steps[done.step][1].documents)
+            due = {"due": case.format_local_time(done.due)} if done.due else {}
+            return "papers-brought" if body.documents else "papers-missed", {"documents": titles, **due}
         case CaseSuspended():
-            return "case-suspended", {"until": case.local(body.until), "reason": body.reason.text}
+            return "case-suspended", {"until": case.format_local_time(body.until), "reason": body.reason.text}
         case CaseResumed():
             return "case-resumed", {"reason": body.reason.text}
         case TermExtended():
-            extended = {"action": action_title(case.procedure, body.action), "was": case.local(body.was_due)}
+            extended = {
+                "action": action_title(case.procedure, body.action),
+                "was": case.format_local_time(body.was_due),
+            }
             return "term-extended", {**extended, "reason": body.reason.text}
     return None
 
 
-def _told_by_experts(case: Case, body: CaseFact) -> tuple[str, Params] | None:
+def _expertise_message(case: Case, body: CaseFact) -> tuple[str, Params] | None:
     match body:
         case MaterialsSent():
-            return "materials-sent", _expertise(case)
+            return "materials-sent", _expertise_params(case)
         case ReportFiled(step=done) if done:
-            found = {"outcome": names("outcomes")[done.outcome].model_dump(), "findings": body.findings.text}
-            return "report-filed", {"action": action_title(case.procedure, done.action), **found}
+            params = {
+                "outcome": load_display_names("outcomes")[done.outcome].model_dump(),
+                "findings": body.findings.text,
+            }
+            return "report-filed", {"action": action_title(case.procedure, done.action), **params}
         case ReportCorrected():
-            found = {"outcome": names("outcomes")[body.outcome].model_dump(), "findings": body.findings.text}
-            about = case.action_of(body.report).title.by_language
-            return "report-corrected", {"action": about, "reason": body.reason.text, **found}
+            params = {
+                "outcome": load_display_names("outcomes")[body.outcome].model_dump(),
+                "findings": body.findings.text,
+            }
+            title = case.get_step_action(body.report).title.by_language
+            return "report-corrected", {"action": title, "reason": body.reason.text, **params}
         case ExpertiseConcluded():
-            return "expertise-concluded", _expertise(case)
+            return "expertise-concluded", _expertise_params(case)
         case ExpertiseCorrected():
-            return "expertise-corrected", _expertise(case)
+            return "expertise-corrected", _expertise_params(case)
     return None
 
 
-def _told_by_commission(case: Case, fact: Fact, body: CaseFact) -> tuple[str, Params] | None:
+def _commission_message(case: Case, event: CaseEvent, body: CaseFact) -> tuple[str, Params] | None:
     match body:
         case ApplicationScheduled():
-            template = "sitting-postponed" if _scheduled_before(case, fact) else "sitting-scheduled"
-            return template, {"body": who_decides(case), "starts_at": case.local(body.starts_at), "place": body.place}
+            template = "sitting-postponed" if _was_already_scheduled(case, event) else "sitting-scheduled"
+            return template, {
+                "body": decision_maker_title(case),
+                "starts_at": case.format_local_time(body.starts_at),
+                "place": body.place,
+            }
         case ApplicationUnscheduled():
             return f"unscheduled-{body.why}", {}
         case ProtocolReopened():
             return "protocol-reopened", {}
         case ContractDrawn():
-            return "contract-drawn", {"digest": body.digest, **_signing(case, body)}
+            return "contract-drawn", {"digest": body.digest, **_contract_signing_params(case, body)}
         case ContractSigned():
             return "contract-signed", {}
         case ContractDeclined():
@@ -215,67 +240,70 @@ def _told_by_commission(case: Case, fact: Fact, body: CaseFact) -> tuple[str, Pa
         case CaseClosed():
             return "case-closed", {"reason": body.reason.text}
         case PaymentMade():
-            return "goods-handed-over" if in_kind(case) else "payment-made", {"sum": money(body.sum)}
+            return "goods-handed-over" if is_granted_in_kind(case) else "payment-made", {"sum": format_money(body.sum)}
         case PaymentSentBack():
-            return "payment-sent-back", {"sum": money(body.sum)}
+            return "payment-sent-back", {"sum": format_money(body.sum)}
         case GrantStopped():
-            return _stopped(case, body)
+            return _grant_stopped_message(case, body)
         case GrantResumed():
             return "grant-resumed", {}
         case MoneyReturned():
-            return "money-returned", {"sum": money(body.sum), **owed(body.owed)}
+            return "money-returned", {"sum": format_money(body.sum), **owed_params(body.owed)}
         case ResultIssued():
             registered = {"registered": ", ".join(body.numbers.values())} if body.numbers else {}
-            return f"result-{_main(body)}", {**notice_params(case, body), **registered}
+            return f"result-{_main_document(body)}", {**notice_params(case, body), **registered}
     return None
 
 
-def _stopped(case: Case, body: GrantStopped) -> tuple[str, Params]:
-    ground, determined = {"ground": stop_title(case.procedure, body.ground)}, case.newest(ApplicationDetermined)
+def _grant_stopped_message(case: Case, body: GrantStopped) -> tuple[str, Params]:
+    ground, determined = (
+        {"ground": stop_ground_title(case.procedure, body.ground)},
+        case.get_latest_event(ApplicationDetermined),
+    )
     if determined and determined.gives and determined.gives.last:
         return "right-stopped", {**ground, "since": body.since.isoformat()}
-    return "grant-stopped", {**ground, **owed(body.owed)}
+    return "grant-stopped", {**ground, **owed_params(body.owed)}
 
 
-def owed(rest: str) -> Params:
+def owed_params(amount: str) -> Params:
     """Said only where something is."""
-    return {"owed": money(rest)} if Decimal(rest) else {}
+    return {"owed": format_money(amount)} if Decimal(amount) else {}
 
 
-def _expertise(case: Case) -> Params:
-    institute = who_is(case.edition, "national-institute").by_language
-    return {"number": case.registered.number, "institute": institute, "body": who_decides(case)}
+def _expertise_params(case: Case) -> Params:
+    institute = participant_title(case.edition, "national-institute").by_language
+    return {"number": case.registered.number, "institute": institute, "body": decision_maker_title(case)}
 
 
-def _signing(case: Case, drawn: ContractDrawn) -> Params:
+def _contract_signing_params(case: Case, contract: ContractDrawn) -> Params:
     """With whom the contract is signed, where, and until when, which isn't known any more once the case has ended unsigned."""
-    parties = [who_is(case.edition, party).by_language for party in drawn.parties]
-    where = names("where-signed")[case.registered.channel].model_dump()
-    said = {"parties": {language: ", ".join(p[language] for p in parties) for language in LANGUAGES}, "place": where}
-    due = case.due_of(case.step_of_kind(SIGN_CONTRACT).code)
-    return {**said, "due": case.local(due)} if due else said
+    parties = [participant_title(case.edition, party).by_language for party in contract.parties]
+    place = load_display_names("where-signed")[case.registered.channel].model_dump()
+    params = {"parties": {language: ", ".join(p[language] for p in parties) for language in LANGUAGES}, "place": place}
+    due = case.get_step_deadline(case.get_current_step(SIGN_CONTRACT_KIND).code)
+    return {**params, "due": case.format_local_time(due)} if due else params
 
 
-def _main(body: ResultIssued) -> str:
+def _main_document(body: ResultIssued) -> str:
     """The paper that gives the result; a cover letter only goes with it."""
     return next((paper for paper in body.papers if paper != "cover-letter"), "cover-letter")
 
 
-def _corrected(case: Case, fields: Iterable[str]) -> dict[str, str]:
+def _join_field_titles(case: Case, fields: Iterable[str]) -> dict[str, str]:
     """What these fields are called, one after another, in each language."""
-    own = {f"project.{name}": word.title for name, word in words_of(case.edition).fields.items()}
-    common = {name: said.title for name, said in texts().fields.items()}
-    known = {"representative.name": common["representative_name"]} | own
-    titles = [known.get(f) or common.get(f.partition(".")[2]) or common["project"] for f in fields]
+    form_titles = {f"project.{name}": word.title for name, word in get_display_names(case.edition).fields.items()}
+    common = {name: field_text.title for name, field_text in load_command_texts().fields.items()}
+    specific_titles = {"representative.name": common["representative_name"]} | form_titles
+    titles = [specific_titles.get(f) or common.get(f.partition(".")[2]) or common["project"] for f in fields]
     return {language: ", ".join(getattr(title, language).lower() for title in titles) for language in LANGUAGES}
 
 
-def _scheduled_before(case: Case, fact: Fact) -> bool:
+def _was_already_scheduled(case: Case, event: CaseEvent) -> bool:
     """Whether another sitting, or another time, was told before and hasn't been taken back since."""
     earlier = [
         f.body
-        for f in sorted(case.facts.values(), key=lambda f: f.version)
-        if f.source == fact.source and f.version < fact.version
+        for f in sorted(case.events.values(), key=lambda f: f.version)
+        if f.source == event.source and f.version < event.version
     ]
     plans = [b for b in earlier if isinstance(b, ApplicationScheduled | ApplicationUnscheduled)]
     return bool(plans) and isinstance(plans[-1], ApplicationScheduled)

@@ -2,49 +2,54 @@
 
 from typing import Any
 
-from services.notification.cabinet import marks
-from services.notification.cabinet.marks import name
+from services.notification.cabinet import placeholders
+from services.notification.cabinet.placeholders import name_placeholder
 from shared.case.case import Case
-from shared.case.facts import Fact
-from shared.case.standing import debt, paid_for, standing
+from shared.case.events import CaseEvent
+from shared.case.payment_status import calculate_debt, calculate_payment_status, get_paid_months
 from shared.contracts.commission import ApplicationDetermined, PaymentMade, PaymentSentBack
 from shared.contracts.people import ListPaid, PeopleProposed, PersonStruck
 
 
-def given(case: Case) -> dict[str, Any] | None:
+def build_granted_benefit(case: Case) -> dict[str, Any] | None:
     """What was granted, where that is money, once the applicant was told."""
-    determined = case.newest(ApplicationDetermined)
+    determined = case.get_latest_event(ApplicationDetermined)
     if determined is None or determined.gives is None or case.progress.ended is None:
         return None
-    now = standing(case, determined.gives)
+    status = calculate_payment_status(case, determined.gives)
     return {
-        "gives": marks.given(determined.gives),
+        "gives": placeholders.benefit_placeholder(determined.gives),
         "goods": determined.in_kind and determined.in_kind.text,
-        "payments": [_payment(case, f) for f in _payments(case)],
-        "stopped": now.ground and {"title": name("stop", now.ground), "since": str(now.since)},
-        **debt(determined.gives, now, paid_for(case)),
+        "payments": [_build_payment(case, f) for f in _payment_events(case)],
+        "stopped": status.ground and {"title": name_placeholder("stop", status.ground), "since": str(status.since)},
+        **calculate_debt(determined.gives, status, get_paid_months(case)),
     }
 
 
-def people(case: Case) -> dict[str, Any] | None:
+def build_list_summary(case: Case) -> dict[str, Any] | None:
     """How many are on the list that the application is for, and what has become of them."""
-    proposed, paid = case.newest(PeopleProposed), case.newest(ListPaid)
+    proposed, paid = case.get_latest_event(PeopleProposed), case.get_latest_event(ListPaid)
     if proposed is None:
         return None
-    by_hand = sum(isinstance(f.body, PersonStruck) for f in case.facts.values())
-    struck = proposed.people - paid.people if paid else by_hand
-    said = {"proposed": proposed.people, "struck": struck, "paid": paid and paid.people, "sum": paid and paid.sum}
-    day = case.calendar.day_of(case.registered.moments["day"])
-    return {"what": name("what", case.registered.what or ""), "day": day.isoformat(), **said}
+    struck_manually = sum(isinstance(f.body, PersonStruck) for f in case.events.values())
+    struck = proposed.people - paid.people if paid else struck_manually
+    counts = {"proposed": proposed.people, "struck": struck, "paid": paid and paid.people, "sum": paid and paid.sum}
+    day = case.calendar.local_date(case.registered.moments["day"])
+    return {"what": name_placeholder("what", case.registered.what or ""), "day": day.isoformat(), **counts}
 
 
-def _payments(case: Case) -> list[Fact]:
-    paid = (PaymentMade, PaymentSentBack)
-    return sorted((f for f in case.facts.values() if isinstance(f.body, paid)), key=lambda f: f.version)
+def _payment_events(case: Case) -> list[CaseEvent]:
+    event_types = (PaymentMade, PaymentSentBack)
+    return sorted((f for f in case.events.values() if isinstance(f.body, event_types)), key=lambda f: f.version)
 
 
-def _payment(case: Case, fact: Fact) -> dict[str, Any]:
-    body = fact.body
+def _build_payment(case: Case, event: CaseEvent) -> dict[str, Any]:
+    body = event.body
     assert isinstance(body, PaymentMade | PaymentSentBack)
-    back, months = (True, [body.month]) if isinstance(body, PaymentSentBack) else (False, list(body.months))
-    return {"at": case.local(fact.at), "sum": body.sum, "back": back, "months": [str(month) for month in months]}
+    is_returned, months = (True, [body.month]) if isinstance(body, PaymentSentBack) else (False, list(body.months))
+    return {
+        "at": case.format_local_time(event.at),
+        "sum": body.sum,
+        "back": is_returned,
+        "months": [str(month) for month in months],
+    }

@@ -8,18 +8,18 @@ from string import Formatter
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from shared.calendar.reason import Reason, day
-from shared.procedure.messages import house
+from shared.calendar.reason import Reason, format_day
+from shared.procedure.messages import built_in_messages
 from shared.texts.languages import Language
-from shared.texts.texts import name_of
+from shared.texts.texts import display_name
 
-NOTHING = "–"
+MISSING_VALUE = "–"
 """Told in a title in the place of a value that the facts don't give."""
-BETWEEN = re.compile("(?<=[.!?}]) (?=[A-ZА-ЯЁӘІҢҒҮҰҚӨҺ])")
+SENTENCE_BREAK_PATTERN = re.compile("(?<=[.!?}]) (?=[A-ZА-ЯЁӘІҢҒҮҰҚӨҺ])")
 """Where one sentence of a message ends and the next begins."""
 
 
-Sentence = tuple[tuple[str, str, str], ...]
+ParsedSentence = tuple[tuple[str, str, str], ...]
 """Each piece of text with the name of the value that follows it, if one does, and how that is told."""
 
 
@@ -42,41 +42,49 @@ class Renderer:
             if "reason" in value:
                 return Reason(code=value["reason"], params=value["params"]).render(self.language, self.zone)
             if "template" in value:
-                return self._told(**value)
+                return self._render_message(**value)
         return {key: inner if type(inner) is str else self.render(inner) for key, inner in value.items()}
 
-    def _told(self, template: str, params: Mapping[str, Any], says: Any = None, **rest: Any) -> dict[str, Any]:
+    def _render_message(
+        self, template: str, params: Mapping[str, Any], says: Any = None, **rest: Any
+    ) -> dict[str, Any]:
         values = {name: self.render(value) for name, value in params.items()}
-        own = says or {"title": house()[template].title.by_language, "text": house()[template].text.by_language}
-        title, text = (_sentences(own[part][self.language]) for part in ("title", "text"))
+        texts = says or {
+            "title": built_in_messages()[template].title.by_language,
+            "text": built_in_messages()[template].text.by_language,
+        }
+        title, text = (_parse_sentences(texts[part][self.language]) for part in ("title", "text"))
         return {
             **rest,
             "template": template,
-            "title": " ".join(self._said(sentence, values) for sentence in title),
-            "text": " ".join(self._said(s, values) for s in text if all(name in values for _, name, _ in s if name)),
+            "title": " ".join(self._fill_sentence(sentence, values) for sentence in title),
+            "text": " ".join(
+                self._fill_sentence(s, values) for s in text if all(name in values for _, name, _ in s if name)
+            ),
         }
 
-    def _said(self, sentence: Sentence, values: Mapping[str, Any]) -> str:
+    def _fill_sentence(self, sentence: ParsedSentence, values: Mapping[str, Any]) -> str:
         """The sentence with its values."""
         return "".join(
-            f"{text}{self._value(values.get(name, NOTHING), how)}" if name else text for text, name, how in sentence
+            f"{text}{self._format_param(values.get(name, MISSING_VALUE), format_spec)}" if name else text
+            for text, name, format_spec in sentence
         )
 
-    def _value(self, value: Any, how: str) -> str:
+    def _format_param(self, value: Any, format_spec: str) -> str:
         """One that isn't there any more is told as erased."""
         if value is None:
-            return name_of("statuses", "erased", self.language)
-        if value == NOTHING or how not in ("day", "instant"):
+            return display_name("statuses", "erased", self.language)
+        if value == MISSING_VALUE or format_spec not in ("day", "instant"):
             return str(value)
         local = datetime.fromisoformat(value)
-        written = day(local.date(), self.language)
-        return written if how == "day" else f"{written}, {local:%H:%M}"
+        date_text = format_day(local.date(), self.language)
+        return date_text if format_spec == "day" else f"{date_text}, {local:%H:%M}"
 
 
 @lru_cache(10_000)
-def _sentences(text: str) -> tuple[Sentence, ...]:
+def _parse_sentences(text: str) -> tuple[ParsedSentence, ...]:
     """Those of a message. One that tells a value which the facts don't give is left out of its text."""
     return tuple(
-        tuple((before, name or "", how or "") for before, name, how, _ in Formatter().parse(said))
-        for said in BETWEEN.split(text)
+        tuple((before, name or "", format_spec or "") for before, name, format_spec, _ in Formatter().parse(sentence))
+        for sentence in SENTENCE_BREAK_PATTERN.split(text)
     )

@@ -12,7 +12,7 @@ def ground_title(procedure: Procedure, code: str) -> dict[str, str] | str:
     return titles.get(code, code)
 
 
-def stop_title(procedure: Procedure, code: str) -> dict[str, str]:
+def stop_ground_title(procedure: Procedure, code: str) -> dict[str, str]:
     return next(
         stop.title.by_language for stop in (procedure.gives.stops if procedure.gives else ()) if stop.code == code
     )
@@ -21,16 +21,18 @@ def stop_title(procedure: Procedure, code: str) -> dict[str, str]:
 def document_titles(procedure: Procedure, codes: Iterable[str]) -> dict[str, str]:
     """What these documents are called, one after another, in each language."""
     titles = {d.code: d.title.by_language for d in procedure.documents}
-    known = [titles.get(code, dict.fromkeys(LANGUAGES, code)) for code in codes]
-    return {language: "; ".join(title[language] for title in known) for language in LANGUAGES}
+    selected = [titles.get(code, dict.fromkeys(LANGUAGES, code)) for code in codes]
+    return {language: "; ".join(title[language] for title in selected) for language in LANGUAGES}
 
 
 def action_title(procedure: Procedure, code: str) -> dict[str, str]:
     return next(a.title.by_language for a in procedure.actions if a.code == code)
 
 
-def what_title(procedure: Procedure, code: str) -> dict[str, str]:
+def benefit_title(procedure: Procedure, code: str) -> dict[str, str]:
     """One of the things that it gives."""
     return next(
-        what.title.by_language for what in (procedure.gives.what if procedure.gives else ()) if what.code == code
+        benefit.title.by_language
+        for benefit in (procedure.gives.what if procedure.gives else ())
+        if benefit.code == code
     )

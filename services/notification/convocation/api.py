@@ -6,32 +6,34 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
 
-from services.notification.convocation.shown import LetterShown, letter_shown
-from services.notification.convocation.views import own
+from services.notification.convocation.projections import list_for_member
+from services.notification.convocation.schemas import LetterShown, build_letter_response
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor
 from shared.web.access import allow
-from shared.web.after import Awaits
-from shared.web.language import Spoken
-from shared.web.performing import node_of
-from shared.web.sent import reading
+from shared.web.command_execution import get_node
+from shared.web.command_request import begin_read_work
+from shared.web.language import RequestLanguage
+from shared.web.read_your_writes import ReadYourWrites
 
 router = APIRouter(prefix="/api/notification/v1", tags=["letters"])
 
 
-@router.get("/letters", summary="My letters about sittings, newest first", dependencies=[Depends(Awaits("letters"))])
+@router.get(
+    "/letters", summary="My letters about sittings, newest first", dependencies=[Depends(ReadYourWrites("letters"))]
+)
 async def list_letters(
     request: Request,
     caller: Annotated[Caller, Depends(allow(Role.MEMBER, Role.CHAIR, Role.SECRETARY))],
-    language: Spoken,
+    language: RequestLanguage,
     limit: PageSize = 50,
     cursor: Cursor = None,
 ) -> Page[LetterShown]:
     after = decode_cursor(cursor, tuple[datetime, UUID]) if cursor else None
-    node = node_of(request)
-    rows = await own(node.log, caller.account, await node.clock.now(), after, limit + 1)
-    work, page = await reading(request, caller), rows[:limit]
-    items = [shown for row in page if (shown := await letter_shown(work, row, language))]
+    node = get_node(request)
+    rows = await list_for_member(node.store, caller.account, await node.clock.now(), after, limit + 1)
+    work, page = await begin_read_work(request, caller), rows[:limit]
+    items = [letter for row in page if (letter := await build_letter_response(work, row, language))]
     last = page[-1] if len(rows) > limit else None
     return Page(items=items, next=encode_cursor(last["goes_at"], last["id"]) if last else None)

@@ -12,12 +12,15 @@ from uuid import UUID, uuid5
 
 from shared.contracts.commission import SittingCancelled, SittingScheduled
 
-LETTER_IDS = UUID("d0d7c2a5-5f6e-5a0e-8b51-8f4d1c9f3b7a")
-CONVENED, MOVED, REMINDER = "convocation", "convocation-moved", "convocation-reminder"
-CANCELLED, RELEASED = "convocation-cancelled", "convocation-released"
+LETTER_ID_NAMESPACE = UUID("d0d7c2a5-5f6e-5a0e-8b51-8f4d1c9f3b7a")
+INVITATION_TEMPLATE = "convocation"
+MOVED_TEMPLATE = "convocation-moved"
+REMINDER_TEMPLATE = "convocation-reminder"
+CANCELLED_TEMPLATE = "convocation-cancelled"
+RELEASED_TEMPLATE = "convocation-released"
 
 
-class SittingFact(NamedTuple):
+class SittingEvent(NamedTuple):
     """A fact about a sitting, with its place in the commission's stream."""
 
     id: UUID
@@ -40,29 +43,35 @@ class Letter:
     sequence: int
 
 
-def is_off(template: str) -> bool:
+def is_cancellation(template: str) -> bool:
     """Whether it takes a convocation back."""
-    return template in (CANCELLED, RELEASED)
+    return template in (CANCELLED_TEMPLATE, RELEASED_TEMPLATE)
 
 
-def letters(facts: Sequence[SittingFact], ahead: timedelta) -> list[Letter]:
+def derive_letters(events: Sequence[SittingEvent], reminder_lead: timedelta) -> list[Letter]:
     """Every letter about a sitting, by its facts up to the first that hasn't come; reminders go out so long `ahead`."""
-    known = [fact for _, fact in takewhile(lambda pair: pair[0] == pair[1].version, enumerate(facts, 1))]
-    scheduled = [fact.body for fact in known if isinstance(fact.body, SittingScheduled)]
-    words_of = next((application for body in scheduled for application in body.agenda), None)
-    if words_of is None:
+    contiguous = [event for _, event in takewhile(lambda pair: pair[0] == pair[1].version, enumerate(events, 1))]
+    scheduled = [event.body for event in contiguous if isinstance(event.body, SittingScheduled)]
+    wording_application = next((application for body in scheduled for application in body.agenda), None)
+    if wording_application is None:
         return []
-    found: list[Letter] = []
-    standing: dict[UUID, Letter] = {}
-    for fact in known:
-        for letter in list(_new(fact, standing, words_of)):
-            if stood := standing.pop(letter.member, None):
-                found += _reminder(stood, ahead, until=letter.goes_at)
-            if not is_off(letter.template):
-                standing[letter.member] = letter
-            found.append(letter)
-    found += [reminder for stood in standing.values() for reminder in _reminder(stood, ahead)]
-    return [letter for letter in found if letter.template != REMINDER or _has_agenda(scheduled, letter.goes_at)]
+    all_letters: list[Letter] = []
+    current_letters: dict[UUID, Letter] = {}
+    for event in contiguous:
+        for letter in list(_letters_for_event(event, current_letters, wording_application)):
+            if previous := current_letters.pop(letter.member, None):
+                all_letters += _build_reminder(previous, reminder_lead, until=letter.goes_at)
+            if not is_cancellation(letter.template):
+                current_letters[letter.member] = letter
+            all_letters.append(letter)
+    all_letters += [
+        reminder for previous in current_letters.values() for reminder in _build_reminder(previous, reminder_lead)
+    ]
+    return [
+        letter
+        for letter in all_letters
+        if letter.template != REMINDER_TEMPLATE or _has_agenda(scheduled, letter.goes_at)
+    ]
 
 
 def _has_agenda(scheduled: Sequence[SittingScheduled], at: datetime) -> bool:
@@ -70,33 +79,46 @@ def _has_agenda(scheduled: Sequence[SittingScheduled], at: datetime) -> bool:
     return bool([body for body in scheduled if body.happened_at <= at][-1].agenda)
 
 
-def _new(fact: SittingFact, standing: dict[UUID, Letter], words_of: UUID) -> Iterator[Letter]:
+def _letters_for_event(
+    event: SittingEvent, current_letters: dict[UUID, Letter], wording_application: UUID
+) -> Iterator[Letter]:
     """What this fact says to whom; to those whose time and place stay it says nothing."""
-    match fact.body:
+    match event.body:
         case SittingScheduled() as body:
             for member in body.members:
-                stood = standing.get(member)
-                if stood is None or (stood.starts_at, stood.place) != (body.starts_at, body.place):
-                    template = MOVED if stood else CONVENED
-                    said = body.happened_at, body.starts_at, body.place, words_of, fact.version
-                    yield Letter(_id(fact.id, member, template), member, template, *said)
-            yield from (_off(RELEASED, fact, stood) for m, stood in standing.items() if m not in body.members)
+                previous = current_letters.get(member)
+                if previous is None or (previous.starts_at, previous.place) != (body.starts_at, body.place):
+                    template = MOVED_TEMPLATE if previous else INVITATION_TEMPLATE
+                    fields = body.happened_at, body.starts_at, body.place, wording_application, event.version
+                    yield Letter(_letter_id(event.id, member, template), member, template, *fields)
+            yield from (
+                _build_cancellation(RELEASED_TEMPLATE, event, previous)
+                for m, previous in current_letters.items()
+                if m not in body.members
+            )
         case SittingCancelled():
-            yield from (_off(CANCELLED, fact, stood) for stood in standing.values())
+            yield from (
+                _build_cancellation(CANCELLED_TEMPLATE, event, previous) for previous in current_letters.values()
+            )
 
 
-def _off(template: str, fact: SittingFact, stood: Letter) -> Letter:
+def _build_cancellation(template: str, event: SittingEvent, previous: Letter) -> Letter:
     """It takes back what stood."""
-    name = _id(fact.id, stood.member, template)
-    return replace(stood, id=name, template=template, goes_at=fact.body.happened_at, sequence=fact.version)
+    letter_id = _letter_id(event.id, previous.member, template)
+    return replace(previous, id=letter_id, template=template, goes_at=event.body.happened_at, sequence=event.version)
 
 
-def _reminder(stood: Letter, ahead: timedelta, until: datetime | None = None) -> Iterator[Letter]:
+def _build_reminder(previous: Letter, reminder_lead: timedelta, until: datetime | None = None) -> Iterator[Letter]:
     """One for who was convened earlier than that, unless what stood was changed before."""
-    at = stood.starts_at - ahead
-    if stood.goes_at < at and (until is None or at < until):
-        yield replace(stood, id=_id(stood.id, stood.member, REMINDER), template=REMINDER, goes_at=at)
+    at = previous.starts_at - reminder_lead
+    if previous.goes_at < at and (until is None or at < until):
+        yield replace(
+            previous,
+            id=_letter_id(previous.id, previous.member, REMINDER_TEMPLATE),
+            template=REMINDER_TEMPLATE,
+            goes_at=at,
+        )
 
 
-def _id(by: UUID, member: UUID, template: str) -> UUID:
-    return uuid5(LETTER_IDS, f"{by}/{member}/{template}")
+def _letter_id(cause_id: UUID, member: UUID, template: str) -> UUID:
+    return uuid5(LETTER_ID_NAMESPACE, f"{cause_id}/{member}/{template}")

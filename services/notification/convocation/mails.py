@@ -6,47 +6,53 @@ from email.message import EmailMessage
 from functools import partial
 from uuid import UUID
 
-from services.notification.convocation.letters import is_off
-from services.notification.convocation.views import BEGINNING, waiting
-from services.notification.convocation.words import letter_words
+from services.notification.convocation.letter_text import render_letter
+from services.notification.convocation.letters import is_cancellation
+from services.notification.convocation.projections import FIRST_PAGE_KEY, fetch_unsent
 from services.notification.mail import contact
-from services.notification.mail.parcel import Parcel
-from services.notification.mail.smtp import compose
+from services.notification.mail.pending import PendingMail
+from services.notification.mail.smtp import compose_email
 from services.notification.settings import MailSettings
-from shared.address import address
-from shared.kernel.log import Row
+from shared.address import get_public_address
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import Node
-from shared.kernel.work import UnitOfWork
-from shared.texts.ical import Meeting, ical
+from shared.kernel.store.event_store import EventRow
+from shared.texts.ical import Meeting, render_ical
 
 
-async def parcels(node: Node, _now: datetime) -> AsyncIterator[Parcel]:
+async def iter_pending_mail(node: Node, _now: datetime) -> AsyncIterator[PendingMail]:
     """What is to be mailed, by legal time."""
-    now, last = await node.clock.now(), BEGINNING
-    while rows := await waiting(node.log, now, last):
+    now, last = await node.clock.now(), FIRST_PAGE_KEY
+    while rows := await fetch_unsent(node.store, now, last):
         for row in rows:
-            yield Parcel(row["id"], row.subject or "", partial(write, letter=row), member=row["member"])
+            yield PendingMail(
+                row["id"], row.subject or "", partial(compose_letter_email, letter=row), member=row["member"]
+            )
         last = rows[-1]["goes_at"], rows[-1]["id"]
 
 
-async def write(work: UnitOfWork, settings: MailSettings, letter: Row) -> EmailMessage | None:
+async def compose_letter_email(work: UnitOfWork, settings: MailSettings, letter: EventRow) -> EmailMessage | None:
     """None while the member has given no address."""
-    given = await contact.of_account(work, letter["member"])
-    if given is None or not given.email.text:
+    member_contact = await contact.load_account_contact(work, letter["member"])
+    if member_contact is None or not member_contact.email.text:
         return None
-    said = await letter_words(work, letter, given.language)
-    text = "\n\n".join([said["text"], *([f"{at}/sittings/{letter.subject}"] if (at := address()) else [])])
-    mail = compose(settings, letter["id"], given.email.text, said["title"], f"{text}\n", given.language)
+    texts = await render_letter(work, letter, member_contact.language)
+    text = "\n\n".join(
+        [texts["text"], *([f"{base_url}/sittings/{letter.subject}"] if (base_url := get_public_address()) else [])]
+    )
+    mail = compose_email(
+        settings, letter["id"], member_contact.email.text, texts["title"], f"{text}\n", member_contact.language
+    )
     meeting = Meeting(
         UUID(letter.subject),
         letter["sequence"],
         letter["starts_at"],
         letter["place"],
-        said["body"],
-        cancelled=is_off(letter["template"]),
+        texts["body"],
+        cancelled=is_cancellation(letter["template"]),
     )
     mail.add_attachment(
-        ical(meeting, datetime.now(UTC)).encode(),
+        render_ical(meeting, datetime.now(UTC)).encode(),
         maintype="text",
         subtype="calendar",
         filename="sitting.ics",

@@ -18,10 +18,10 @@ class ConvocationRules(BaseModel):
     remind_hours_before: int = Field(gt=0)
 
     @property
-    def ahead(self) -> timedelta:
+    def reminder_lead(self) -> timedelta:
         return timedelta(hours=self.remind_hours_before)
 
 
 @cache
-def rules() -> ConvocationRules:
+def load_convocation_rules() -> ConvocationRules:
     return ConvocationRules.model_validate(yaml.safe_load((Path(__file__).parents[1] / "convocation.yaml").read_text()))

@@ -35,17 +35,17 @@ class ReminderRules(BaseModel):
     from_working_days: int
     days_before: int
 
-    def at(self, term: Term, due: datetime) -> datetime | None:
+    def reminder_time(self, term: Term, due: datetime) -> datetime | None:
         """When to remind; none for a shorter term."""
-        long = term.working_days is not None and term.working_days >= self.from_working_days
-        return due - timedelta(days=self.days_before) if long else None
+        is_long = term.working_days is not None and term.working_days >= self.from_working_days
+        return due - timedelta(days=self.days_before) if is_long else None
 
 
 @cache
-def reminder() -> ReminderRules:
+def load_reminder_rules() -> ReminderRules:
     return ReminderRules.model_validate(yaml.safe_load((Path(__file__).parents[1] / "reminder.yaml").read_text()))
 
 
 @cache
-def escalation() -> EscalationRules:
+def load_escalation_rules() -> EscalationRules:
     return EscalationRules.model_validate(yaml.safe_load((Path(__file__).parents[1] / "escalation.yaml").read_text()))

@@ -8,7 +8,7 @@ from pydantic_core import from_json
 
 from shared.case.case import Case
 from shared.contracts.intake import ContactGiven, RegistrationCorrected
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
 
@@ -19,31 +19,31 @@ class Contact(NamedTuple):
     language: Language
 
 
-async def of_account(work: UnitOfWork, account: UUID, *, by_holder: bool = False) -> ContactGiven | None:
+async def load_account_contact(work: UnitOfWork, account: UUID, *, by_holder: bool = False) -> ContactGiven | None:
     """As given in the account; the newest. `by_holder`: not what the operator said, as of an official's office."""
-    given = [row for row in await work.facts(str(account)) if row.type == ContactGiven.name()]
+    rows = [row for row in await work.load_events(str(account)) if row.type == ContactGiven.name()]
     if by_holder:
-        given = [row for row in given if from_json(row.meta).get("account") == str(account)]
-    return work.read(ContactGiven, max(given, key=lambda row: row.version)) if given else None
+        rows = [row for row in rows if from_json(row.meta).get("account") == str(account)]
+    return work.parse_event(ContactGiven, max(rows, key=lambda row: row.version)) if rows else None
 
 
-async def of_applicant(work: UnitOfWork, case: Case, settled: datetime | None = None) -> Contact:
+async def load_applicant_contact(work: UnitOfWork, case: Case, corrections_cutoff: datetime | None = None) -> Contact:
     """As said at the counter, with the application or to correct it, or later in the applicant's own account. `settled`: what
     was corrected at the counter after this instant doesn't count."""
     registered = case.registered
-    own = await of_account(work, registered.applicant.account, by_holder=True)
+    from_account = await load_account_contact(work, registered.applicant.account, by_holder=True)
     applicant, since = registered.applicant, registered.happened_at
     email, language = (applicant.email.text, since), (applicant.language, since)
-    for fact in sorted(case.facts.values(), key=lambda f: f.version):
-        match fact.body:
-            case RegistrationCorrected(happened_at=at) if settled and at > settled:
+    for event in sorted(case.events.values(), key=lambda f: f.version):
+        match event.body:
+            case RegistrationCorrected(happened_at=at) if corrections_cutoff and at > corrections_cutoff:
                 continue
             case RegistrationCorrected(field="applicant.email", now=now, happened_at=at):
                 email = now.text, at
             case RegistrationCorrected(field="applicant.language", now=now, happened_at=at):
                 language = cast("Language", now.text or applicant.language), at
-    if own and own.happened_at > email[1]:
-        email = own.email.text, own.happened_at
-    if own and own.happened_at > language[1]:
-        language = own.language, own.happened_at
+    if from_account and from_account.happened_at > email[1]:
+        email = from_account.email.text, from_account.happened_at
+    if from_account and from_account.happened_at > language[1]:
+        language = from_account.language, from_account.happened_at
     return Contact(email[0], language[0])

@@ -7,67 +7,70 @@ from datetime import UTC, datetime, timedelta
 from email.message import EmailMessage
 from uuid import UUID
 
-from services.notification.cabinet.views import SERVICE
-from services.notification.mail.domain import OUTCOMES, Delivery
-from services.notification.mail.parcel import Parcel, Parcels
-from services.notification.mail.rules import rules
-from services.notification.mail.smtp import NoServer, NotSent, Server
+from services.notification.cabinet.projections import SERVICE
+from services.notification.mail.domain import DELIVERY_OUTCOMES, Delivery
+from services.notification.mail.pending import MailSource, PendingMail
+from services.notification.mail.rules import load_mail_rules
+from services.notification.mail.smtp import MailServerUnavailable, SendFailed, SmtpConnection
 from services.notification.settings import MailSettings
 from shared.case.refusals import UnknownApplication
-from shared.kernel.follow import TROUBLE, Waiting
-from shared.kernel.log import Conflict
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import Node
-from shared.kernel.work import SYSTEM, UnitOfWork
+from shared.kernel.store.event_store import Conflict
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, DependencyMissing
 from shared.telemetry.log import log_failure
-from shared.telemetry.metrics import MAILS
-from shared.telemetry.spans import span
+from shared.telemetry.metrics import MAIL_ATTEMPTS
+from shared.telemetry.spans import start_span
 
-PERIOD, LATEST = 1.0, 60.0
-SETTLED = timedelta(minutes=1)
+POLL_SECONDS = 1.0
+MAX_BACKOFF_SECONDS = 60.0
+RECHECK_DELAY = timedelta(minutes=1)
 """After which a message that waits, though its delivery is over, is looked at again."""
-AT_ONCE = 8
+MAX_CONCURRENT_SENDS = 8
 NO_ADDRESS = "no-address"
-COUNTED = {outcome: MAILS.labels(SERVICE, outcome) for outcome in OUTCOMES}
+OUTCOME_COUNTERS = {outcome: MAIL_ATTEMPTS.labels(SERVICE, outcome) for outcome in DELIVERY_OUTCOMES}
 
 
-async def mailing(node: Node, settings: MailSettings, kinds: Sequence[Parcels], period: float = PERIOD) -> None:
+async def run_mail_loop(
+    node: Node, settings: MailSettings, sources: Sequence[MailSource], period: float = POLL_SECONDS
+) -> None:
     """A loop of the node."""
     pause, not_before = period, dict[UUID, datetime]()
     while True:
         try:
-            await mail_once(node, settings, kinds, datetime.now(UTC), not_before)
+            await send_pending_mail(node, settings, sources, datetime.now(UTC), not_before)
             pause = period
-        except NoServer as trouble:
-            log_failure("mail-server-away", trouble, pause=pause)
-            pause = min(2 * pause, LATEST)
+        except MailServerUnavailable as error:
+            log_failure("mail-server-away", error, pause=pause)
+            pause = min(2 * pause, MAX_BACKOFF_SECONDS)
         await asyncio.sleep(pause)
 
 
-async def mail_once(
+async def send_pending_mail(
     node: Node,
     settings: MailSettings,
-    kinds: Sequence[Parcels],
+    sources: Sequence[MailSource],
     now: datetime,
     not_before: dict[UUID, datetime] | None = None,
 ) -> int:
     """Attempt what is due, a few at once; returns how many attempts were made. A message that fails holds up no other;
     without a server nothing is attempted. `not_before`: which messages needn't be looked at until when. Raises NoServer.
     """
-    made, round_ = 0, Round(node, settings, now, {} if not_before is None else not_before)
-    for parcels in kinds:
-        group: list[Parcel] = []
-        async for parcel in parcels(node, now):
-            if not round_.is_put_off(parcel):
-                group.append(parcel)
-            if len(group) == AT_ONCE:
-                made += await round_.attempted(group)
+    attempts, mail_round = 0, MailRound(node, settings, now, {} if not_before is None else not_before)
+    for source in sources:
+        group: list[PendingMail] = []
+        async for pending in source(node, now):
+            if not mail_round.is_postponed(pending):
+                group.append(pending)
+            if len(group) == MAX_CONCURRENT_SENDS:
+                attempts += await mail_round.attempt_batch(group)
                 group = []
-        made += await round_.attempted(group)
-    return made
+        attempts += await mail_round.attempt_batch(group)
+    return attempts
 
 
 @dataclass(frozen=True, slots=True)
-class Round:
+class MailRound:
     """One look at everything that waits."""
 
     node: Node
@@ -75,75 +78,79 @@ class Round:
     now: datetime
     not_before: dict[UUID, datetime]
 
-    def is_put_off(self, parcel: Parcel) -> bool:
-        return self.not_before.get(parcel.message, self.now) > self.now
+    def is_postponed(self, pending: PendingMail) -> bool:
+        return self.not_before.get(pending.message_id, self.now) > self.now
 
-    async def attempted(self, parcels: list[Parcel]) -> int:
+    async def attempt_batch(self, batch: list[PendingMail]) -> int:
         """How many of them were mailed, or at least tried. Raises NoServer."""
-        outcomes = await asyncio.gather(*(self._attempted(parcel) for parcel in parcels), return_exceptions=True)
+        outcomes = await asyncio.gather(*(self._attempt_if_due(pending) for pending in batch), return_exceptions=True)
         for outcome in outcomes:
             if isinstance(outcome, BaseException):
                 raise outcome
         return sum(outcome is True for outcome in outcomes)
 
-    async def _attempted(self, parcel: Parcel) -> bool:
+    async def _attempt_if_due(self, pending: PendingMail) -> bool:
         """Attempt one if it is due; whether it was mailed, or at least tried."""
-        work = await self.node.work()
+        work = await self.node.begin_work()
         try:
-            delivery = await work.find(Delivery, Delivery.create_id(parcel.message))
-            if delivery and not delivery.is_due(self.now, rules()):
-                self.not_before[parcel.message] = max(delivery.again_at(rules()), self.now + SETTLED)
+            delivery = await work.find(Delivery, Delivery.create_id(pending.message_id))
+            if delivery and not delivery.is_due(self.now, load_mail_rules()):
+                self.not_before[pending.message_id] = max(
+                    delivery.next_attempt_at(load_mail_rules()), self.now + RECHECK_DELAY
+                )
                 return False
-            self.not_before.pop(parcel.message, None)
-            with span("mail"):
-                return await self._attempt(work, parcel, delivery)
-        except NoServer:
+            self.not_before.pop(pending.message_id, None)
+            with start_span("mail"):
+                return await self._attempt(work, pending, delivery)
+        except MailServerUnavailable:
             raise
-        except (*TROUBLE, Conflict, Waiting, UnknownApplication):
+        except (*TRANSIENT_ERRORS, Conflict, DependencyMissing, UnknownApplication):
             return False  # another worker was faster, the store doesn't answer, or a fact is on its way: the next round
         except Exception as error:
-            log_failure("mailing-failed", error, subject=parcel.subject)
+            log_failure("mailing-failed", error, subject=pending.subject)
             return False
 
-    async def _attempt(self, work: UnitOfWork, parcel: Parcel, delivery: Delivery | None) -> bool:
+    async def _attempt(self, work: UnitOfWork, pending: PendingMail, delivery: Delivery | None) -> bool:
         """Once the server has greeted: record the attempt, make it, record what came of it. Raises NoServer."""
-        await work.about(parcel.subject)
-        mail = await parcel.write(work, self.settings)
-        server = await Server.greeted(self.settings) if mail else None
+        await work.prepare_to_record(pending.subject)
+        mail = await pending.compose(work, self.settings)
+        server = await SmtpConnection.connect(self.settings) if mail else None
         try:
-            goes = delivery.attempt(self.now, rules()) if delivery else True
-            delivery = delivery or Delivery(parcel.message, UUID(parcel.subject), parcel.member, self.now)
+            should_send = delivery.attempt(self.now, load_mail_rules()) if delivery else True
+            delivery = delivery or Delivery(pending.message_id, UUID(pending.subject), pending.member, self.now)
             work.save(delivery)
             await work.commit()
-            if goes:
-                await self._send(parcel, mail, server)
+            if should_send:
+                await self._send(pending, mail, server)
             else:
-                COUNTED[delivery.outcome].inc()
-            return goes
+                OUTCOME_COUNTERS[delivery.outcome].inc()
+            return should_send
         finally:
             if server:
-                await server.leave()
+                await server.close()
 
-    async def _send(self, parcel: Parcel, mail: EmailMessage | None, server: Server | None) -> None:
+    async def _send(self, pending: PendingMail, mail: EmailMessage | None, server: SmtpConnection | None) -> None:
         """Send it, and record what came of it. An applicant without an address was erased; a member may give one
         yet."""
         try:
             if mail is None or server is None:
-                raise NotSent(NO_ADDRESS, for_good=parcel.member is None)
-            await server.take(mail)
-        except NotSent as failure:
-            reason, for_good = failure.reason, failure.for_good
-            await self._record(parcel, lambda d: d.fail(reason, datetime.now(UTC), rules(), for_good=for_good))
+                raise SendFailed(NO_ADDRESS, permanent=pending.member is None)
+            await server.send(mail)
+        except SendFailed as failure:
+            reason, permanent = failure.reason, failure.permanent
+            await self._record_outcome(
+                pending, lambda d: d.fail(reason, datetime.now(UTC), load_mail_rules(), permanent=permanent)
+            )
         else:
-            await self._record(parcel, lambda d: d.deliver(datetime.now(UTC)))
+            await self._record_outcome(pending, lambda d: d.deliver(datetime.now(UTC)))
 
-    async def _record(self, parcel: Parcel, outcome: Callable[[Delivery], None]) -> None:
+    async def _record_outcome(self, pending: PendingMail, apply_outcome: Callable[[Delivery], None]) -> None:
         async def record(work: UnitOfWork) -> str:
-            await work.about(parcel.subject)
-            delivery = await work.load(Delivery, Delivery.create_id(parcel.message))
-            outcome(delivery)
+            await work.prepare_to_record(pending.subject)
+            delivery = await work.load(Delivery, Delivery.create_id(pending.message_id))
+            apply_outcome(delivery)
             work.save(delivery)
             return delivery.outcome
 
-        performed = await self.node.perform(record, SYSTEM)
-        COUNTED[performed.result].inc()
+        performed = await self.node.execute(record, SYSTEM_ACTOR)
+        OUTCOME_COUNTERS[performed.result].inc()

@@ -15,10 +15,10 @@ from uuid import UUID
 from eventsourcing.domain import event
 
 from services.notification.mail.rules import MailRules
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 NO_OUTCOME = "no-outcome"
-OUTCOMES = ("delivered", "failed", "given-up")
+DELIVERY_OUTCOMES = ("delivered", "failed", "given-up")
 
 
 class Delivery(Aggregate):
@@ -70,17 +70,17 @@ class Delivery(Aggregate):
 
     # -- rules
 
-    def again_at(self, rules: MailRules) -> datetime:
-        return self.tried_at + rules.pause_after(self.attempts)
+    def next_attempt_at(self, rules: MailRules) -> datetime:
+        return self.tried_at + rules.retry_delay(self.attempts)
 
     def is_due(self, at: datetime, rules: MailRules) -> bool:
-        return not self.over and at >= self.again_at(rules)
+        return not self.over and at >= self.next_attempt_at(rules)
 
     def attempt(self, at: datetime, rules: MailRules) -> bool:
         """Begin another attempt when it is time for one; whether it was."""
         if not self.is_due(at, rules):
             return False
-        if rules.was_last(self.attempts):
+        if rules.is_exhausted(self.attempts):
             self._given_up(NO_OUTCOME, at)
             return False
         self._attempted_again(at)
@@ -90,11 +90,11 @@ class Delivery(Aggregate):
         if not self.over:
             self._delivered(at)
 
-    def fail(self, reason: str, at: datetime, rules: MailRules, *, for_good: bool) -> None:
+    def fail(self, reason: str, at: datetime, rules: MailRules, *, permanent: bool) -> None:
         """The attempt failed; given up when the server refused for good, or after the last one."""
         if self.over:
             return
-        if for_good or rules.was_last(self.attempts):
+        if permanent or rules.is_exhausted(self.attempts):
             self._given_up(reason, at)
         else:
             self._failed(reason, at)

@@ -7,76 +7,86 @@ from functools import partial
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from services.notification.cabinet.messages import messages_of
+from services.notification.cabinet.messages import build_messages
 from services.notification.cabinet.renderer import Renderer
-from services.notification.mail.contact import of_applicant
-from services.notification.mail.parcel import Parcel
-from services.notification.mail.rules import rules
-from services.notification.mail.smtp import compose
-from services.notification.mail.views import BEGINNING, waiting
+from services.notification.mail.contact import load_applicant_contact
+from services.notification.mail.pending import PendingMail
+from services.notification.mail.projections import FIRST_PAGE_KEY, fetch_unsent
+from services.notification.mail.rules import load_mail_rules
+from services.notification.mail.smtp import compose_email
 from services.notification.settings import MailSettings
-from shared.address import address
+from shared.address import get_public_address
 from shared.case.case import Case
-from shared.case.facts import legal_order
-from shared.case.read_case import case_of
+from shared.case.events import legal_time_key
+from shared.case.loading import load_case
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
 from shared.contracts.intake import ApplicationRefused, PasswordCodeGiven
 from shared.contracts.result import ResultIssued
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import Node
-from shared.kernel.work import UnitOfWork
-from shared.procedure.words import words_of
+from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
-from shared.texts.texts import name_of
+from shared.texts.texts import display_name
 
-SETTLED = timedelta(days=30)
+ADDRESS_CHANGE_WINDOW = timedelta(days=30)
 """Whoever gives a code for somebody's account can't have the letter about it sent to themselves by correcting the address."""
 
 
-async def parcels(node: Node, now: datetime) -> AsyncIterator[Parcel]:
+async def iter_pending_mail(node: Node, now: datetime) -> AsyncIterator[PendingMail]:
     """What is to be mailed and isn't too old, by system time."""
-    last = BEGINNING
-    while rows := await waiting(node.log, now - rules().newest, last):
+    last = FIRST_PAGE_KEY
+    while rows := await fetch_unsent(node.store, now - load_mail_rules().max_age, last):
         for row in rows:
             application, message = row["subject"], row["message"]
-            yield Parcel(message, application, partial(write, application=application, message=message))
+            yield PendingMail(
+                message, application, partial(compose_message_email, application=application, message=message)
+            )
         last = rows[-1]["recorded_at"], rows[-1]["message"]
 
 
-async def write(work: UnitOfWork, settings: MailSettings, application: str, message: UUID) -> EmailMessage | None:
+async def compose_message_email(
+    work: UnitOfWork, settings: MailSettings, application: str, message: UUID
+) -> EmailMessage | None:
     """The message in the applicant's language; none when there is no address any more."""
-    case = await case_of(work, application)
-    fact = case.facts.get(message)
-    of_a_code = fact is not None and isinstance(fact.body, PasswordCodeGiven)
-    address, language = await of_applicant(work, case, fact.at - SETTLED if fact and of_a_code else None)
-    said = next((m for m in messages_of(case) if m["id"] == str(message)), None)
-    if not address or said is None:
+    case = await load_case(work, application)
+    event = case.events.get(message)
+    is_code_warning = event is not None and isinstance(event.body, PasswordCodeGiven)
+    address, language = await load_applicant_contact(
+        work, case, event.at - ADDRESS_CHANGE_WINDOW if event and is_code_warning else None
+    )
+    content = next((m for m in build_messages(case) if m["id"] == str(message)), None)
+    if not address or content is None:
         return None
-    words = Renderer(language, ZoneInfo(case.edition.act.zone)).render(said)
-    text = "\n\n".join([words["text"], *_papers(case, language), signature(case, language)]) + "\n"
-    return compose(settings, message, address, words["title"], text, language)
+    rendered = Renderer(language, ZoneInfo(case.edition.act.zone)).render(content)
+    text = "\n\n".join([rendered["text"], *_document_links(case, language), build_footer(case, language)]) + "\n"
+    return compose_email(settings, message, address, rendered["title"], text, language)
 
 
-def signature(case: Case, language: Language) -> str:
+def build_footer(case: Case, language: Language) -> str:
     """Who writes, about which service and which application, of which there may be several; and where it is."""
-    words = words_of(case.edition)
-    about = (case.procedure.provider.title, words.service, words.short)
-    return "\n".join([*(getattr(name, language) for name in about), case.registered.number, *_place(case)])
+    display_names = get_display_names(case.edition)
+    titles = (case.procedure.provider.title, display_names.service, display_names.short)
+    return "\n".join([*(getattr(name, language) for name in titles), case.registered.number, *_case_link(case)])
 
 
-def _papers(case: Case, language: Language) -> list[str]:
+def _document_links(case: Case, language: Language) -> list[str]:
     """What the applicant was given, with links that open it without logging in."""
     codes: dict[str, str | None] = {}
-    for fact in sorted(case.facts.values(), key=legal_order):
-        if isinstance(fact.body, ApplicationDetermined) and not (
-            case.progress.ended and fact in case.progress.counting
+    for event in sorted(case.events.values(), key=legal_time_key):
+        if isinstance(event.body, ApplicationDetermined) and not (
+            case.progress.ended and event in case.progress.effective_events
         ):
             continue  # it may still be made anew, or was
-        if isinstance(fact.body, ApplicationDetermined | ApplicationRefused | ContractSigned | ResultIssued):
-            codes |= {kind: code.text for kind, code in fact.body.codes.items()}
-    at = address()
-    known = [f"{name_of('papers', kind, language)}: {at}/papers/{code}" for kind, code in codes.items() if at and code]
-    return ["\n".join(known)] if known else []
+        if isinstance(event.body, ApplicationDetermined | ApplicationRefused | ContractSigned | ResultIssued):
+            codes |= {kind: code.text for kind, code in event.body.codes.items()}
+    base_url = get_public_address()
+    links = [
+        f"{display_name('papers', kind, language)}: {base_url}/papers/{code}"
+        for kind, code in codes.items()
+        if base_url and code
+    ]
+    return ["\n".join(links)] if links else []
 
 
-def _place(case: Case) -> list[str]:
-    return [f"{at}/cases/{case.subject}"] if (at := address()) else []
+def _case_link(case: Case) -> list[str]:
+    return [f"{base_url}/cases/{case.subject}"] if (base_url := get_public_address()) else []

@@ -13,26 +13,26 @@ from shared.contracts.notification import (
     NoticeDelivered,
     NoticeNotDelivered,
 )
-from shared.kernel.events import DomainEvent
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.aggregate import DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, delivery: Delivery, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     """Of a message to an applicant about the application, of a letter to a member about the sitting, to an official about what
     waits for them."""
-    said: dict[str, Any] = {"happened_at": work.now, "attempts": delivery.attempts}
+    fields: dict[str, Any] = {"happened_at": work.now, "attempts": delivery.attempts}
     delivered: type[PublicFact] = NoticeDelivered
     not_delivered: type[PublicFact] = NoticeNotDelivered
     if delivery.member == delivery.subject:
         delivered, not_delivered = NewWorkDelivered, NewWorkNotDelivered
-        said |= {"letter": delivery.message, "written": delivery.tried_at}
+        fields |= {"letter": delivery.message, "written": delivery.tried_at}
     elif delivery.member:
         delivered, not_delivered = ConvocationDelivered, ConvocationNotDelivered
-        said |= {"letter": delivery.message, "member": delivery.member}
+        fields |= {"letter": delivery.message, "member": delivery.member}
     else:
-        said |= {"message": delivery.message}
+        fields |= {"message": delivery.message}
     match event:
         case Delivery.Delivered():
-            yield str(delivery.subject), delivered.model_validate(said)
+            yield str(delivery.subject), delivered.model_validate(fields)
         case Delivery.GivenUp(reason=reason):
-            yield str(delivery.subject), not_delivered.model_validate({**said, "reason": reason})
+            yield str(delivery.subject), not_delivered.model_validate({**fields, "reason": reason})

@@ -19,18 +19,18 @@ class MailRules(BaseModel):
     newest_days: int
 
     @property
-    def newest(self) -> timedelta:
+    def max_age(self) -> timedelta:
         return timedelta(days=self.newest_days)
 
-    def pause_after(self, attempts: int) -> timedelta:
+    def retry_delay(self, attempts: int) -> timedelta:
         """How long to wait after so many attempts; after the last one, until it is sure that its outcome is lost."""
         return timedelta(minutes=self.again_after_minutes[min(attempts, len(self.again_after_minutes)) - 1])
 
-    def was_last(self, attempts: int) -> bool:
+    def is_exhausted(self, attempts: int) -> bool:
         """Whether no other follows after so many."""
         return attempts > len(self.again_after_minutes)
 
 
 @cache
-def rules() -> MailRules:
+def load_mail_rules() -> MailRules:
     return MailRules.model_validate(yaml.safe_load((Path(__file__).parents[1] / "mail.yaml").read_text()))

@@ -16,15 +16,16 @@ from uuid import UUID
 from services.notification.settings import MailSettings
 from shared.tls import allow_home_made_ca
 
-SECONDS, TAKING = 30.0, 600.0
-"""How long each answer may take; and the one to the mail itself, which servers look through first (RFC 5321, 4.5.3.2.6)."""
-FOR_GOOD = range(500, 600)
-OURS = re.compile(rb"\b5\.7\.\d|^(?!5\.\d+\.\d+ ).*relay", re.IGNORECASE | re.DOTALL)
+# How long each answer may take; and the one to the mail itself, which servers look through first (RFC 5321, 4.5.3.2.6).
+REPLY_TIMEOUT_SECONDS = 30.0
+DATA_TIMEOUT_SECONDS = 600.0
+PERMANENT_REPLY_CODES = range(500, 600)
+CONFIGURATION_ERROR_PATTERN = re.compile(rb"\b5\.7\.\d|^(?!5\.\d+\.\d+ ).*relay", re.IGNORECASE | re.DOTALL)
 """A refusal for want of a permission (RFC 3463, 3.8), or to pass mail on at all: what is set wrong there will be set right. Where
 such a code says something else, it counts: Postfix knows nobody "in relay recipient table"."""
 
 
-class _Subject(UniqueUnstructuredHeader, BaseHeader):  # type: ignore[misc]  # as the registry itself joins them
+class _SubjectHeader(UniqueUnstructuredHeader, BaseHeader):  # type: ignore[misc]  # as the registry itself joins them
     """Folded with each blank inside a coded word: Python's own folding leaves some between two, where readers drop them."""
 
     def fold(self, *, policy: Policy) -> str:
@@ -34,35 +35,37 @@ class _Subject(UniqueUnstructuredHeader, BaseHeader):  # type: ignore[misc]  # a
 
 
 _HEADERS = HeaderRegistry()
-_HEADERS.map_to_type("subject", _Subject)
-POLICY = EmailPolicy(header_factory=_HEADERS)
+_HEADERS.map_to_type("subject", _SubjectHeader)
+EMAIL_POLICY = EmailPolicy(header_factory=_HEADERS)
 
 
-class NoServer(Exception):
+class MailServerUnavailable(Exception):
     """The mail server can't be reached, or doesn't let us in: no mail's fault."""
 
 
 @dataclass(frozen=True)
-class NotSent(Exception):
+class SendFailed(Exception):
     """`reason`: a code that names nobody; `for_good`: the server won't take it later either."""
 
     reason: str
-    for_good: bool
+    permanent: bool
 
 
-def compose(settings: MailSettings, message: UUID, to: str, title: str, text: str, language: str) -> EmailMessage:
+def compose_email(
+    settings: MailSettings, message_id: UUID, to: str, title: str, text: str, language: str
+) -> EmailMessage:
     """The same message has the same Message-ID however often it is sent."""
-    mail = EmailMessage(POLICY)
-    sender = _in_ascii(settings.sender)
-    mail["From"], mail["To"], mail["Subject"] = sender, _in_ascii(to), title
-    mail["Message-ID"] = f"<{message}@{sender.rpartition('@')[2]}>"
+    mail = EmailMessage(EMAIL_POLICY)
+    sender = _encode_domain(settings.sender)
+    mail["From"], mail["To"], mail["Subject"] = sender, _encode_domain(to), title
+    mail["Message-ID"] = f"<{message_id}@{sender.rpartition('@')[2]}>"
     mail["Date"], mail["Auto-Submitted"] = formatdate(localtime=False), "auto-generated"
     mail.set_content(text)
     mail["Content-Language"] = language  # of the content, which drops what was said of another one
     return mail
 
 
-def _in_ascii(address: str) -> str:
+def _encode_domain(address: str) -> str:
     """The address with its domain as every mail server takes it: `пошта.қаз` is written `xn--80a1acn3a.xn--80ao21a`."""
     name, _, domain = address.rpartition("@")
     with suppress(UnicodeError):  # no domain that there can be
@@ -70,74 +73,76 @@ def _in_ascii(address: str) -> str:
     return f"{name}@{domain}"
 
 
-class Server:
+class SmtpConnection:
     """A connection to the mail server, for one mail."""
 
     def __init__(self, connection: smtplib.SMTP) -> None:
         self._connection = connection
 
     @classmethod
-    async def greeted(cls, settings: MailSettings) -> "Server":
+    async def connect(cls, settings: MailSettings) -> "SmtpConnection":
         """Raises NoServer."""
         try:
-            return cls(await asyncio.to_thread(_connected, settings))
-        except (smtplib.SMTPException, OSError) as trouble:
-            raise NoServer(type(trouble).__name__) from None
+            return cls(await asyncio.to_thread(_open_connection, settings))
+        except (smtplib.SMTPException, OSError) as error:
+            raise MailServerUnavailable(type(error).__name__) from None
 
-    async def take(self, mail: EmailMessage) -> None:
+    async def send(self, mail: EmailMessage) -> None:
         """Raises NotSent."""
         try:
             await asyncio.to_thread(self._connection.send_message, mail, to_addrs=[str(mail["To"])])
         except smtplib.SMTPRecipientsRefused as refused:
-            [(code, why)] = refused.recipients.values()
-            raise NotSent(f"recipient-refused-{code}", _for_good(code, why)) from None
+            [(code, reply)] = refused.recipients.values()
+            raise SendFailed(f"recipient-refused-{code}", _is_permanent_failure(code, reply)) from None
         except smtplib.SMTPDataError as refused:
-            for_good = _for_good(refused.smtp_code, refused.smtp_error)
-            raise NotSent(f"refused-{refused.smtp_code}", for_good) from None
+            permanent = _is_permanent_failure(refused.smtp_code, refused.smtp_error)
+            raise SendFailed(f"refused-{refused.smtp_code}", permanent) from None
         except smtplib.SMTPResponseException as refused:  # us, not this mail: our address, too many at once
-            raise NotSent(f"refused-{refused.smtp_code}", for_good=False) from None
+            raise SendFailed(f"refused-{refused.smtp_code}", permanent=False) from None
         except smtplib.SMTPNotSupportedError:  # letters that this server takes in no name before the @
-            raise NotSent("address-not-supported", for_good=not str(mail["To"]).isascii()) from None
-        except (smtplib.SMTPException, OSError) as trouble:
-            raise NotSent(type(trouble).__name__, for_good=False) from None
+            raise SendFailed("address-not-supported", permanent=not str(mail["To"]).isascii()) from None
+        except (smtplib.SMTPException, OSError) as error:
+            raise SendFailed(type(error).__name__, permanent=False) from None
 
-    async def leave(self) -> None:
+    async def close(self) -> None:
         """Whatever the server answers: what it took, it has taken."""
         await asyncio.to_thread(_quit, self._connection)
 
 
-def _for_good(code: int, why: bytes | str) -> bool:
+def _is_permanent_failure(code: int, reply: bytes | str) -> bool:
     """Whether it is this mail or its recipient that the server will never take."""
-    return code in FOR_GOOD and not OURS.search(why if isinstance(why, bytes) else why.encode())
+    return code in PERMANENT_REPLY_CODES and not CONFIGURATION_ERROR_PATTERN.search(
+        reply if isinstance(reply, bytes) else reply.encode()
+    )
 
 
-def _connected(settings: MailSettings) -> smtplib.SMTP:
-    secured = allow_home_made_ca(ssl.create_default_context())
+def _open_connection(settings: MailSettings) -> smtplib.SMTP:
+    tls_context = allow_home_made_ca(ssl.create_default_context())
     connection = (
-        smtplib.SMTP_SSL(settings.host, settings.port, timeout=SECONDS, context=secured)
+        smtplib.SMTP_SSL(settings.host, settings.port, timeout=REPLY_TIMEOUT_SECONDS, context=tls_context)
         if settings.tls
-        else smtplib.SMTP(settings.host, settings.port, timeout=SECONDS)
+        else smtplib.SMTP(settings.host, settings.port, timeout=REPLY_TIMEOUT_SECONDS)
     )
     try:
         if settings.starttls:
-            connection.starttls(context=secured)
+            connection.starttls(context=tls_context)
         connection.ehlo_or_helo_if_needed()
         if settings.user:
             connection.login(settings.user, settings.password)
     except BaseException:
         connection.close()
         raise
-    _patient(connection, TAKING)
+    _set_timeout(connection, DATA_TIMEOUT_SECONDS)
     return connection
 
 
 def _quit(connection: smtplib.SMTP) -> None:
-    _patient(connection, SECONDS)
+    _set_timeout(connection, REPLY_TIMEOUT_SECONDS)
     with suppress(smtplib.SMTPException, OSError):
         connection.quit()
     connection.close()
 
 
-def _patient(connection: smtplib.SMTP, seconds: float) -> None:
+def _set_timeout(connection: smtplib.SMTP, seconds: float) -> None:
     if connection.sock:
         connection.sock.settimeout(seconds)

@@ -6,77 +6,103 @@ from email.message import EmailMessage
 from functools import partial
 from uuid import UUID, uuid5
 
-from services.notification.deputies.views import absent, newly_absent
+from services.notification.deputies.projections import fetch_absent_colleagues, fetch_newly_absent_colleagues
 from services.notification.mail import contact
-from services.notification.mail.parcel import Parcel
-from services.notification.mail.smtp import compose
-from services.notification.new_work.rules import rules
-from services.notification.new_work.views import Correspondent, with_new_work
-from services.notification.queues.access import desk_of, of_colleagues
-from services.notification.queues.shown import Work, work_shown
-from services.notification.queues.sweep import caught_up
-from services.notification.queues.views import BEGINNING, new_work
+from services.notification.mail.pending import PendingMail
+from services.notification.mail.smtp import compose_email
+from services.notification.new_work.projections import NewWorkRecipient, fetch_recipients
+from services.notification.new_work.rules import load_new_work_rules
+from services.notification.queues.access import build_deputy_scope, build_queue_scope
+from services.notification.queues.projections import FIRST_PAGE_KEY, fetch_new_tasks
+from services.notification.queues.schemas import Work, build_task_responses
+from services.notification.queues.sweep import are_sources_caught_up
 from services.notification.settings import MailSettings
-from shared.address import address
-from shared.calendar.reason import day
-from shared.calendar.today import day_at
-from shared.kernel.follow import Waiting
-from shared.kernel.log import Row
+from shared.address import get_public_address
+from shared.calendar.reason import format_day
+from shared.calendar.today import date_in_default_zone
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import Node
-from shared.kernel.work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+from shared.kernel.subscriptions.subscription import DependencyMissing
 from shared.texts.languages import Language
 
-LETTER_IDS = UUID("6c9f2d1e-9a56-5b1f-8f0e-3d7c5a1b2e44")
-SETTLED = timedelta(minutes=1)
+LETTER_ID_NAMESPACE = UUID("6c9f2d1e-9a56-5b1f-8f0e-3d7c5a1b2e44")
+PROPAGATION_DELAY = timedelta(minutes=1)
 """By then what was recorded elsewhere has come here, and stands in the queues."""
 
 
-async def parcels(node: Node, now: datetime) -> AsyncIterator[Parcel]:
+async def iter_pending_mail(node: Node, now: datetime) -> AsyncIterator[PendingMail]:
     """One for each official for whom something came since they were last told, once a day; none while facts are on their way."""
-    if not rules().is_day(now):
+    if not load_new_work_rules().is_mailing_time(now):
         return
-    last, legal, settled = "", await node.clock.now(), await caught_up(node, SETTLED)
-    while settled and (found := await with_new_work(node.log, last, now, SETTLED, day_at(legal))):
-        for one in found:
-            letter = uuid5(LETTER_IDS, f"{one.account}/{one.mailed}")
-            told = partial(write, to=one, letter=letter, until=now - SETTLED)
-            yield Parcel(letter, str(one.account), told, one.account)
-        last = str(found[-1].account)
+    last, legal_now, is_caught_up = "", await node.clock.now(), await are_sources_caught_up(node, PROPAGATION_DELAY)
+    while is_caught_up and (
+        recipients := await fetch_recipients(node.store, last, now, PROPAGATION_DELAY, date_in_default_zone(legal_now))
+    ):
+        for recipient in recipients:
+            letter = uuid5(LETTER_ID_NAMESPACE, f"{recipient.account}/{recipient.last_mailed_at}")
+            compose_mail = partial(
+                compose_new_work_email, recipient=recipient, letter_id=letter, until=now - PROPAGATION_DELAY
+            )
+            yield PendingMail(letter, str(recipient.account), compose_mail, recipient.account)
+        last = str(recipients[-1].account)
 
 
-async def write(
-    work: UnitOfWork, settings: MailSettings, to: Correspondent, letter: UUID, until: datetime
+async def compose_new_work_email(
+    work: UnitOfWork, settings: MailSettings, recipient: NewWorkRecipient, letter_id: UUID, until: datetime
 ) -> EmailMessage | None:
     """None without an address. Raises Waiting where all of it was done meanwhile."""
-    given = await contact.of_account(work, to.account)
-    if given is None or not given.email.text:
+    account_contact = await contact.load_account_contact(work, recipient.account)
+    if account_contact is None or not account_contact.email.text:
         return None
-    if not (rows := await _new(work, to, until)):
-        raise Waiting(str(to.account))
-    shown = await work_shown(work, rows[: rules().named], given.language)
-    title = rules().title.say(given.language, {"count": len(rows)})
-    return compose(settings, letter, given.email.text, title, _text(shown, len(rows), given.language), given.language)
+    if not (rows := await _fetch_new_tasks(work, recipient, until)):
+        raise DependencyMissing(str(recipient.account))
+    tasks = await build_task_responses(work, rows[: load_new_work_rules().named], account_contact.language)
+    title = load_new_work_rules().title.render(account_contact.language, {"count": len(rows)})
+    return compose_email(
+        settings,
+        letter_id,
+        account_contact.email.text,
+        title,
+        _build_body(tasks, len(rows), account_contact.language),
+        account_contact.language,
+    )
 
 
-async def _new(work: UnitOfWork, to: Correspondent, until: datetime) -> list[Row]:
+async def _fetch_new_tasks(work: UnitOfWork, recipient: NewWorkRecipient, until: datetime) -> list[EventRow]:
     """The most urgent first. To a deputy all is new that a colleague leaves behind."""
-    desk = desk_of(to.account, to.grants, await absent(work.log, to.account, work.now))
-    left = of_colleagues(to.grants, await newly_absent(work.log, to.account, work.now, to.since, until))
-    rows = await new_work(work.log, desk, to.since, until) + await new_work(work.log, left, BEGINNING[0], until)
-    by_place = {(row["first"], row["subject"], row["step"], row["part"]): row for row in rows}
-    return [by_place[place] for place in sorted(by_place)]
+    scope = build_queue_scope(
+        recipient.account, recipient.grants, await fetch_absent_colleagues(work.store, recipient.account, work.now)
+    )
+    inherited_scope = build_deputy_scope(
+        recipient.grants,
+        await fetch_newly_absent_colleagues(work.store, recipient.account, work.now, recipient.since, until),
+    )
+    rows = await fetch_new_tasks(work.store, scope, recipient.since, until) + await fetch_new_tasks(
+        work.store, inherited_scope, FIRST_PAGE_KEY[0], until
+    )
+    by_sort_key = {(row["first"], row["subject"], row["step"], row["part"]): row for row in rows}
+    return [by_sort_key[key] for key in sorted(by_sort_key)]
 
 
-def _text(shown: list[Work], count: int, language: Language) -> str:
-    at = address()
-    said = [_line(one, language) + (f"\n{at}/cases/{one.application}" if at else "") for one in shown]
-    said += [rules().others.say(language, {"count": count - len(shown)})] if count > len(shown) else []
-    said += [rules().all_work.say(language, {"at": f"{at}/"})] if at else []
-    return "\n\n".join(said) + "\n"
+def _build_body(tasks: list[Work], count: int, language: Language) -> str:
+    base_url = get_public_address()
+    parts = [
+        _format_task(task, language) + (f"\n{base_url}/cases/{task.application}" if base_url else "") for task in tasks
+    ]
+    parts += (
+        [load_new_work_rules().others.render(language, {"count": count - len(tasks)})] if count > len(tasks) else []
+    )
+    parts += [load_new_work_rules().all_work.render(language, {"at": f"{base_url}/"})] if base_url else []
+    return "\n\n".join(parts) + "\n"
 
 
-def _line(one: Work, language: Language) -> str:
-    said = [rules().line.say(language, {"title": one.title, "number": one.number})]
-    if one.due:
-        said.append(rules().due.say(language, {"due": f"{day(one.due.date(), language)}, {one.due:%H:%M}"}))
-    return " ".join([*said, *([rules().overdue.say(language, {})] if one.overdue else [])])
+def _format_task(task: Work, language: Language) -> str:
+    parts = [load_new_work_rules().line.render(language, {"title": task.title, "number": task.number})]
+    if task.due:
+        parts.append(
+            load_new_work_rules().due.render(
+                language, {"due": f"{format_day(task.due.date(), language)}, {task.due:%H:%M}"}
+            )
+        )
+    return " ".join([*parts, *([load_new_work_rules().overdue.render(language, {})] if task.overdue else [])])

@@ -8,7 +8,7 @@ from typing import Literal
 import yaml
 from pydantic import BaseModel, ConfigDict, Field
 
-from shared.calendar.today import ZONE
+from shared.calendar.today import DEFAULT_ZONE
 from shared.texts.texts import Text
 
 
@@ -28,19 +28,19 @@ class NewWorkRules(BaseModel):
     all_work: Text
 
     @property
-    def newest(self) -> timedelta:
+    def max_age(self) -> timedelta:
         return timedelta(days=self.newest_days)
 
-    def day_of(self, now: datetime) -> datetime:
+    def mailing_day_start(self, now: datetime) -> datetime:
         """When the day began in which somebody is written to once."""
-        local = now.astimezone(ZONE)
-        begins = datetime.combine(local.date(), time(self.day_begins), ZONE)
+        local = now.astimezone(DEFAULT_ZONE)
+        begins = datetime.combine(local.date(), time(self.day_begins), DEFAULT_ZONE)
         return begins if begins <= local else begins - timedelta(days=1)
 
-    def is_day(self, now: datetime) -> bool:
-        return now < self.day_of(now) + timedelta(hours=self.day_hours)
+    def is_mailing_time(self, now: datetime) -> bool:
+        return now < self.mailing_day_start(now) + timedelta(hours=self.day_hours)
 
 
 @cache
-def rules() -> NewWorkRules:
+def load_new_work_rules() -> NewWorkRules:
     return NewWorkRules.model_validate(yaml.safe_load((Path(__file__).parents[1] / "new_work.yaml").read_text()))

@@ -7,34 +7,36 @@ from fastapi import APIRouter, Depends, Request
 
 from services.notification.notice import handlers
 from services.notification.notice.commands import NoticeGiven
-from shared.case.read_case import case_of
+from shared.case.loading import load_case
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow
-from shared.web.after import Awaits
-from shared.web.offers import possible
-from shared.web.offers.offer import Offer
-from shared.web.offers.shown import CommandShown
-from shared.web.performing import Accepted, node_of
-from shared.web.sent import By, by
+from shared.web.available_commands import filter_available_commands
+from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.schemas import CommandShown
+from shared.web.command_execution import Accepted, get_node
+from shared.web.command_request import CommandRequest, command_from
+from shared.web.read_your_writes import ReadYourWrites
 
 PREFIX = "/api/notification/v1/applications/{application}"
-TELLERS = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
+NOTIFYING_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
 """Who tells by some procedure; the step of the case says which of them."""
 
 router = APIRouter(prefix=PREFIX, tags=["notices"])
-offers = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(Awaits())])
+available_commands_router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
 
 
 @router.post("/notices", status_code=201, summary="Tell the applicant the outcome")
-async def give_notice(application: UUID, command: NoticeGiven, by: Annotated[By, by(*TELLERS)]) -> Accepted:
-    return await by.perform(handlers.tell_applicant, application, command, by.press)
+async def give_notice(
+    application: UUID, command: NoticeGiven, by: Annotated[CommandRequest, command_from(*NOTIFYING_ROLES)]
+) -> Accepted:
+    return await by.execute(handlers.notify_applicant, application, command, by.document_press)
 
 
-@offers.get("/commands", summary="What I may tell the applicant now")
-async def of_application(
+@available_commands_router.get("/commands", name="of_application", summary="What I may tell the applicant now")
+async def list_application_commands(
     request: Request, application: UUID, _: Annotated[Caller, Depends(allow(*Role))]
 ) -> list[CommandShown]:
-    case = await case_of(await node_of(request).work(), application)
-    offer = Offer("notify", give_notice, {"application": application}, kind="notify")
-    return await possible(request, [offer], case)
+    case = await load_case(await get_node(request).begin_work(), application)
+    command_offer = Offer("notify", give_notice, {"application": application}, step_kind="notify")
+    return await filter_available_commands(request, [command_offer], case)

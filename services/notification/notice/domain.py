@@ -6,15 +6,15 @@ from uuid import UUID, uuid5
 
 from eventsourcing.domain import event
 
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 Channel = Literal["cabinet", "paper"]
-NOTICES = UUID("6f1f6f53-4d0a-5a58-9d55-3f0c41a6b0c5")
+NOTICE_ID_NAMESPACE = UUID("6f1f6f53-4d0a-5a58-9d55-3f0c41a6b0c5")
 
 
 def notice_id(application: UUID, step: str, rests_on: tuple[UUID, ...]) -> UUID:
     """Derived from what is told, so that nobody is told the same twice."""
-    return uuid5(NOTICES, "/".join([str(application), step, *sorted(map(str, rests_on))]))
+    return uuid5(NOTICE_ID_NAMESPACE, "/".join([str(application), step, *sorted(map(str, rests_on))]))
 
 
 class Notice(Aggregate):

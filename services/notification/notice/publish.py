@@ -4,24 +4,24 @@ from collections.abc import Iterable
 
 from services.notification.notice.domain import Notice
 from shared.case.case import Case
-from shared.case.read_case import case_read
+from shared.case.loading import get_loaded_case
 from shared.contracts.common import PublicFact
 from shared.contracts.notification import ApplicantNotified
-from shared.kernel.events import Aggregate, DomainEvent
-from shared.kernel.work import UnitOfWork
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, _: Aggregate, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     match event:
         case Notice.Sent():
-            case = case_read(work, event.application)
-            yield str(event.application), applicant_notified(event, case)
+            case = get_loaded_case(work, event.application)
+            yield str(event.application), build_applicant_notified(event, case)
 
 
-def applicant_notified(sent: Notice.Sent, case: Case) -> ApplicantNotified:
+def build_applicant_notified(sent: Notice.Sent, case: Case) -> ApplicantNotified:
     return ApplicantNotified(
         happened_at=sent.at,
-        step=case.completes(sent.step, outcome=sent.outcome, at=sent.at),
+        step=case.build_step_done(sent.step, outcome=sent.outcome, at=sent.at),
         notice=sent.notice,
         template=sent.template,
         channel=sent.channel,

@@ -3,11 +3,11 @@
 from collections.abc import Iterable, Sequence
 from uuid import UUID
 
-from services.notification.deadline.rules import escalation
-from services.notification.queues.views import NOBODY, Desk, Lane
+from services.notification.deadline.rules import load_escalation_rules
+from services.notification.queues.projections import UNASSIGNED, QueueLane, QueueScope
 from shared.identity.roles import Grant, Role
 
-WORKERS = (
+QUEUE_ROLES = (
     Role.CHANCELLERY,
     Role.HEAD,
     Role.EXECUTOR,
@@ -20,23 +20,27 @@ WORKERS = (
 )
 
 
-def desk_of(
+def build_queue_scope(
     account: UUID,
     grants: Iterable[Grant],
     colleagues: Iterable[UUID],
-    roles: Sequence[Role] = WORKERS,
+    roles: Sequence[Role] = QUEUE_ROLES,
     *,
-    sittings: bool = True,
-) -> Desk:
+    include_sittings: bool = True,
+) -> QueueScope:
     """What waits for somebody in these roles. The role that overdue work is told to has that too, whoever is to do it.
     `colleagues`: for whom they act now."""
-    held = [(g.provider, g.role) for g in grants if g.provider and g.role in roles]
-    holders = (NOBODY, account, *colleagues)
-    lanes = [Lane(office, role, holder) for office, role in held for holder in holders]
-    return Desk(lanes, [office for office, role in held if role == escalation().to], sittings)
+    office_roles = [(g.provider, g.role) for g in grants if g.provider and g.role in roles]
+    holders = (UNASSIGNED, account, *colleagues)
+    lanes = [QueueLane(office, role, holder) for office, role in office_roles for holder in holders]
+    return QueueScope(
+        lanes, [office for office, role in office_roles if role == load_escalation_rules().to], include_sittings
+    )
 
 
-def of_colleagues(grants: Iterable[Grant], colleagues: Iterable[UUID]) -> Desk:
+def build_deputy_scope(grants: Iterable[Grant], colleagues: Iterable[UUID]) -> QueueScope:
     """What is done for them alone."""
     offices = [g.provider for g in grants if g.provider and g.role == Role.EXECUTOR]
-    return Desk([Lane(office, Role.EXECUTOR, colleague) for office in offices for colleague in colleagues], [])
+    return QueueScope(
+        [QueueLane(office, Role.EXECUTOR, colleague) for office in offices for colleague in colleagues], []
+    )

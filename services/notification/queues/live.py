@@ -4,44 +4,44 @@ from dataclasses import dataclass
 
 from fastapi import WebSocket
 
-from services.notification.queues.access import WORKERS
-from services.notification.queues.mine import my_work
-from services.notification.queues.shown import MyWork
+from services.notification.queues.access import QUEUE_ROLES
+from services.notification.queues.my_work import load_my_work
+from services.notification.queues.schemas import MyWork
 from shared.identity.tokens import Caller
 from shared.kernel.node import Node
 from shared.texts.languages import Language
-from shared.web.access import must_hold
-from shared.web.live import Hello, Quiet, Renewed, tell_changes
+from shared.web.access import require_any_role
+from shared.web.live_socket import Hello, Quiet, Renewed, stream_changes
 
-APART = 3.0
+MIN_UPDATE_INTERVAL_SECONDS = 3.0
 """Seconds: much changes in an office, and each official who looks is told of all of it."""
 MESSAGES = (Hello, Renewed, MyWork, Quiet)
 
 
 @dataclass(slots=True)
-class Work:
+class WorkQueueWatcher:
     """Of whoever watches; `told`: what they were sent last."""
 
     node: Node
     caller: Caller
     language: Language
-    told: str = ""
+    last_sent: str = ""
 
-    async def let(self, caller: Caller) -> None:
+    async def authorize(self, caller: Caller) -> None:
         """Raises WrongRole."""
-        must_hold(caller, WORKERS)
+        require_any_role(caller, QUEUE_ROLES)
         self.caller = caller
 
-    async def look(self) -> str | None:
-        found = (await my_work(await self.node.work(), self.caller, self.language)).model_dump_json()
-        known, self.told = self.told, found
-        return None if found == known else found
+    async def poll_state(self) -> str | None:
+        current = (await load_my_work(await self.node.begin_work(), self.caller, self.language)).model_dump_json()
+        previous, self.last_sent = self.last_sent, current
+        return None if current == previous else current
 
 
 async def serve(websocket: WebSocket) -> None:
     node: Node = websocket.app.state.node
 
-    def work_of(hello: Hello, caller: Caller) -> Work:
-        return Work(node, caller, hello.language or caller.language)
+    def create_watcher(hello: Hello, caller: Caller) -> WorkQueueWatcher:
+        return WorkQueueWatcher(node, caller, hello.language or caller.language)
 
-    await tell_changes(websocket, node.log, Hello, work_of, APART)
+    await stream_changes(websocket, node.store, Hello, create_watcher, MIN_UPDATE_INTERVAL_SECONDS)

@@ -2,49 +2,49 @@
 
 import asyncio
 
-from services.notification.deadline.reminders import to_remind
-from services.notification.queues.views import to_be_reminded
-from shared.case.read_case import case_of
-from shared.kernel.follow import TROUBLE
-from shared.kernel.log import Conflict
+from services.notification.deadline.reminders import find_due_reminders
+from services.notification.queues.projections import fetch_due_reminders
+from shared.case.loading import load_case
 from shared.kernel.node import Node
+from shared.kernel.store.event_store import Conflict
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from shared.telemetry.log import log_failure
-from shared.telemetry.spans import span
+from shared.telemetry.spans import start_span
 
-PERIOD = 5.0
+POLL_SECONDS = 5.0
 
 
-async def reminding(node: Node) -> None:
+async def run_reminder_loop(node: Node) -> None:
     """The loop of the node."""
     while True:
-        await remind_once(node)
-        await asyncio.sleep(PERIOD)
+        await send_due_reminders(node)
+        await asyncio.sleep(POLL_SECONDS)
 
 
-async def remind_once(node: Node) -> int:
+async def send_due_reminders(node: Node) -> int:
     """Remind where it is time by legal time; returns how many reminders were written."""
     now, last, written = await node.clock.now(), "", 0
-    while applications := await to_be_reminded(node.log, now, last):
+    while applications := await fetch_due_reminders(node.store, now, last):
         for application in applications:
-            with span("remind"):
-                written += await _remind(node, application)
+            with start_span("remind"):
+                written += await _remind_case(node, application)
         last = applications[-1]
     return written
 
 
-async def _remind(node: Node, application: str) -> int:
+async def _remind_case(node: Node, application: str) -> int:
     """By the case's facts, so that a second round changes nothing. A case that fails is left to the log."""
-    work = await node.work()
+    work = await node.begin_work()
     try:
-        case = await case_of(work, application)
-        for fact in list(to_remind(case, work.now)):
-            work.record(application, fact)
+        case = await load_case(work, application)
+        for event in list(find_due_reminders(case, work.now)):
+            work.record(application, event)
         await work.commit()
     except Conflict:
         return 0  # somebody wrote about the case: the next round looks again
-    except TROUBLE:
+    except TRANSIENT_ERRORS:
         raise
     except Exception as error:
         log_failure("reminding-failed", error, application=application)
         return 0
-    return len(work.rows)
+    return len(work.pending_rows)

@@ -4,97 +4,99 @@ import asyncio
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 
-from services.notification.deadline.domain import to_escalate
-from services.notification.deadline.rules import escalation
-from services.notification.queues.views import BEGINNING, QUEUE, counted, overdue
-from shared.case.read_case import case_of
+from services.notification.deadline.domain import find_new_escalations
+from services.notification.deadline.rules import load_escalation_rules
+from services.notification.queues.projections import FIRST_PAGE_KEY, QUEUE, count_overdue, fetch_unescalated_overdue
+from shared.case.loading import load_case
 from shared.contracts.topics import READERS
-from shared.kernel.follow import TROUBLE, stands
-from shared.kernel.log import OWN_PUBLIC, START, Conflict, Place
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import Node
-from shared.kernel.work import UnitOfWork
+from shared.kernel.store.event_store import OWN_PUBLIC_EVENTS_FILTER, START_POSITION, Conflict, GlobalPosition
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, find_checkpoint
 from shared.telemetry.log import log_failure
-from shared.telemetry.metrics import OVERDUE
-from shared.telemetry.spans import span
+from shared.telemetry.metrics import OVERDUE_STEPS
+from shared.telemetry.spans import start_span
 
-PERIOD = 1.0
-CAUGHT_UP = "select count(*) from watermarks where source = any($1::text[]) and at > $2"
+POLL_SECONDS = 1.0
+COUNT_CURRENT_WATERMARKS_SQL = "select count(*) from watermarks where source = any($1::text[]) and at > $2"
 
 
-async def sweep(node: Node) -> None:
+async def run_escalation_loop(node: Node) -> None:
     """The loop of the node. It waits for the queue to show what the last round told, so as to look at nothing twice."""
-    told: Place | None = None
+    written_position: GlobalPosition | None = None
     while True:
-        if told is None or await _shown(node, told):
-            told = await node.log.head(OWN_PUBLIC) if await sweep_once(node) else None
-        await asyncio.sleep(PERIOD)
+        if written_position is None or await _queue_has_reached(node, written_position):
+            written_position = (
+                await node.store.get_head_position(OWN_PUBLIC_EVENTS_FILTER) if await escalate_overdue(node) else None
+            )
+        await asyncio.sleep(POLL_SECONDS)
 
 
-async def _shown(node: Node, told: Place) -> bool:
-    return (await stands(node.log, QUEUE.name) or START) >= told
+async def _queue_has_reached(node: Node, written_position: GlobalPosition) -> bool:
+    return (await find_checkpoint(node.store, QUEUE.name) or START_POSITION) >= written_position
 
 
-async def sweep_once(node: Node) -> int:
+async def escalate_overdue(node: Node) -> int:
     """Escalate what is overdue now, unless a source may hold a timely act; returns how many facts were written."""
-    if not await caught_up(node, escalation().grace):
+    if not await are_sources_caught_up(node, load_escalation_rules().grace):
         return 0
-    before, written, last = await node.clock.now() - escalation().grace, 0, BEGINNING[:2]
-    while found := await overdue(node.log, before, last):
-        with span("escalate"):
-            written += await escalate(node, sorted({application for _, application in found}))
-        last = found[-1]
+    before, written, last = await node.clock.now() - load_escalation_rules().grace, 0, FIRST_PAGE_KEY[:2]
+    while page := await fetch_unescalated_overdue(node.store, before, last):
+        with start_span("escalate"):
+            written += await escalate_cases(node, sorted({application for _, application in page}))
+        last = page[-1]
     return written
 
 
-async def caught_up(node: Node, grace: timedelta) -> bool:
+async def are_sources_caught_up(node: Node, grace: timedelta) -> bool:
     """Whether everything that other services recorded until `grace` ago (system time) has come."""
     sources = [source for source, readers in READERS.items() if node.service.name in readers]
-    seen = await node.log.pool.fetchval(CAUGHT_UP, sources, datetime.now(UTC) - grace)
-    return bool(seen == len(sources))
+    current_count = await node.store.pool.fetchval(COUNT_CURRENT_WATERMARKS_SQL, sources, datetime.now(UTC) - grace)
+    return bool(current_count == len(sources))
 
 
-async def escalate(node: Node, applications: Sequence[str]) -> int:
+async def escalate_cases(node: Node, applications: Sequence[str]) -> int:
     """Escalate these cases by their facts, all in one commit, so that a second sweep changes nothing; returns how many
     facts were written. Where they can't be written together each is looked at alone: one that somebody wrote about
     meanwhile is left to the next sweep, one that fails to the log."""
     try:
-        return await _escalate_all(node, applications)
-    except TROUBLE:
+        return await _escalate_in_one_commit(node, applications)
+    except TRANSIENT_ERRORS:
         raise
     except Exception as error:
         if len(applications) > 1:
-            return sum([await escalate(node, [one]) for one in applications])
+            return sum([await escalate_cases(node, [application]) for application in applications])
         if not isinstance(error, Conflict):
             log_failure("escalation-failed", error, application=applications[0])
         return 0
 
 
-async def _escalate_all(node: Node, applications: Sequence[str]) -> int:
-    work = await node.work()
-    await work.expect(applications)
+async def _escalate_in_one_commit(node: Node, applications: Sequence[str]) -> int:
+    work = await node.begin_work()
+    await work.prefetch(applications)
     for application in applications:
-        await _escalate(work, application)
+        await _escalate_case(work, application)
     await work.commit()
-    return len(work.rows)
+    return len(work.pending_rows)
 
 
-async def _escalate(work: UnitOfWork, application: str) -> None:
+async def _escalate_case(work: UnitOfWork, application: str) -> None:
     """One that can't be read or decided hinders no other."""
     try:
-        case = await case_of(work, application)
-        found = list(to_escalate(case, work.now, escalation()))
-    except TROUBLE:
+        case = await load_case(work, application)
+        new_escalations = list(find_new_escalations(case, work.now, load_escalation_rules()))
+    except TRANSIENT_ERRORS:
         raise
     except Exception as error:
         log_failure("escalation-failed", error, application=application)
         return
-    for fact in found:
-        work.record(application, fact)
+    for event in new_escalations:
+        work.record(application, event)
 
 
 async def measure_overdue(node: Node) -> None:
     """How many open steps are overdue, by legal time: those that were escalated, and those that the sweep has yet to see or
     to tell."""
-    escalated, untold = await counted(node.log, await node.clock.now())
-    OVERDUE.labels(node.service.name, "true").set(escalated)
-    OVERDUE.labels(node.service.name, "false").set(untold)
+    escalated, unescalated = await count_overdue(node.store, await node.clock.now())
+    OVERDUE_STEPS.labels(node.service.name, "true").set(escalated)
+    OVERDUE_STEPS.labels(node.service.name, "false").set(unescalated)

@@ -4,35 +4,36 @@ from contextlib import suppress
 
 from fastapi import APIRouter, Depends, Request
 
-from services.notification.cabinet.access import Applicant
-from services.notification.received import views
-from services.notification.received.shown import Received, by_application, by_list
-from shared.case.read_case import case_of
+from services.notification.cabinet.access import ApplicantCaller
+from services.notification.received import projections
+from services.notification.received.schemas import Received, build_application_benefit, build_list_benefit
+from shared.case.loading import load_case
+from shared.case.payment_status import get_granted_benefit
 from shared.case.refusals import UnknownApplication
-from shared.case.standing import granted
-from shared.kernel.follow import Waiting
-from shared.web.after import Awaits
-from shared.web.language import Spoken
-from shared.web.sent import reading
+from shared.kernel.subscriptions.subscription import DependencyMissing
+from shared.web.command_request import begin_read_work
+from shared.web.language import RequestLanguage
+from shared.web.read_your_writes import ReadYourWrites
 
 router = APIRouter(prefix="/api/cabinet/v1", tags=["cabinet"])
 
 
 @router.get(
     "/received",
+    name="received",
     summary="What I am given, by lists and on my applications, the newest first",
-    dependencies=[Depends(Awaits("received"))],
+    dependencies=[Depends(ReadYourWrites("received"))],
 )
-async def received(request: Request, caller: Applicant, language: Spoken) -> list[Received]:
-    work = await reading(request, caller)
-    rows = await views.received(work.log, caller.account)
-    await work.expect({str(row["application"]) for row in rows})
-    found = []
+async def list_my_benefits(request: Request, caller: ApplicantCaller, language: RequestLanguage) -> list[Received]:
+    work = await begin_read_work(request, caller)
+    rows = await projections.fetch_benefits(work.store, caller.account)
+    await work.prefetch({str(row["application"]) for row in rows})
+    benefits = []
     for row in rows:
-        with suppress(UnknownApplication, Waiting):  # its registration is still on the way
-            case = await case_of(work, row["application"])
+        with suppress(UnknownApplication, DependencyMissing):  # its registration is still on the way
+            case = await load_case(work, row["application"])
             if row["gives"]:
-                found.append(by_list(case, row, language))
-            elif gives := granted(case):
-                found.append(by_application(case, gives, language))
-    return found
+                benefits.append(build_list_benefit(case, row, language))
+            elif gives := get_granted_benefit(case):
+                benefits.append(build_application_benefit(case, gives, language))
+    return benefits

@@ -6,15 +6,16 @@ from typing import Any, NamedTuple
 
 from starlette.responses import Response
 
-from services.portal.evaluation.evaluations import SCORING, paged, titles
-from services.portal.interface import Problem
+from services.portal.api_client import ApiError
+from services.portal.evaluation.evaluations import SCORING_API, fetch_sheet_titles, paginate
 from services.portal.visit import Visit
 
-YEARS, LINES = 5, 16
-"""The latest that are compared; on one page."""
+# The latest that are compared; on one page.
+MAX_YEARS = 5
+ROWS_PER_PAGE = 16
 
 
-class Line(NamedTuple):
+class ComparisonRow(NamedTuple):
     """What is compared, with points and their most by year. `body`: whose own comparison it leads to; `place`: in the latest
     year."""
 
@@ -24,24 +25,24 @@ class Line(NamedTuple):
     place: int | None = None
 
 
-async def comparison(visit: Visit) -> Response:
-    query, parts = visit.request.query_params, await titles(visit)
+async def comparison_page(visit: Visit) -> Response:
+    query, parts = visit.request.query_params, await fetch_sheet_titles(visit)
     part = query["part"] if query.get("part") in parts else next(iter(parts))
     body = query.get("body")
-    known, found = await asyncio.gather(
-        visit.interface.get(f"{SCORING}/bodies"),
-        visit.interface.get(f"{SCORING}/{'comparison' if body else 'ranking'}", part=part, body=body),
+    bodies, results = await asyncio.gather(
+        visit.api.get(f"{SCORING_API}/bodies"),
+        visit.api.get(f"{SCORING_API}/{'comparison' if body else 'ranking'}", part=part, body=body),
     )
-    names = {one["id"]: one["name"][visit.language] for one in known}
+    names = {item["id"]: item["name"][visit.language] for item in bodies}
     if body and body not in names:
-        raise Problem(404, {})
+        raise ApiError(404, {})
     if body:
-        lines = of_criteria(found, visit.language, parts[part]["criteria"], visit.word("in-all"))
+        lines = build_criterion_rows(results, visit.language, parts[part]["criteria"], visit.word("in-all"))
     else:
-        lines = of_bodies(found, visit.language)
-    years = sorted({year for line in lines for year in line.points}, reverse=True)[:YEARS]
-    lines, rest = paged(visit, lines, LINES)
-    return visit.page(
+        lines = build_body_rows(results, visit.language)
+    years = sorted({year for line in lines for year in line.points}, reverse=True)[:MAX_YEARS]
+    lines, next_offset = paginate(visit, lines, ROWS_PER_PAGE)
+    return visit.render_page(
         "evaluation/comparison.html",
         part=part,
         titles=parts,
@@ -49,21 +50,23 @@ async def comparison(visit: Visit) -> Response:
         names=names,
         lines=lines,
         years=years,
-        next=rest,
+        next=next_offset,
     )
 
 
-def of_bodies(ranked: list[dict[str, Any]], language: str) -> list[Line]:
+def build_body_rows(ranked: list[dict[str, Any]], language: str) -> list[ComparisonRow]:
     """Who had the most in the latest year comes first, as the interface ranks them."""
-    lines: dict[str, Line] = {}
-    for one in ranked:
-        place = one["place"] if one["period"] == ranked[0]["period"] else None
-        line = lines.setdefault(one["body"], Line(one["name"][language], {}, one["body"], place))
-        line.points[one["period"]] = one["total"], one["max"]
+    lines: dict[str, ComparisonRow] = {}
+    for item in ranked:
+        place = item["place"] if item["period"] == ranked[0]["period"] else None
+        line = lines.setdefault(item["body"], ComparisonRow(item["name"][language], {}, item["body"], place))
+        line.points[item["period"]] = item["total"], item["max"]
     return list(lines.values())
 
 
-def of_criteria(periods: Iterable[dict[str, Any]], language: str, short: Mapping[str, str], total: str) -> list[Line]:
+def build_criterion_rows(
+    periods: Iterable[dict[str, Any]], language: str, short: Mapping[str, str], total: str
+) -> list[ComparisonRow]:
     """The total first. Where another edition gives a number to another criterion, that is another line."""
     lines: dict[str, dict[int, tuple[int, int]]] = {}
     for period in periods:
@@ -72,4 +75,4 @@ def of_criteria(periods: Iterable[dict[str, Any]], language: str, short: Mapping
             official = row["criterion"][language]
             title = f"{row['number']}. {short.get(official, official)}"
             lines.setdefault(title, {})[period["period"]] = row["points"], row["max"]
-    return [Line(*line) for line in lines.items()]
+    return [ComparisonRow(*line) for line in lines.items()]

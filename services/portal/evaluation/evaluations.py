@@ -6,105 +6,111 @@ from typing import Any, TypeVar
 
 from starlette.responses import Response
 
-from services.portal.interface import Problem, if_shown
+from services.portal.api_client import ApiError, none_if_hidden
 from services.portal.visit import Visit
-from shared.texts.texts import names
+from shared.texts.texts import load_display_names
 
-SCORING = "/api/scoring/v1"
-PAPERS = ("pdf", "xlsx")
+SCORING_API = "/api/scoring/v1"
+SHEET_FORMATS = ("pdf", "xlsx")
 T = TypeVar("T")
-BODIES = 12
+BODIES_PER_PAGE = 12
 """On one page."""
-FIRST = 4
+MAX_INCOMPLETE_SHOWN = 4
 """Organisations that lack something are named on an evaluation's own page."""
 
 
-async def titles(visit: Visit) -> dict[str, Any]:
+async def fetch_sheet_titles(visit: Visit) -> dict[str, Any]:
     """What the parts of the sheet and their rows are called, officially and in short."""
-    return {part["const"]: part for part in await visit.interface.get(f"{SCORING}/parts")}
+    return {part["const"]: part for part in await visit.api.get(f"{SCORING_API}/parts")}
 
 
-def paged(visit: Visit, lines: list[T], size: int) -> tuple[list[T], str | None]:
+def paginate(visit: Visit, items: list[T], size: int) -> tuple[list[T], str | None]:
     """The page that is asked for, and where the next one begins."""
-    begins = {str(place): place for place in range(0, len(lines), size)}
-    first = begins.get(visit.request.query_params.get("from", ""), 0)
-    return lines[first : first + size], str(first + size) if first + size < len(lines) else None
+    offsets = {str(offset): offset for offset in range(0, len(items), size)}
+    first = offsets.get(visit.request.query_params.get("from", ""), 0)
+    return items[first : first + size], str(first + size) if first + size < len(items) else None
 
 
-async def facts(visit: Visit, at: str) -> dict[str, Any]:
+async def fetch_required_facts(visit: Visit, path: str) -> dict[str, Any]:
     """What is asked of every organisation of the evaluation there, and who has it."""
-    return {fact["fact"]: fact for fact in await visit.interface.get(f"{at}/facts")}
+    return {required_fact["fact"]: required_fact for required_fact in await visit.api.get(f"{path}/facts")}
 
 
-async def evaluations(visit: Visit) -> Response:
+async def evaluations_page(visit: Visit) -> Response:
     """Those of one year, body by body, each with what it waits for; of the latest, unless another is asked for."""
-    bodies = await visit.interface.get(f"{SCORING}/bodies", fresh=bool(visit.done))
-    found, commands, parts = await asyncio.gather(
-        visit.interface.listed(f"{SCORING}/evaluations"),
-        visit.interface.get(f"{SCORING}/evaluations/commands"),
-        titles(visit),
+    bodies = await visit.api.get(f"{SCORING_API}/bodies", fresh=bool(visit.flash_message))
+    all_evaluations, commands, parts = await asyncio.gather(
+        visit.api.get_all_pages(f"{SCORING_API}/evaluations"),
+        visit.api.get(f"{SCORING_API}/evaluations/commands"),
+        fetch_sheet_titles(visit),
     )
-    asked, years = visit.request.query_params, list(dict.fromkeys(str(one["period"]) for one in found))
-    year = asked["year"] if asked.get("year") in years else next(iter(years), None)
-    found = [one for one in found if str(one["period"]) == year]
-    counts = Counter(one["awaits"] for one in found)
-    awaits = asked["awaits"] if asked.get("awaits", "") in counts else ""
-    listed, rest = paged(visit, by_body(bodies, found, awaits, visit.language), BODIES)
-    tabs = [(code, name.say(visit.language, {}), counts[code]) for code, name in names("awaited").items()]
-    return visit.page(
+    query, years = visit.request.query_params, list(dict.fromkeys(str(item["period"]) for item in all_evaluations))
+    year = query["year"] if query.get("year") in years else next(iter(years), None)
+    all_evaluations = [item for item in all_evaluations if str(item["period"]) == year]
+    counts = Counter(item["awaits"] for item in all_evaluations)
+    awaits = query["awaits"] if query.get("awaits", "") in counts else ""
+    rows, next_offset = paginate(visit, group_by_body(bodies, all_evaluations, awaits, visit.language), BODIES_PER_PAGE)
+    tabs = [
+        (code, name.render(visit.language, {}), counts[code]) for code, name in load_display_names("awaited").items()
+    ]
+    return visit.render_page(
         "evaluation/evaluations.html",
         year=year,
         years=years,
         awaits=awaits,
-        tabs=[("", visit.word("all"), len(found)), *tabs],
+        tabs=[("", visit.word("all"), len(all_evaluations)), *tabs],
         commands=[c for c in commands if not c["item"]],
         renamings={c["item"]: c for c in commands if c["item"]},
         titles=parts,
-        listed=listed,
-        next=rest,
+        listed=rows,
+        next=next_offset,
     )
 
 
-def by_body(
-    bodies: list[dict[str, Any]], found: list[dict[str, Any]], awaits: str, language: str
+def group_by_body(
+    bodies: list[dict[str, Any]], year_evaluations: list[dict[str, Any]], awaits: str, language: str
 ) -> list[tuple[dict[str, Any], dict[str, Any]]]:
     """Bodies by name, each with its evaluations by part. `awaits`: only what waits for this."""
-    own: dict[str, dict[str, Any]] = {}
-    for one in found:
-        if awaits in ("", one["awaits"]):
-            own.setdefault(one["body"], {})[one["part"]] = one
+    by_body_id: dict[str, dict[str, Any]] = {}
+    for item in year_evaluations:
+        if awaits in ("", item["awaits"]):
+            by_body_id.setdefault(item["body"], {})[item["part"]] = item
     ordered = sorted(bodies, key=lambda body: body["name"][language].casefold())
-    return [(body, own.get(body["id"], {})) for body in ordered if body["id"] in own or not awaits]
+    return [(body, by_body_id.get(body["id"], {})) for body in ordered if body["id"] in by_body_id or not awaits]
 
 
-async def evaluation(visit: Visit) -> Response:
+async def evaluation_page(visit: Visit) -> Response:
     """What a reporter isn't shown of it is left out."""
-    at = f"{SCORING}/evaluations/{visit.request.path_params['evaluation']}"
-    lacking = await visit.interface.get(f"{at}/organisations", standing="missing", limit=FIRST, fresh=bool(visit.done))
-    found, commands, figures, parts, asked = await asyncio.gather(
-        visit.interface.get(at),
-        visit.interface.get(f"{at}/commands"),
-        if_shown(visit.interface.get(f"{at}/sheet")),
-        titles(visit),
-        facts(visit, at),
+    path = f"{SCORING_API}/evaluations/{visit.request.path_params['evaluation']}"
+    incomplete = await visit.api.get(
+        f"{path}/organisations", standing="missing", limit=MAX_INCOMPLETE_SHOWN, fresh=bool(visit.flash_message)
     )
-    return visit.page(
+    details, commands, figures, parts, required = await asyncio.gather(
+        visit.api.get(path),
+        visit.api.get(f"{path}/commands"),
+        none_if_hidden(visit.api.get(f"{path}/sheet")),
+        fetch_sheet_titles(visit),
+        fetch_required_facts(visit, path),
+    )
+    return visit.render_page(
         "evaluation/evaluation.html",
-        found=found,
+        found=details,
         commands=[c for c in commands if not c["item"]],
         answers={c["item"]: c for c in commands if c["item"]},
         sheet=figures,
-        part=parts[found["part"]],
-        lacking=lacking,
-        asked=asked,
+        part=parts[details["part"]],
+        lacking=incomplete,
+        asked=required,
     )
 
 
-async def sheet(visit: Visit) -> Response:
+async def download_sheet(visit: Visit) -> Response:
     """On paper: as it stands, a version that was approved, or with all other parts of the body's year."""
     params, number = visit.request.path_params, visit.request.query_params.get("number", "")
-    if params["kind"] not in PAPERS:
-        raise Problem(404, {})
+    if params["kind"] not in SHEET_FORMATS:
+        raise ApiError(404, {})
     query = f"?lang={visit.language}" + (f"&number={number}" if number.isdecimal() else "")
-    paper = "whole-sheet" if "whole" in visit.request.query_params else "sheet"
-    return await visit.file(f"{SCORING}/evaluations/{params['evaluation']}/{paper}.{params['kind']}{query}")
+    file_name = "whole-sheet" if "whole" in visit.request.query_params else "sheet"
+    return await visit.proxy_file(
+        f"{SCORING_API}/evaluations/{params['evaluation']}/{file_name}.{params['kind']}{query}"
+    )

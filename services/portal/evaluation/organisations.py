@@ -6,47 +6,52 @@ from urllib.parse import quote
 
 from starlette.responses import Response
 
-from services.portal.evaluation.evaluations import SCORING, facts, titles
+from services.portal.evaluation.evaluations import SCORING_API, fetch_required_facts, fetch_sheet_titles
 from services.portal.visit import Visit
 
-STANDINGS = {None: 30, "against": 30, "missing": 8}
+PAGE_SIZE_BY_STANDING = {None: 30, "against": 30, "missing": 8}
 """How many a page lists: of those that lack something all of it is told."""
 
 
-async def organisations(visit: Visit) -> Response:
+async def organisations_page(visit: Visit) -> Response:
     """All, those that lack a fact, or those that cost points; in one row of the sheet, or in any."""
     query = visit.request.query_params
-    standing = query.get("standing") if query.get("standing") in STANDINGS else None
-    at = f"{SCORING}/evaluations/{visit.request.path_params['evaluation']}"
-    wanted: dict[str, Any] = {"standing": standing, "row": query.get("row"), "named": query.get("named", "")}
-    found, listed, asked, parts = await asyncio.gather(
-        visit.interface.get(at),
-        visit.interface.get(f"{at}/organisations", **wanted, limit=STANDINGS[standing], cursor=query.get("from")),
-        facts(visit, at),
-        titles(visit),
+    standing = query.get("standing") if query.get("standing") in PAGE_SIZE_BY_STANDING else None
+    path = f"{SCORING_API}/evaluations/{visit.request.path_params['evaluation']}"
+    filters: dict[str, Any] = {"standing": standing, "row": query.get("row"), "named": query.get("named", "")}
+    details, page, required, parts = await asyncio.gather(
+        visit.api.get(path),
+        visit.api.get(
+            f"{path}/organisations", **filters, limit=PAGE_SIZE_BY_STANDING[standing], cursor=query.get("from")
+        ),
+        fetch_required_facts(visit, path),
+        fetch_sheet_titles(visit),
     )
-    return visit.page(
+    return visit.render_page(
         "evaluation/organisations.html",
-        found=found,
-        listed=listed,
-        asked=asked,
-        part=parts[found["part"]],
-        **wanted,
+        found=details,
+        listed=page,
+        asked=required,
+        part=parts[details["part"]],
+        **filters,
     )
 
 
-async def organisation(visit: Visit) -> Response:
+async def organisation_page(visit: Visit) -> Response:
     params = visit.request.path_params
-    at = f"{SCORING}/evaluations/{params['evaluation']}"
-    own = f"{at}/organisations/{quote(params['bin'])}"
-    found, one, commands, asked = await asyncio.gather(
-        visit.interface.get(at), visit.interface.get(own), visit.interface.get(f"{own}/commands"), facts(visit, at)
+    path = f"{SCORING_API}/evaluations/{params['evaluation']}"
+    organisation_path = f"{path}/organisations/{quote(params['bin'])}"
+    details, organisation_data, commands, required = await asyncio.gather(
+        visit.api.get(path),
+        visit.api.get(organisation_path),
+        visit.api.get(f"{organisation_path}/commands"),
+        fetch_required_facts(visit, path),
     )
-    return visit.page(
+    return visit.render_page(
         "evaluation/organisation.html",
-        found=found,
-        one=one,
+        found=details,
+        one=organisation_data,
         commands=[c for c in commands if not c["item"]],
         settle={c["item"]: c for c in commands if c["item"]},
-        asked=asked,
+        asked=required,
     )

@@ -1,16 +1,16 @@
 """The addresses of the pages for those who evaluate state bodies, are evaluated, or report."""
 
-from services.portal.evaluation.comparison import comparison
-from services.portal.evaluation.evaluations import evaluation, evaluations, sheet
-from services.portal.evaluation.organisations import organisation, organisations
-from services.portal.visit import Address
+from services.portal.evaluation.comparison import comparison_page
+from services.portal.evaluation.evaluations import download_sheet, evaluation_page, evaluations_page
+from services.portal.evaluation.organisations import organisation_page, organisations_page
+from services.portal.visit import PageRoute
 
-ONE = "/evaluations/{evaluation:uuid}"
-PAGES: tuple[Address, ...] = (
-    ("/evaluations", evaluations, ()),
-    ("/evaluations/comparison", comparison, ()),
-    (ONE, evaluation, ()),
-    (f"{ONE}/sheet.{{kind}}", sheet, ()),
-    (f"{ONE}/organisations", organisations, ()),
-    (f"{ONE}/organisations/{{bin}}", organisation, ()),
+EVALUATION_PATH = "/evaluations/{evaluation:uuid}"
+ROUTES: tuple[PageRoute, ...] = (
+    ("/evaluations", evaluations_page, ()),
+    ("/evaluations/comparison", comparison_page, ()),
+    (EVALUATION_PATH, evaluation_page, ()),
+    (f"{EVALUATION_PATH}/sheet.{{kind}}", download_sheet, ()),
+    (f"{EVALUATION_PATH}/organisations", organisations_page, ()),
+    (f"{EVALUATION_PATH}/organisations/{{bin}}", organisation_page, ()),
 )

@@ -4,38 +4,39 @@ import asyncio
 
 from starlette.responses import Response
 
-from services.portal.visit import Address, Visit
+from services.portal.visit import PageRoute, Visit
 
-PAYMENTS, ENTITLEMENTS = "/api/commission/v1/payments", "/api/commission/v1/entitlements"
-ROWS = 25
+PAYMENTS_PATH = "/api/commission/v1/payments"
+ENTITLEMENTS_PATH = "/api/commission/v1/entitlements"
+ROWS_PER_PAGE = 25
 
 
-async def payments(visit: Visit) -> Response:
-    asked, at = visit.request.query_params, f"{PAYMENTS}/{visit.request.path_params['provider']}"
-    part, after = asked.get("part", ""), asked.get("after")
-    found, rows, commands = await asyncio.gather(
-        visit.interface.get(at, after=after),
-        visit.interface.get(f"{at}/entitlements", part=part, cursor=asked.get("from"), limit=ROWS, after=after),
-        visit.interface.get(f"{at}/commands", after=after),
+async def payments_page(visit: Visit) -> Response:
+    query, path = visit.request.query_params, f"{PAYMENTS_PATH}/{visit.request.path_params['provider']}"
+    part, after = query.get("part", ""), query.get("after")
+    details, rows, commands = await asyncio.gather(
+        visit.api.get(path, after=after),
+        visit.api.get(f"{path}/entitlements", part=part, cursor=query.get("from"), limit=ROWS_PER_PAGE, after=after),
+        visit.api.get(f"{path}/commands", after=after),
     )
-    return visit.page(
-        "money/payments.html", found=found, part=part, rows=rows["items"], next=rows["next"], commands=commands
+    return visit.render_page(
+        "money/payments.html", found=details, part=part, rows=rows["items"], next=rows["next"], commands=commands
     )
 
 
-async def pay_list(visit: Visit) -> Response:
+async def download_pay_list(visit: Visit) -> Response:
     params = visit.request.path_params
-    return await visit.file(f"{PAYMENTS}/{params['provider']}/pay-lists/{params['number']}")
+    return await visit.proxy_file(f"{PAYMENTS_PATH}/{params['provider']}/pay-lists/{params['number']}")
 
 
-async def entitlement(visit: Visit) -> Response:
-    at = f"{ENTITLEMENTS}/{visit.request.path_params['entitlement']}"
-    found, commands = await asyncio.gather(visit.interface.get(at), visit.interface.get(f"{at}/commands"))
-    return visit.page("money/entitlement.html", found=found, commands=commands)
+async def entitlement_page(visit: Visit) -> Response:
+    path = f"{ENTITLEMENTS_PATH}/{visit.request.path_params['entitlement']}"
+    details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
+    return visit.render_page("money/entitlement.html", found=details, commands=commands)
 
 
-PAGES: tuple[Address, ...] = (
-    ("/payments/{provider}", payments, ()),
-    ("/payments/{provider}/pay-lists/{number:int}.xlsx", pay_list, ()),
-    ("/entitlements/{entitlement:uuid}", entitlement, ()),
+ROUTES: tuple[PageRoute, ...] = (
+    ("/payments/{provider}", payments_page, ()),
+    ("/payments/{provider}/pay-lists/{number:int}.xlsx", download_pay_list, ()),
+    ("/entitlements/{entitlement:uuid}", entitlement_page, ()),
 )

@@ -6,44 +6,46 @@ from typing import Any
 from starlette.datastructures import UploadFile
 from starlette.responses import Response
 
-from services.portal.interface import INTAKE, Problem
+from services.portal.api_client import INTAKE_API, ApiError
 from services.portal.visit import Visit
 
-ACTS = f"{INTAKE}/acts"
+ACTS_PATH = f"{INTAKE_API}/acts"
 
 
-async def acts(visit: Visit) -> Response:
+async def acts_page(visit: Visit) -> Response:
     """The list, with the form that publishes one. `check`: which button was pressed."""
     if visit.request.method != "POST":
-        return await _listed(visit)
+        return await _render_acts(visit)
     async with visit.request.form() as form:
-        sent, key, only_check = form.get("file"), str(form.get("key", "")), "check" in form
-        file = {"file": (sent.filename, await sent.read())} if isinstance(sent, UploadFile) else None
+        upload, key, only_check = form.get("file"), str(form.get("key", "")), "check" in form
+        file = {"file": (upload.filename, await upload.read())} if isinstance(upload, UploadFile) else None
     try:
         if only_check:
-            checked = await visit.interface.sent("POST", f"{ACTS}/checks", files=file)
-            return await _listed(visit, checked=checked.json())
-        done = await visit.interface.command("POST", ACTS, key, files=file)
-    except Problem as problem:
+            checked = await visit.api.send("POST", f"{ACTS_PATH}/checks", files=file)
+            return await _render_acts(visit, checked=checked.json())
+        result = await visit.api.send_command("POST", ACTS_PATH, key, files=file)
+    except ApiError as problem:
         if problem.status == 401:
             raise
-        return await _listed(visit, problem.status, problem=visit.told(problem))
-    return visit.did(visit.word("publish-act"), f"/acts/{done['act']}")
+        return await _render_acts(visit, problem.status, problem=visit.describe_error(problem))
+    return visit.redirect_with_message(visit.word("publish-act"), f"/acts/{result['act']}")
 
 
-async def _listed(visit: Visit, status: int = 200, **told: Any) -> Response:
-    return visit.page("operator/acts.html", status, acts=await visit.interface.get(ACTS), **told)
+async def _render_acts(visit: Visit, status: int = 200, **values: Any) -> Response:
+    return visit.render_page("operator/acts.html", status, acts=await visit.api.get(ACTS_PATH), **values)
 
 
-async def act(visit: Visit) -> Response:
+async def act_page(visit: Visit) -> Response:
     code = visit.request.path_params["act"]
-    found = next((one for one in await visit.interface.get(ACTS) if one["code"] == code), None)
-    if found is None:
-        raise Problem(404, {})
-    places = [f"{INTAKE}/procedures/{procedure['code']}/commands" for procedure in found["procedures"]]
-    commands = await asyncio.gather(*map(visit.interface.get, places))
-    return visit.page("operator/act.html", act=found, procedures=list(zip(found["procedures"], commands, strict=True)))
+    act_data = next((candidate for candidate in await visit.api.get(ACTS_PATH) if candidate["code"] == code), None)
+    if act_data is None:
+        raise ApiError(404, {})
+    paths = [f"{INTAKE_API}/procedures/{procedure['code']}/commands" for procedure in act_data["procedures"]]
+    commands = await asyncio.gather(*map(visit.api.get, paths))
+    return visit.render_page(
+        "operator/act.html", act=act_data, procedures=list(zip(act_data["procedures"], commands, strict=True))
+    )
 
 
-async def archive(visit: Visit) -> Response:
-    return await visit.file(f"{ACTS}/{visit.request.path_params['act']}/archive")
+async def download_act_archive(visit: Visit) -> Response:
+    return await visit.proxy_file(f"{ACTS_PATH}/{visit.request.path_params['act']}/archive")

@@ -7,25 +7,27 @@ from starlette.responses import Response
 
 from services.portal.visit import Visit
 
-BODIES = "/api/commission/v1/bodies"
+BODIES_PATH = "/api/commission/v1/bodies"
 SEATS = ("chair", "deputy", "secretary", "member")
 
 
-async def bodies(visit: Visit) -> Response:
-    found, commands = await asyncio.gather(visit.interface.get(BODIES), visit.interface.get(f"{BODIES}/commands"))
-    lacking = [body["id"] for body in incomplete(found)]
-    return visit.page("operator/bodies.html", bodies=found, commands=commands, lacking=lacking)
+async def bodies_page(visit: Visit) -> Response:
+    all_bodies, commands = await asyncio.gather(visit.api.get(BODIES_PATH), visit.api.get(f"{BODIES_PATH}/commands"))
+    incomplete_ids = [body["id"] for body in find_incomplete_bodies(all_bodies)]
+    return visit.render_page("operator/bodies.html", bodies=all_bodies, commands=commands, lacking=incomplete_ids)
 
 
-def incomplete(found: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def find_incomplete_bodies(all_bodies: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """Those that can't sit: somebody has to lead them, keep their protocol, and vote."""
-    return [b for b in found if not (b["today"]["chair"] and b["today"]["secretary"] and b["today"]["members"])]
+    return [b for b in all_bodies if not (b["today"]["chair"] and b["today"]["secretary"] and b["today"]["members"])]
 
 
-async def body(visit: Visit) -> Response:
+async def body_page(visit: Visit) -> Response:
     """Seat by seat: who holds it now, what can be done about it, and who held it before."""
-    at = f"{BODIES}/{visit.request.path_params['body']}"
-    found, commands = await asyncio.gather(visit.interface.get(at), visit.interface.get(f"{at}/commands"))
-    held = [seat for seat in found["seats"] if not seat["until"]]
-    before = [seat for seat in found["seats"] if seat["until"] not in (None, seat["since"])]
-    return visit.page("operator/body.html", body=found, held=held, before=before, commands=commands, seats=SEATS)
+    path = f"{BODIES_PATH}/{visit.request.path_params['body']}"
+    details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
+    current_seats = [seat for seat in details["seats"] if not seat["until"]]
+    former_seats = [seat for seat in details["seats"] if seat["until"] not in (None, seat["since"])]
+    return visit.render_page(
+        "operator/body.html", body=details, held=current_seats, before=former_seats, commands=commands, seats=SEATS
+    )

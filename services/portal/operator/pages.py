@@ -1,26 +1,26 @@
 """The addresses of the pages for those who run the installation."""
 
-from services.portal.operator.acts import act, acts, archive
-from services.portal.operator.audit import audit, history, openings_of_case, openings_of_person
-from services.portal.operator.bodies import bodies, body
-from services.portal.operator.people import people, person
-from services.portal.operator.system import system
-from services.portal.operator.trace import find, trace
-from services.portal.visit import BOTH, Address
+from services.portal.operator.acts import act_page, acts_page, download_act_archive
+from services.portal.operator.audit import audit_page, case_access_log_page, case_history_page, person_access_log_page
+from services.portal.operator.bodies import bodies_page, body_page
+from services.portal.operator.people import people_page, person_page
+from services.portal.operator.system import system_page
+from services.portal.operator.trace import trace_page, trace_search_page
+from services.portal.visit import GET_AND_POST, PageRoute
 
-PAGES: tuple[Address, ...] = (
-    ("/system", system, BOTH),
-    ("/audit", audit, ()),
-    ("/cases/{application:uuid}/history", history, ()),
-    ("/cases/{application:uuid}/openings", openings_of_case, ()),
-    ("/people/{account:uuid}/openings", openings_of_person, ()),
-    ("/traces", find, ()),
-    ("/traces/{subject}", trace, ()),
-    ("/acts", acts, BOTH),
-    ("/acts/{act}.zip", archive, ()),
-    ("/acts/{act}", act, ()),
-    ("/people", people, BOTH),
-    ("/people/{account:uuid}", person, ()),
-    ("/bodies", bodies, ()),
-    ("/bodies/{body:uuid}", body, ()),
+ROUTES: tuple[PageRoute, ...] = (
+    ("/system", system_page, GET_AND_POST),
+    ("/audit", audit_page, ()),
+    ("/cases/{application:uuid}/history", case_history_page, ()),
+    ("/cases/{application:uuid}/openings", case_access_log_page, ()),
+    ("/people/{account:uuid}/openings", person_access_log_page, ()),
+    ("/traces", trace_search_page, ()),
+    ("/traces/{subject}", trace_page, ()),
+    ("/acts", acts_page, GET_AND_POST),
+    ("/acts/{act}.zip", download_act_archive, ()),
+    ("/acts/{act}", act_page, ()),
+    ("/people", people_page, GET_AND_POST),
+    ("/people/{account:uuid}", person_page, ()),
+    ("/bodies", bodies_page, ()),
+    ("/bodies/{body:uuid}", body_page, ()),
 )

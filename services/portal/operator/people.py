@@ -7,55 +7,66 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.forms import written
-from services.portal.interface import INTAKE, Problem
+from services.portal.api_client import INTAKE_API, ApiError
+from services.portal.forms import encode_form_value
 from services.portal.visit import Visit
 
-ACCOUNTS = f"{INTAKE}/accounts"
+ACCOUNTS_PATH = f"{INTAKE_API}/accounts"
 
 
-async def people(visit: Visit) -> Response:
+async def people_page(visit: Visit) -> Response:
     """Officials by name, a page at a time. Sent a name or a number, whoever it means: neither stands in an address."""
-    who = (await visit.typed()).get("who", "").strip()
+    search_text = (await visit.read_form()).get("who", "").strip()
     try:
-        if who:
-            found = (await visit.interface.sent("POST", f"{ACCOUNTS}/searches", json={"who": who})).json()
+        if search_text:
+            accounts = (await visit.api.send("POST", f"{ACCOUNTS_PATH}/searches", json={"who": search_text})).json()
         else:
-            found = await visit.interface.get(ACCOUNTS, cursor=visit.request.query_params.get("from"))
-    except Problem as problem:
+            accounts = await visit.api.get(ACCOUNTS_PATH, cursor=visit.request.query_params.get("from"))
+    except ApiError as problem:
         if problem.status != 422:
             raise
-        return await _listed(visit, {"items": []}, who, problem)
-    if who and len(found["items"]) == 1:
-        return visit.to(f"/people/{found['items'][0]['account']}")
-    return await _listed(visit, found, who)
+        return await _render_people(visit, {"items": []}, search_text, problem)
+    if search_text and len(accounts["items"]) == 1:
+        return visit.redirect(f"/people/{accounts['items'][0]['account']}")
+    return await _render_people(visit, accounts, search_text)
 
 
-async def _listed(visit: Visit, found: dict[str, Any], who: str, problem: Problem | None = None) -> Response:
+async def _render_people(
+    visit: Visit, accounts: dict[str, Any], search_text: str, problem: ApiError | None = None
+) -> Response:
     posts, commands = await asyncio.gather(
-        visit.interface.get(f"{INTAKE}/posts"), visit.interface.get(f"{ACCOUNTS}/commands")
+        visit.api.get(f"{INTAKE_API}/posts"), visit.api.get(f"{ACCOUNTS_PATH}/commands")
     )
-    status, told = (problem.status, visit.told(problem)) if problem else (200, None)
-    values = {"found": found, "who": who, "vacant": vacant(posts), "commands": commands, "problem": told}
-    return visit.page("operator/people.html", status, **values)
+    status, details = (problem.status, visit.describe_error(problem)) if problem else (200, None)
+    values = {
+        "found": accounts,
+        "who": search_text,
+        "vacant": find_vacant_posts(posts),
+        "commands": commands,
+        "problem": details,
+    }
+    return visit.render_page("operator/people.html", status, **values)
 
 
-def vacant(posts: list[dict[str, Any]]) -> list[tuple[str, dict[str, str]]]:
+def find_vacant_posts(posts: list[dict[str, Any]]) -> list[tuple[str, dict[str, str]]]:
     """What nobody is, place by place: each role with the choice of a form that gives it."""
     empty = [post for post in posts if not post["people"]]
-    return [(place, {p["role_name"]: _grant(p) for p in there}) for place, there in groupby(empty, itemgetter("place"))]
+    return [
+        (place, {p["role_name"]: _grant_form_value(p) for p in place_posts})
+        for place, place_posts in groupby(empty, itemgetter("place"))
+    ]
 
 
-def _grant(post: dict[str, Any]) -> str:
-    return str(written({"role": post["role"], "provider": post["provider"]}))
+def _grant_form_value(post: dict[str, Any]) -> str:
+    return str(encode_form_value({"role": post["role"], "provider": post["provider"]}))
 
 
-async def person(visit: Visit) -> Response:
-    at = f"{ACCOUNTS}/{visit.request.path_params['account']}"
-    found, commands, bodies = await asyncio.gather(
-        visit.interface.get(at),
-        visit.interface.get(f"{at}/commands"),
-        visit.interface.get("/api/scoring/v1/bodies"),
+async def person_page(visit: Visit) -> Response:
+    path = f"{ACCOUNTS_PATH}/{visit.request.path_params['account']}"
+    account_data, commands, bodies = await asyncio.gather(
+        visit.api.get(path),
+        visit.api.get(f"{path}/commands"),
+        visit.api.get("/api/scoring/v1/bodies"),
     )
     names = {body["id"]: body["name"] for body in bodies}
-    return visit.page("operator/person.html", person=found, commands=commands, bodies=names)
+    return visit.render_page("operator/person.html", person=account_data, commands=commands, bodies=names)

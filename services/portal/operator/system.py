@@ -8,69 +8,69 @@ from typing import Any
 import httpx
 from starlette.responses import Response
 
-from services.portal.interface import ALL_SERVICES, INTAKE
-from services.portal.operator.answering import if_answered
-from services.portal.operator.bodies import BODIES, incomplete
-from services.portal.operator.people import vacant
-from services.portal.telling import Teller
+from services.portal.api_client import ALL_SERVICES, INTAKE_API
+from services.portal.formatting import PageFormatter
+from services.portal.operator.bodies import BODIES_PATH, find_incomplete_bodies
+from services.portal.operator.outages import none_if_down
+from services.portal.operator.people import find_vacant_posts
 from services.portal.visit import Visit
 
-Told = dict[str, Any]
+ServiceStatus = dict[str, Any]
 
 
-async def system(visit: Visit) -> Response:
+async def system_page(visit: Visit) -> Response:
     if visit.request.method == "POST":
-        await _retry(visit, await visit.typed())
-        return visit.to("/system")
-    places = (f"{INTAKE}/acts", f"{INTAKE}/posts", BODIES, f"{BODIES}/commands")
+        await _retry_dead_letter(visit, await visit.read_form())
+        return visit.redirect("/system")
+    paths = (f"{INTAKE_API}/acts", f"{INTAKE_API}/posts", BODIES_PATH, f"{BODIES_PATH}/commands")
     services, lists = await asyncio.gather(
-        asyncio.gather(*(_service(visit, name) for name in ALL_SERVICES)),
-        asyncio.gather(*(if_answered(visit.interface.get(place)) for place in places)),
+        asyncio.gather(*(_fetch_service_status(visit, name) for name in ALL_SERVICES)),
+        asyncio.gather(*(none_if_down(visit.api.get(path)) for path in paths)),
     )
-    acts, posts, bodies, to_form = (found or [] for found in lists)
-    standing = sorted((one for s in services for one in s["standing"]), key=lambda one: one["since"] or "")
-    say = Teller(visit.language, visit.interface.now, {})
-    current = [p for act in acts for p in act["procedures"] if p["in_force"] or say.is_ahead(p)]
-    lacking = {
+    acts, posts, bodies, to_form = (items or [] for items in lists)
+    stuck = sorted((item for s in services for item in s["standing"]), key=lambda item: item["since"] or "")
+    formatter = PageFormatter(visit.language, visit.api.now, {})
+    current = [p for act in acts for p in act["procedures"] if p["in_force"] or formatter.is_upcoming(p)]
+    missing_setup = {
         "figures": [(act, figure) for act in acts for figure in act["figures"] if figure["lacking_from"]],
-        "vacant": vacant(posts),
+        "vacant": find_vacant_posts(posts),
         "to_form": to_form,
-        "incomplete": incomplete(bodies),
+        "incomplete": find_incomplete_bodies(bodies),
     }
-    told = {"services": services, "standing": standing, "acts": current, "lacking": lacking}
-    return visit.page("operator/system.html", 200, known=bool(acts), **told)
+    values = {"services": services, "standing": stuck, "acts": current, "lacking": missing_setup}
+    return visit.render_page("operator/system.html", 200, known=bool(acts), **values)
 
 
-async def _retry(visit: Visit, given: Mapping[str, str]) -> None:
+async def _retry_dead_letter(visit: Visit, form: Mapping[str, str]) -> None:
     """What a reader parked of a subject, or a record that couldn't enter."""
-    at = f"/api/{given.get('service')}/v1"
-    if "record" in given:
-        path = f"{at}/records/parked/{given['record']}/retry"
+    api = f"/api/{form.get('service')}/v1"
+    if "record" in form:
+        path = f"{api}/records/parked/{form['record']}/retry"
     else:
-        path = f"{at}/parked/{given.get('reader')}/{given.get('subject')}/retry"
-    await visit.interface.command("POST", path, given.get("key", ""))
+        path = f"{api}/parked/{form.get('reader')}/{form.get('subject')}/retry"
+    await visit.api.send_command("POST", path, form.get("key", ""))
 
 
-async def _service(visit: Visit, name: str) -> Told:
+async def _fetch_service_status(visit: Visit, name: str) -> ServiceStatus:
     """How it is, and all that stands still there: parked, late, or waiting behind such."""
-    at = f"/api/{name}/v1"
-    asked = (visit.interface.get(f"{at}/{what}") for what in ("parked?waiting=true", "records/parked", "checks/late"))
-    ready, told = await asyncio.gather(_ready(visit, at), if_answered(asyncio.gather(*asked)))
-    if told is None:
+    api = f"/api/{name}/v1"
+    api_calls = (visit.api.get(f"{api}/{path}") for path in ("parked?waiting=true", "records/parked", "checks/late"))
+    ready, responses = await asyncio.gather(_fetch_readiness(visit, api), none_if_down(asyncio.gather(*api_calls)))
+    if responses is None:
         return {"name": name, **ready, "ready": False, "standing": []}
-    held, records, late = told
-    standing = [
-        *({"kind": "parked" if one["error"] else "waiting", **one} for one in held),
-        *({"kind": "record", "since": one["at"], **one} for one in records),
+    parked, records, late = responses
+    stuck = [
+        *({"kind": "parked" if item["error"] else "waiting", **item} for item in parked),
+        *({"kind": "record", "since": item["at"], **item} for item in records),
         *late["late"],
     ]
-    return {"name": name, **ready, "standing": [{**one, "service": name} for one in standing]}
+    return {"name": name, **ready, "standing": [{**item, "service": name} for item in stuck]}
 
 
-async def _ready(visit: Visit, at: str) -> Told:
+async def _fetch_readiness(visit: Visit, api: str) -> ServiceStatus:
     """One that isn't answers 503 with what fails; for one that is gone the door answers, or nobody."""
     try:
-        said = (await visit.interface.http.get(f"{visit.interface.at}{at}/ready")).json()
+        body = (await visit.api.http.get(f"{visit.api.base_url}{api}/ready")).json()
     except (httpx.TransportError, ValueError):
-        said = {}
-    return {"ready": said.get("ready", False), "failing": said.get("failing", {})}
+        body = {}
+    return {"ready": body.get("ready", False), "failing": body.get("failing", {})}

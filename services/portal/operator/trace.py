@@ -7,84 +7,96 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.interface import ALL_SERVICES, INTAKE, Problem
-from services.portal.operator.answering import if_answered
-from services.portal.operator.causes import Below, Fact, by_cause, trace_of
+from services.portal.api_client import ALL_SERVICES, INTAKE_API, ApiError
+from services.portal.operator.causes import ChildrenByParent, EventJson, extract_trace_id, group_by_cause
+from services.portal.operator.outages import none_if_down
 from services.portal.visit import Visit
 
-IDS = re.compile(
+TRACE_ID_PATTERN = re.compile(
     r"(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{16}-[0-9a-f]{2})?|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 )
 """A trace, a whole traceparent, or a correlation id."""
-UNDER_WAY = timedelta(seconds=5)
+DELIVERY_GRACE = timedelta(seconds=5)
 """What is younger needn't have come everywhere."""
 
 
-async def find(visit: Visit) -> Response:
+async def trace_search_page(visit: Visit) -> Response:
     """By the number of a case, or by what a log line, an error or a span names."""
-    of = visit.request.query_params.get("of", "").strip()
-    found, named = [], IDS.fullmatch(of.lower())
-    if named:
-        asked = (visit.interface.get(f"/api/{service}/v1/facts", of=of.lower()) for service in ALL_SERVICES)
-        answers = await asyncio.gather(*map(if_answered, asked))
-        found = list(dict.fromkeys(fact["subject"] for facts in answers for fact in facts or ()))
-        if not found and None in answers:
-            raise Problem(503, {})
-    elif of:
-        cases = await visit.interface.get(f"{INTAKE}/applications", number=of)
-        found = [case["id"] for case in cases["items"]]
-    if len(found) == 1:
-        return visit.to(f"/traces/{found[0]}", **({"trace": named[1]} if named and named[1] else {}))
-    viewer = visit.viewer(named[1]) if named and named[1] else None
-    return visit.page("operator/traces.html", 200 if found or not of else 404, of=of, found=found, viewer=viewer)
-
-
-async def trace(visit: Visit) -> Response:
-    subject = visit.request.path_params["subject"]
-
-    async def of(service: str) -> tuple[list[Fact], list[dict[str, Any]]]:
-        at = f"/api/{service}/v1"
-        known, held = await asyncio.gather(
-            visit.interface.get(f"{at}/facts/{subject}"), visit.interface.get(f"{at}/parked", waiting="true")
-        )
-        return known, [{**one, "service": service} for one in held if one["subject"] == subject]
-
-    answers = await asyncio.gather(*(if_answered(of(service)) for service in ALL_SERVICES))
-    found = {service: told for service, told in zip(ALL_SERVICES, answers, strict=True) if told}
-    silent = [service for service in ALL_SERVICES if service not in found]
-    facts = {fact["id"]: fact for known, _ in found.values() for fact in known}
-    if not facts:
-        raise Problem(503 if silent else 404, {})
-    for fact in facts.values():
-        fact["service"], fact["trace"] = fact["stream"].partition(":")[0], trace_of(fact)
-        fact["held"] = [one for _, held in found.values() for one in held if one["fact"] == fact["id"]]
-        fact["missing"] = [
-            r for r in fact["readers"] if r in found and fact["id"] not in {f["id"] for f in found[r][0]}
-        ]
-        fact["late"] = datetime.now(UTC) - datetime.fromisoformat(fact["recorded_at"]) > UNDER_WAY
-    number = next((f["data"]["number"] for f in facts.values() if f["type"] == "ApplicationRegistered"), None)
-    below = by_cause(facts)
-    lines = [line_from(fact, below) for fact in below[None]]
-    wrong = sum(bool(fact["held"] or (fact["missing"] and fact["late"])) for fact in facts.values())
-    wanted = visit.request.query_params.get("trace")
-    return visit.page(
-        "operator/trace.html", number=number, subject=subject, lines=lines, wrong=wrong, silent=silent, wanted=wanted
+    search_text = visit.request.query_params.get("of", "").strip()
+    subjects, id_match = [], TRACE_ID_PATTERN.fullmatch(search_text.lower())
+    if id_match:
+        api_calls = (visit.api.get(f"/api/{service}/v1/facts", of=search_text.lower()) for service in ALL_SERVICES)
+        answers = await asyncio.gather(*map(none_if_down, api_calls))
+        subjects = list(dict.fromkeys(event["subject"] for events in answers for event in events or ()))
+        if not subjects and None in answers:
+            raise ApiError(503, {})
+    elif search_text:
+        cases = await visit.api.get(f"{INTAKE_API}/applications", number=search_text)
+        subjects = [case["id"] for case in cases["items"]]
+    if len(subjects) == 1:
+        return visit.redirect(f"/traces/{subjects[0]}", **({"trace": id_match[1]} if id_match and id_match[1] else {}))
+    viewer = visit.trace_viewer_url(id_match[1]) if id_match and id_match[1] else None
+    return visit.render_page(
+        "operator/traces.html",
+        200 if subjects or not search_text else 404,
+        of=search_text,
+        found=subjects,
+        viewer=viewer,
     )
 
 
-def line_from(fact: Fact, below: Below, cause: Fact | None = None) -> list[Fact]:
+async def trace_page(visit: Visit) -> Response:
+    subject = visit.request.path_params["subject"]
+
+    async def fetch_from(service: str) -> tuple[list[EventJson], list[dict[str, Any]]]:
+        api = f"/api/{service}/v1"
+        stored, parked = await asyncio.gather(
+            visit.api.get(f"{api}/facts/{subject}"), visit.api.get(f"{api}/parked", waiting="true")
+        )
+        return stored, [{**item, "service": service} for item in parked if item["subject"] == subject]
+
+    answers = await asyncio.gather(*(none_if_down(fetch_from(service)) for service in ALL_SERVICES))
+    by_service = {service: answer for service, answer in zip(ALL_SERVICES, answers, strict=True) if answer}
+    unreachable = [service for service in ALL_SERVICES if service not in by_service]
+    events = {event["id"]: event for stored, _ in by_service.values() for event in stored}
+    if not events:
+        raise ApiError(503 if unreachable else 404, {})
+    for event in events.values():
+        event["service"], event["trace"] = event["stream"].partition(":")[0], extract_trace_id(event)
+        event["held"] = [item for _, parked in by_service.values() for item in parked if item["fact"] == event["id"]]
+        event["missing"] = [
+            r for r in event["readers"] if r in by_service and event["id"] not in {f["id"] for f in by_service[r][0]}
+        ]
+        event["late"] = datetime.now(UTC) - datetime.fromisoformat(event["recorded_at"]) > DELIVERY_GRACE
+    number = next((f["data"]["number"] for f in events.values() if f["type"] == "ApplicationRegistered"), None)
+    children = group_by_cause(events)
+    lines = [build_causal_chain(event, children) for event in children[None]]
+    problem_count = sum(bool(event["held"] or (event["missing"] and event["late"])) for event in events.values())
+    selected_trace = visit.request.query_params.get("trace")
+    return visit.render_page(
+        "operator/trace.html",
+        number=number,
+        subject=subject,
+        lines=lines,
+        wrong=problem_count,
+        silent=unreachable,
+        wanted=selected_trace,
+    )
+
+
+def build_causal_chain(event: EventJson, children: ChildrenByParent, cause: EventJson | None = None) -> list[EventJson]:
     """The fact, and what followed, one from the other. Of several that it led to the longest line goes on, and the others stand
     `beside` it: so a case of months isn't indented to nothing."""
-    followed = [line_from(other, below, fact) for other in below.get(fact["id"], [])]
-    longest = max(followed, key=len, default=[])
-    by_itself = cause is not None and fact["trace"] and cause["trace"] == fact["trace"]
-    told = {
-        "beside": [line for line in followed if line is not longest],
-        "came_from": cause["service"] if cause and cause["service"] != fact["service"] else None,
-        "took": _seconds(cause, fact) if cause and by_itself else None,
+    chains = [build_causal_chain(other, children, event) for other in children.get(event["id"], [])]
+    longest = max(chains, key=len, default=[])
+    is_automatic = cause is not None and event["trace"] and cause["trace"] == event["trace"]
+    extra_fields = {
+        "beside": [line for line in chains if line is not longest],
+        "came_from": cause["service"] if cause and cause["service"] != event["service"] else None,
+        "took": _seconds_between(cause, event) if cause and is_automatic else None,
     }
-    return [{**fact, **told}, *longest]
+    return [{**event, **extra_fields}, *longest]
 
 
-def _seconds(cause: Fact, fact: Fact) -> float:
-    return (datetime.fromisoformat(fact["recorded_at"]) - datetime.fromisoformat(cause["recorded_at"])).total_seconds()
+def _seconds_between(cause: EventJson, event: EventJson) -> float:
+    return (datetime.fromisoformat(event["recorded_at"]) - datetime.fromisoformat(cause["recorded_at"])).total_seconds()

@@ -8,30 +8,34 @@ from pydantic import AfterValidator, Field
 from services.scoring.body.domain import BodyKind
 from services.scoring.refusals import CantBePrinted
 from services.scoring.sheet.facts import ShortText
-from shared.identity.number import DIGITS, parse_bin
+from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_bin
 from shared.web.commands import Command
 
-Bin = Annotated[str, AfterValidator(parse_bin), Field(json_schema_extra={"pattern": DIGITS}, examples=["990140000384"])]
-LETTERS = re.compile("[ -~\u00a0-\u017f\u0400-\u052f\u2010-\u2027\u2116]*")
+Bin = Annotated[
+    str,
+    AfterValidator(parse_bin),
+    Field(json_schema_extra={"pattern": TWELVE_DIGITS_PATTERN}, examples=["990140000384"]),
+]
+PRINTABLE_PATTERN = re.compile("[ -~\u00a0-\u017f\u0400-\u052f\u2010-\u2027\u2116]*")
 """Latin and Cyrillic letters, digits and punctuation: what the font of the papers has."""
 
 
-def printed(name: str) -> str:
+def validate_printable(name: str) -> str:
     """A body's name is signed and stands on its sheet's papers. Raises CantBePrinted."""
-    if not LETTERS.fullmatch(name):
+    if not PRINTABLE_PATTERN.fullmatch(name):
         raise CantBePrinted
     return name
 
 
-Printed = Annotated[ShortText, AfterValidator(printed)]
+PrintableText = Annotated[ShortText, AfterValidator(validate_printable)]
 
 
 class GivenNames(Command):
     """The official name in the three languages, a line each."""
 
-    kk: Printed
-    ru: Printed
-    en: Printed
+    kk: PrintableText
+    ru: PrintableText
+    en: PrintableText
 
 
 class RegisterBody(Command):

@@ -8,10 +8,10 @@ from uuid import UUID, uuid5
 
 from eventsourcing.domain import event
 
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.procedure.basics import Names
 
-NAMESPACE = UUID("6f0b1c58-2a64-5d3e-9d0c-47b1f2022047")
+ID_NAMESPACE = UUID("6f0b1c58-2a64-5d3e-9d0c-47b1f2022047")
 """Ids that follow from what they name: the same body, the same evaluation, whoever registers or opens it."""
 
 
@@ -39,8 +39,8 @@ class StateBody(Aggregate):
         at: datetime
 
     @staticmethod
-    def id_of(bin: str) -> UUID:
-        return uuid5(NAMESPACE, bin)
+    def derive_id(bin: str) -> UUID:
+        return uuid5(ID_NAMESPACE, bin)
 
     @staticmethod
     def create_id(body: UUID) -> str:

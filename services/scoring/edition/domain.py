@@ -6,8 +6,8 @@ from datetime import datetime
 
 from eventsourcing.domain import event
 
-from services.scoring.sheet.edition import ScaleEdition, read
-from shared.kernel.events import Aggregate, DomainEvent
+from services.scoring.sheet.edition import ScaleEdition, parse_edition
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class AdoptedEdition(Aggregate):
@@ -28,7 +28,7 @@ class AdoptedEdition(Aggregate):
 
     @property
     def edition(self) -> ScaleEdition:
-        return read(self.text)
+        return parse_edition(self.text)
 
 
 STORED: dict[str, type[DomainEvent]] = {"scale.adopted": AdoptedEdition.Adopted}

@@ -13,14 +13,14 @@ from uuid import UUID, uuid5
 from eventsourcing.domain import event
 from pydantic import BaseModel, ConfigDict, Field
 
-from services.scoring.body.domain import NAMESPACE
+from services.scoring.body.domain import ID_NAMESPACE
 from services.scoring.evaluation.figures import Approval, Figures
 from services.scoring.evaluation.objections import Objection
 from services.scoring.evaluation.refusals import OtherImportUnderWay, ReportingClosed
 from services.scoring.organisation.reported_facts import Side
-from services.scoring.sheet.facts import Kind
+from services.scoring.sheet.facts import OrganisationKind
 from shared.contracts.schema_names import published_as
-from shared.kernel.events import Aggregate
+from shared.kernel.commands.aggregate import Aggregate
 from shared.procedure.basics import Names
 
 
@@ -47,10 +47,10 @@ class FileTaken(BaseModel):
     new: int = Field(description="Organisations of which it said something that wasn't reported before")
 
 
-class Collecting(Aggregate):
+class CollectionPhase(Aggregate):
     """One sheet to be: body, period, part."""
 
-    stood_on = True
+    is_lockable = True
 
     class Opened(Aggregate.Created):
         evaluation: UUID
@@ -58,11 +58,11 @@ class Collecting(Aggregate):
         bin: str
         period: int
         part: str
-        kind: Kind
+        kind: OrganisationKind
         edition: str
         at: datetime
 
-    class ImportBegun(Aggregate.Event):
+    class ImportStarted(Aggregate.Event):
         file: str
         rows: int
         at: datetime
@@ -81,8 +81,8 @@ class Collecting(Aggregate):
         at: datetime
 
     @staticmethod
-    def id_of(body: UUID, period: int, part: str) -> UUID:
-        return uuid5(NAMESPACE, f"{body}:{period}:{part}")
+    def derive_id(body: UUID, period: int, part: str) -> UUID:
+        return uuid5(ID_NAMESPACE, f"{body}:{period}:{part}")
 
     @staticmethod
     def create_id(evaluation: UUID) -> str:
@@ -90,45 +90,53 @@ class Collecting(Aggregate):
 
     @event(Opened)
     def __init__(
-        self, evaluation: UUID, body: UUID, bin: str, period: int, part: str, kind: Kind, edition: str, at: datetime
+        self,
+        evaluation: UUID,
+        body: UUID,
+        bin: str,
+        period: int,
+        part: str,
+        kind: OrganisationKind,
+        edition: str,
+        at: datetime,
     ) -> None:
         self.evaluation, self.body, self.bin = evaluation, body, bin
         self.period, self.part, self.kind, self.edition = period, part, kind, edition
         self.stage, self.since = Stage.OPEN, at
         self.importing: str | None = None
-        self.files: dict[tuple[Side, str], FileTaken] = {}
+        self.imported_files: dict[tuple[Side, str], FileTaken] = {}
         self.name: Names | None = None
         self.figures: Figures | None = None
         self.due: datetime | None = None
         self.agreed = False
         self.objections: list[Objection] = []
-        self.objected_to: dict[int, Figures] = {}
+        self.figures_by_objection: dict[int, Figures] = {}
         self.approvals: list[Approval] = []
-        self.correction: str | None = None
+        self.correction_reason: str | None = None
 
     # -- rules
 
-    def must_take_reports(self) -> None:
+    def require_open(self) -> None:
         if self.stage is not Stage.OPEN:
             raise ReportingClosed(stage=self.stage)
 
     def begin_import(self, file: str, rows: int, at: datetime) -> None:
         """The first part of a file is being taken. The same file goes on; another one waits."""
-        self.must_take_reports()
-        self.must_import_only(file)
+        self.require_open()
+        self.require_no_other_import(file)
         if self.importing is None:
-            self._import_begun(file, rows, at)
+            self._import_started(file, rows, at)
 
-    def must_import_only(self, file: str) -> None:
+    def require_no_other_import(self, file: str) -> None:
         if self.importing not in (None, file):
             raise OtherImportUnderWay(file=self.importing)
 
     def complete_import(self, taken: FileTaken, by: Side, at: datetime) -> FileTaken:
         """The file was taken whole: from this side it changes nothing any more, whatever is corrected later. Completed
         before: what it brought then."""
-        if (by, taken.file) not in self.files:
+        if (by, taken.file) not in self.imported_files:
             self._import_completed(taken, by, at)
-        return self.files[by, taken.file]
+        return self.imported_files[by, taken.file]
 
     def abandon_import(self, reason: str, at: datetime) -> None:
         """A file that nobody can give again: what was taken of it stays reported."""
@@ -144,13 +152,13 @@ class Collecting(Aggregate):
 
     # -- state
 
-    @event(ImportBegun)
-    def _import_begun(self, file: str, rows: int, at: datetime) -> None:
+    @event(ImportStarted)
+    def _import_started(self, file: str, rows: int, at: datetime) -> None:
         self.importing = file
 
     @event(ImportCompleted)
     def _import_completed(self, taken: FileTaken, by: Side, at: datetime) -> None:
-        self.files[by, taken.file] = taken
+        self.imported_files[by, taken.file] = taken
         if self.importing == taken.file:
             self.importing = None
 

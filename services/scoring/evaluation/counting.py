@@ -13,19 +13,19 @@ from typing import Any
 from services.scoring.evaluation.domain import Evaluation
 from services.scoring.evaluation.figures import Figures, SignedRow
 from services.scoring.evaluation.refusals import FactsMissing
-from services.scoring.organisation import standings, views
-from services.scoring.sheet.compute import sheet_of
+from services.scoring.organisation import projections, standings
+from services.scoring.sheet.compute import build_sheet
 from services.scoring.sheet.edition import PartRow, ScaleEdition
 from services.scoring.sheet.result import Sheet
-from services.scoring.sheet.rules import asks_of_last_year, outcome
-from services.scoring.sheet.tally import Lack, Outcome, Standing, Tally
-from shared.kernel.pool import DbConnection, DbPool, Queryable
-from shared.kernel.sessions import AS_IT_LIES
+from services.scoring.sheet.rules import decide_outcome, needs_last_year
+from services.scoring.sheet.tally import FactGap, Outcome, Standing, Tally
+from shared.kernel.postgres.connections import ALLOW_SEQSCAN_SQL
+from shared.kernel.postgres.pool import DbConnection, DbPool, Queryable
 
-SHOWN = 100
+MAX_LISTED_ORGANISATIONS = 100
 """How many organisations a sheet names with each row; all of them are listed in pages."""
 
-Asked = Callable[[Standing, Standing | None], bool]
+StandingPredicate = Callable[[Standing, Standing | None], bool]
 
 
 @dataclass(frozen=True)
@@ -35,55 +35,59 @@ class CountedSheet:
 
     sheet: Sheet
     organisations: int
-    lacking: dict[str, int]
+    missing_counts: dict[str, int]
 
-    def figures(self, facts: str) -> Figures:
+    def to_figures(self, facts_digest: str) -> Figures:
         """What is kept and signed. Raises FactsMissing: nothing is scored in silence."""
         if self.sheet.total is None:
-            raise FactsMissing(rows=sorted(self.lacking), facts=sum(self.lacking.values()))
+            raise FactsMissing(rows=sorted(self.missing_counts), facts=sum(self.missing_counts.values()))
         rows = tuple(SignedRow.model_validate(row, from_attributes=True) for row in self.sheet.rows)
         return Figures(
-            rows=rows, total=self.sheet.total, max=self.sheet.max, organisations=self.organisations, facts=facts
+            rows=rows, total=self.sheet.total, max=self.sheet.max, organisations=self.organisations, facts=facts_digest
         )
 
 
 @asynccontextmanager
-async def at_once(pool: DbPool) -> AsyncIterator[DbConnection]:
+async def read_snapshot(pool: DbPool) -> AsyncIterator[DbConnection]:
     """A connection that reads everything as it was when it began."""
     async with pool.acquire() as connection, connection.transaction(isolation="repeatable_read", readonly=True):
-        await connection.execute(AS_IT_LIES)
+        await connection.execute(ALLOW_SEQSCAN_SQL)
         yield connection
 
 
-async def counted(there: Queryable, edition: ScaleEdition, evaluation: Evaluation, shown: int = SHOWN) -> CountedSheet:
+async def count_sheet(
+    connection: Queryable, edition: ScaleEdition, evaluation: Evaluation, max_listed: int = MAX_LISTED_ORGANISATIONS
+) -> CountedSheet:
     """The sheet as it stands; rows name the first organisations that decided them, or whose facts they wait for."""
     rows = edition.rows(evaluation.part)
-    groups = await views.groups(there, evaluation.evaluation, rows, shown)
-    tallies = {number: standings.tally(each) for number, each in groups.items()}
-    first: dict[str, list[Any]] = {}
-    waiting: dict[str, int] = {}
-    for place, row in enumerate(rows):
-        came = outcome(row, tallies[row.number])
-        is_asked = _asked(came, tallies[row.number])
-        asked = [group for group in groups[row.number] if is_asked(group.now, group.before)]
-        first[row.number] = await views.first_of(there, evaluation.evaluation, place, asked, shown)
-        if came is None:
-            waiting[row.number] = max(1, sum(group.organisations for group in asked))
+    groups = await projections.count_standing_groups(connection, evaluation.evaluation, rows, max_listed)
+    tallies = {number: standings.tally_groups(row_groups) for number, row_groups in groups.items()}
+    listed_by_row: dict[str, list[Any]] = {}
+    missing_counts: dict[str, int] = {}
+    for row_index, row in enumerate(rows):
+        row_outcome = decide_outcome(row, tallies[row.number])
+        is_listed = _choose_listing_predicate(row_outcome, tallies[row.number])
+        listed_groups = [group for group in groups[row.number] if is_listed(group.now, group.before)]
+        listed_by_row[row.number] = await projections.fetch_first_in_groups(
+            connection, evaluation.evaluation, row_index, listed_groups, max_listed
+        )
+        if row_outcome is None:
+            missing_counts[row.number] = max(1, sum(group.organisations for group in listed_groups))
 
-    def deciding(row: PartRow, _: Outcome) -> Iterator[str]:
-        return (r["bin"] for r in first[row.number])
+    def list_deciding_bins(row: PartRow, _: Outcome) -> Iterator[str]:
+        return (r["bin"] for r in listed_by_row[row.number])
 
-    def lacking(row: PartRow) -> Iterator[tuple[str, Lack]]:
-        lacks = ((r["bin"], lack) for r in first[row.number] for lack in json.loads(r["lacks"]))
-        return ((bin, Lack(*lack)) for bin, (number, *lack) in lacks if number == row.number)
+    def list_missing_facts(row: PartRow) -> Iterator[tuple[str, FactGap]]:
+        lacks = ((r["bin"], lack) for r in listed_by_row[row.number] for lack in json.loads(r["lacks"]))
+        return ((bin, FactGap(*lack)) for bin, (number, *lack) in lacks if number == row.number)
 
-    sheet = sheet_of(edition, evaluation.part, evaluation.period, tallies, deciding, lacking)
-    return CountedSheet(sheet, next(iter(tallies.values())).organisations, waiting)
+    sheet = build_sheet(edition, evaluation.part, evaluation.period, tallies, list_deciding_bins, list_missing_facts)
+    return CountedSheet(sheet, next(iter(tallies.values())).organisations, missing_counts)
 
 
-def _asked(came: Outcome | None, tally: Tally) -> Asked:
+def _choose_listing_predicate(row_outcome: Outcome | None, tally: Tally) -> StandingPredicate:
     """Whom a row names: those that decided it, or where it can't be scored those that lack a fact."""
-    if came:
-        return came.decided_by
-    last_year_too = asks_of_last_year(tally)
+    if row_outcome:
+        return row_outcome.is_decided_by
+    last_year_too = needs_last_year(tally)
     return lambda now, before: now == "missing" or (last_year_too and before == "missing")

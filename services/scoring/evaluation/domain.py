@@ -9,15 +9,15 @@ from uuid import UUID
 from eventsourcing.domain import event
 from pydantic import model_validator
 
-from services.scoring.evaluation.collecting import Collecting, Stage
+from services.scoring.evaluation.collecting import CollectionPhase, Stage
 from services.scoring.evaluation.figures import Approval, SignedSheet
 from services.scoring.evaluation.refusals import FiguresChanged, NotComputed, ObjectionsMayCome
-from services.scoring.evaluation.review import Review
+from services.scoring.evaluation.review import ReviewPhase
 from shared.contracts.canonical import digest_of
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
-class Evaluation(Review):
+class Evaluation(ReviewPhase):
     """One sheet: figures that follow from the facts, the body's objections, the authority's approval."""
 
     class Approved(Aggregate.Event):
@@ -29,42 +29,42 @@ class Evaluation(Review):
         at: datetime
 
         @model_validator(mode="after")
-        def is_of_its_digest(self) -> Self:
+        def check_digest_matches_text(self) -> Self:
             if digest_of(self.text) != self.digest:
                 raise ValueError("the text isn't the one that the digest was taken of")
             return self
 
-    class TakenUpAgain(Aggregate.Event):
+    class Reopened(Aggregate.Event):
         by: UUID
         reason: str
         at: datetime
 
     # -- rules
 
-    def take_up_again(self, by: UUID, reason: str, at: datetime) -> None:
+    def reopen(self, by: UUID, reason: str, at: datetime) -> None:
         """Facts are reported or settled anew; what was computed falls, what was objected stays, and what was approved stays a
         version of its own."""
         if self.stage is not Stage.OPEN:
-            self._taken_up_again(by, reason, at)
+            self._reopened(by, reason, at)
 
     def approve(self, by: UUID, digest: str, at: datetime) -> None:
         """The authority signs this very digest, once nobody may object any more and everything is answered."""
         if self.stage is Stage.APPROVED and self.approvals[-1].digest == digest:
             return
-        self.must_be_sent()
-        text = self.said.text
+        self.require_sent()
+        text = self.signed_sheet.text
         if digest != digest_of(text):
             raise FiguresChanged(expected=digest_of(text))
-        self._must_have_answered()
-        self._must_have_put_right()
-        if not self.objections_over(at):
+        self._require_objections_answered()
+        self._require_objections_corrected()
+        if not self.is_objection_period_over(at):
             raise ObjectionsMayCome(due=self.due)
         self._approved(by, text, digest, at)
 
     # -- reading
 
     @property
-    def number(self) -> int:
+    def version_number(self) -> int:
         """Of the version that is being made, or stands approved."""
         return len(self.approvals) + (self.stage is not Stage.APPROVED)
 
@@ -74,10 +74,10 @@ class Evaluation(Review):
         return self.approvals[-1] if self.stage is Stage.APPROVED else None
 
     @property
-    def said(self) -> SignedSheet:
+    def signed_sheet(self) -> SignedSheet:
         """What the present figures say: what was signed, or is to be signed. Raises NotComputed."""
         if self.approval:
-            return self.approval.said
+            return self.approval.signed_sheet
         if self.figures is None or self.name is None:
             raise NotComputed
         return SignedSheet(
@@ -87,38 +87,38 @@ class Evaluation(Review):
             period=self.period,
             part=self.part,
             edition=self.edition,
-            number=self.number,
+            number=self.version_number,
             figures=self.figures,
             corrects=self.approvals[-1].digest if self.approvals else None,
-            reason=self.correction,
+            reason=self.correction_reason,
         )
 
     # -- state
 
     @event(Approved)
     def _approved(self, by: UUID, text: str, digest: str, at: datetime) -> None:
-        self.approvals.append(Approval(self.number, text, digest, by, at))
+        self.approvals.append(Approval(self.version_number, text, digest, by, at))
         self.stage, self.since = Stage.APPROVED, at
 
-    @event(TakenUpAgain)
-    def _taken_up_again(self, by: UUID, reason: str, at: datetime) -> None:
+    @event(Reopened)
+    def _reopened(self, by: UUID, reason: str, at: datetime) -> None:
         if self.stage is Stage.APPROVED:
-            self.correction = reason
+            self.correction_reason = reason
         self.stage, self.since = Stage.OPEN, at
         self.name, self.figures, self.due, self.agreed = None, None, None, False
 
 
 STORED: dict[str, type[DomainEvent]] = {
     "evaluation.opened": Evaluation.Opened,
-    "evaluation.import-begun": Collecting.ImportBegun,
-    "evaluation.import-completed": Collecting.ImportCompleted,
-    "evaluation.import-abandoned": Collecting.ImportAbandoned,
-    "evaluation.closed": Collecting.Closed,
-    "evaluation.computed": Review.Computed,
-    "evaluation.sent-for-objections": Review.SentForObjections,
-    "evaluation.agreed": Review.Agreed,
-    "evaluation.objected": Review.Objected,
-    "evaluation.objection-answered": Review.ObjectionAnswered,
+    "evaluation.import-begun": CollectionPhase.ImportStarted,
+    "evaluation.import-completed": CollectionPhase.ImportCompleted,
+    "evaluation.import-abandoned": CollectionPhase.ImportAbandoned,
+    "evaluation.closed": CollectionPhase.Closed,
+    "evaluation.computed": ReviewPhase.Computed,
+    "evaluation.sent-for-objections": ReviewPhase.SentForObjections,
+    "evaluation.agreed": ReviewPhase.Agreed,
+    "evaluation.objected": ReviewPhase.Objected,
+    "evaluation.objection-answered": ReviewPhase.ObjectionAnswered,
     "evaluation.approved": Evaluation.Approved,
-    "evaluation.taken-up-again": Evaluation.TakenUpAgain,
+    "evaluation.taken-up-again": Evaluation.Reopened,
 }

@@ -11,11 +11,11 @@ from shared.contracts.canonical import canonical, digest_of
 from shared.procedure.basics import Names
 
 
-class Frozen(BaseModel):
+class FrozenModel(BaseModel):
     model_config = ConfigDict(frozen=True)
 
 
-class Scored(Frozen):
+class Scored(FrozenModel):
     """A scored row. `organisations`: how many decided it; `assumed`: how many stand by an assumed fact."""
 
     number: str
@@ -35,7 +35,7 @@ class SignedRow(Scored):
     named: tuple[str, ...]
 
 
-class Figures(Frozen):
+class Figures(FrozenModel):
     """A computed sheet. `facts`: digest over the digests of the organisations' facts, in the order of their BINs."""
 
     rows: tuple[SignedRow, ...]
@@ -45,7 +45,7 @@ class Figures(Frozen):
     facts: str
 
 
-class SignedSheet(Frozen):
+class SignedSheet(FrozenModel):
     """What is signed: whose figures, for when, under which edition; for a correction what it corrects and why. `name`: of the
     body as the figures were computed, `body` its BIN."""
 
@@ -81,6 +81,6 @@ class Approval:
     at: datetime
 
     @cached_property
-    def said(self) -> SignedSheet:
+    def signed_sheet(self) -> SignedSheet:
         """What the text says, as far as it is understood today."""
         return SignedSheet.model_validate_json(self.text)

@@ -9,14 +9,14 @@ from uuid import UUID
 import yaml
 from pydantic import BaseModel, ConfigDict
 
-from shared.calendar.calendar import calendar
-from shared.calendar.due import Due, due
+from shared.calendar.calendar import get_calendar
+from shared.calendar.deadline import Due, compute_deadline
 from shared.calendar.term import Term
 from shared.procedure.act import Act
 from shared.procedure.basics import Names
 
 
-class Objecting(BaseModel):
+class ObjectionRules(BaseModel):
     """The term in working days, counted by the act's calendar, and the grounds by their codes."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -25,14 +25,14 @@ class Objecting(BaseModel):
     working_days: int
     grounds: dict[str, Names]
 
-    def due(self, sent: datetime, act: Act) -> Due:
+    def calculate_deadline(self, sent: datetime, act: Act) -> Due:
         """Until when the body may object to what was sent to it then."""
-        return due(sent, Term(working_days=self.working_days), calendar(act.zone, act.calendar))
+        return compute_deadline(sent, Term(working_days=self.working_days), get_calendar(act.zone, act.calendar))
 
 
 @cache
-def objecting() -> Objecting:
-    return Objecting.model_validate(yaml.safe_load((Path(__file__).parent / "objections.yaml").read_text()))
+def load_objection_rules() -> ObjectionRules:
+    return ObjectionRules.model_validate(yaml.safe_load((Path(__file__).parent / "objections.yaml").read_text()))
 
 
 class Answer(BaseModel):
@@ -67,6 +67,6 @@ class Objection(BaseModel):
     def upheld(self) -> bool:
         return self.answer is not None and self.answer.upheld
 
-    def repeats(self, other: "Objection") -> bool:
+    def is_duplicate_of(self, other: "Objection") -> bool:
         """Whether it says of the same sheet what the other said."""
         return self.model_copy(update={"number": other.number, "at": other.at, "answer": other.answer}) == other

@@ -8,7 +8,7 @@ class NoEditionThen(Refused):
 
     status = 422
     field = "/period"
-    takes = ("period",)
+    param_names = ("period",)
 
 
 class PeriodNotOver(Refused):
@@ -16,7 +16,7 @@ class PeriodNotOver(Refused):
 
     status = 422
     field = "/period"
-    takes = ("period",)
+    param_names = ("period",)
 
 
 class UnknownPart(Refused):
@@ -24,13 +24,13 @@ class UnknownPart(Refused):
 
     status = 422
     field = "/part"
-    takes = ("parts",)
+    param_names = ("parts",)
 
 
 class ReportingClosed(Refused):
     """The evaluation takes no facts at this stage."""
 
-    takes = ("stage",)
+    param_names = ("stage",)
 
 
 class StillOpen(Refused):
@@ -40,15 +40,15 @@ class StillOpen(Refused):
 class OtherImportUnderWay(Refused):
     """A file is being imported and hasn't been taken whole."""
 
-    takes = ("file",)
-    waits = True
+    param_names = ("file",)
+    is_temporary = True
 
 
 class FactsMissing(Refused):
     """Rows can't be scored: facts are missing or contradict each other. Nothing is scored as none or as the most in silence."""
 
-    takes = ("rows", "facts")
-    waits = True
+    param_names = ("rows", "facts")
+    is_temporary = True
 
 
 class NotComputed(Refused):
@@ -66,7 +66,7 @@ class SentAlready(Refused):
 class ObjectionsOver(Refused):
     """The term for objections has ended, or the body has agreed."""
 
-    takes = ("due",)
+    param_names = ("due",)
 
 
 class GroundNotListed(Refused):
@@ -74,7 +74,7 @@ class GroundNotListed(Refused):
 
     status = 422
     field = "/ground"
-    takes = ("grounds",)
+    param_names = ("grounds",)
 
 
 class NoSuchObjection(NotFound):
@@ -88,28 +88,28 @@ class AnsweredAlready(Refused):
 class ObjectionsUnanswered(Refused):
     """Objections have to be answered first."""
 
-    takes = ("numbers",)
-    waits = True
+    param_names = ("numbers",)
+    is_temporary = True
 
 
 class ObjectionUpheld(Refused):
     """An objection was upheld, and the figures that it was made against stand unchanged."""
 
-    takes = ("numbers",)
-    waits = True
+    param_names = ("numbers",)
+    is_temporary = True
 
 
 class ObjectionsMayCome(Refused):
     """The body may still object, and hasn't agreed."""
 
-    takes = ("due",)
-    waits = True
+    param_names = ("due",)
+    is_temporary = True
 
 
 class FiguresChanged(Refused):
     """What was signed isn't the present figures of this evaluation."""
 
-    takes = ("expected",)
+    param_names = ("expected",)
 
 
 class EvaluationIsApproved(Refused):

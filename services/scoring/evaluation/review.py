@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 
 from eventsourcing.domain import event
 
-from services.scoring.evaluation.collecting import Collecting, Stage
+from services.scoring.evaluation.collecting import CollectionPhase, Stage
 from services.scoring.evaluation.figures import Figures
 from services.scoring.evaluation.objections import Answer, Objection
 from services.scoring.evaluation.refusals import (
@@ -26,11 +26,11 @@ from services.scoring.evaluation.refusals import (
     SentAlready,
     StillOpen,
 )
-from shared.kernel.events import Aggregate
+from shared.kernel.commands.aggregate import Aggregate
 from shared.procedure.basics import Names
 
 
-class Review(Collecting):
+class ReviewPhase(CollectionPhase):
     """The figures under way, of a body that was called `name` when they were computed."""
 
     class Computed(Aggregate.Event):
@@ -70,27 +70,27 @@ class Review(Collecting):
         if self.stage in (Stage.OPEN, Stage.CLOSED):
             raise NotComputed
         if self.stage is Stage.COMPUTED:
-            self._must_have_put_right()
+            self._require_objections_corrected()
             self._sent(due, zone, at)
 
     def agree(self, by: UUID, at: datetime) -> None:
         """The body has nothing to object: nobody has to wait for the term."""
-        self.must_be_sent()
+        self.require_sent()
         if not self.agreed:
             self._agreed(by, at)
 
-    def object(self, objection: Objection) -> None:
+    def add_objection(self, objection: Objection) -> None:
         """The same objection to the same sheet again changes nothing."""
-        self.must_be_sent()
-        if any(objection.repeats(known) for known in self.objections):
+        self.require_sent()
+        if any(objection.is_duplicate_of(existing) for existing in self.objections):
             return
-        if self.objections_over(objection.at):
+        if self.is_objection_period_over(objection.at):
             raise ObjectionsOver(due=self.due)
         self._objected(objection)
 
-    def answer(self, number: int, answer: Answer) -> None:
+    def answer_objection(self, number: int, answer: Answer) -> None:
         """At any stage before the approval, so that one to a sheet that has fallen meanwhile is answered as well."""
-        self._must_not_be_approved()
+        self._require_not_approved()
         objection = next((o for o in self.objections if o.number == number), None)
         if objection is None:
             raise NoSuchObjection
@@ -101,37 +101,37 @@ class Review(Collecting):
 
     # -- reading
 
-    def objections_over(self, at: datetime) -> bool:
+    def is_objection_period_over(self, at: datetime) -> bool:
         """Of the sheet that was sent: the body has agreed, or its term is over."""
         return self.agreed or (self.due is not None and at > self.due)
 
     @property
-    def unanswered(self) -> list[int]:
+    def unanswered_objections(self) -> list[int]:
         return [o.number for o in self.objections if o.answer is None]
 
     @property
-    def not_put_right(self) -> list[int]:
+    def uncorrected_objections(self) -> list[int]:
         """Upheld objections, while the figures are those that they were made against."""
-        return [o.number for o in self.objections if o.upheld and self.objected_to[o.number] == self.figures]
+        return [o.number for o in self.objections if o.upheld and self.figures_by_objection[o.number] == self.figures]
 
     # -- inside
 
-    def must_be_sent(self) -> None:
-        self._must_not_be_approved()
+    def require_sent(self) -> None:
+        self._require_not_approved()
         if self.stage is not Stage.SENT:
             raise NotSent
 
-    def _must_not_be_approved(self) -> None:
+    def _require_not_approved(self) -> None:
         if self.stage is Stage.APPROVED:
             raise EvaluationIsApproved
 
-    def _must_have_answered(self) -> None:
-        if self.unanswered:
-            raise ObjectionsUnanswered(numbers=self.unanswered)
+    def _require_objections_answered(self) -> None:
+        if self.unanswered_objections:
+            raise ObjectionsUnanswered(numbers=self.unanswered_objections)
 
-    def _must_have_put_right(self) -> None:
-        if self.not_put_right:
-            raise ObjectionUpheld(numbers=self.not_put_right)
+    def _require_objections_corrected(self) -> None:
+        if self.uncorrected_objections:
+            raise ObjectionUpheld(numbers=self.uncorrected_objections)
 
     # -- state
 
@@ -151,7 +151,7 @@ class Review(Collecting):
     def _objected(self, objection: Objection) -> None:
         assert self.figures
         self.objections.append(objection)
-        self.objected_to[objection.number] = self.figures
+        self.figures_by_objection[objection.number] = self.figures
 
     @event(ObjectionAnswered)
     def _answered(self, number: int, answer: Answer) -> None:

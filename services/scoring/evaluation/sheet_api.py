@@ -6,208 +6,252 @@ from uuid import UUID
 
 from fastapi import APIRouter, Query, Request, Response
 
-from services.scoring.access import OVERSEEING, PREFIX, READING, Overseer, must_be_of, must_see
-from services.scoring.aggregates import evaluation_of
-from services.scoring.edition.adopted import edition_of
-from services.scoring.evaluation import views
+from services.scoring.access import (
+    API_PREFIX,
+    REQUIRE_OVERSEER,
+    REQUIRE_READER,
+    Overseer,
+    require_body_access,
+    require_visible_evaluation,
+)
+from services.scoring.aggregates import load_evaluation
+from services.scoring.edition.adopted import load_edition
+from services.scoring.evaluation import projections
 from services.scoring.evaluation.domain import Evaluation
-from services.scoring.evaluation.handlers import must_be_part
-from services.scoring.evaluation.handlers import parts as known_parts
-from services.scoring.evaluation.sheet_shown import (
+from services.scoring.evaluation.handlers import get_part_titles as known_parts
+from services.scoring.evaluation.handlers import require_known_part
+from services.scoring.evaluation.sheet_schemas import (
     PartOption,
     SheetShown,
-    form_shown,
-    part_shown,
-    sheet_shown,
-    unopened_form,
+    build_part_option,
+    build_sheet_form,
+    build_sheet_response,
+    build_unopened_part_form,
 )
-from services.scoring.papers.charts import OfPeriod, change_over_periods, points_by_criterion
-from services.scoring.papers.form import Form
-from services.scoring.papers.page import page
-from services.scoring.papers.pdf import pdf
-from services.scoring.papers.workbook import workbook
+from services.scoring.papers.charts import PeriodTotal, render_periods_chart, render_points_chart
+from services.scoring.papers.form import SheetForm
+from services.scoring.papers.page import render_page
+from services.scoring.papers.pdf import render_pdf
+from services.scoring.papers.workbook import render_workbook
+from shared.documents.seal import add_seal
 from shared.identity.tokens import Caller
-from shared.kernel.work import UnitOfWork
-from shared.papers.seal import sealed
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
-from shared.tables.xlsx import XLSX
+from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
-from shared.web.language import Spoken
-from shared.web.openapi import file
-from shared.web.performing import node_of
-from shared.web.sent import reading
+from shared.web.command_execution import get_node
+from shared.web.command_request import begin_read_work
+from shared.web.language import RequestLanguage
+from shared.web.openapi import describe_file_response
 
-SVG = "image/svg+xml"
-SHEET = "/evaluations/{evaluation}/sheet"
-WHOLE = "/evaluations/{evaluation}/whole-sheet"
+SVG_MEDIA_TYPE = "image/svg+xml"
+SHEET_PATH = "/evaluations/{evaluation}/sheet"
+WHOLE_SHEET_PATH = "/evaluations/{evaluation}/whole-sheet"
 
-Number = Annotated[int | None, Query(ge=1, le=10_000, description="An approved version; the present count without it")]
-Lang = Annotated[Language | None, Query(description="Of the paper; the caller's own without it")]
-Year = Annotated[int | None, Query(ge=1992, le=9998)]
-router = APIRouter(prefix=PREFIX, tags=["sheets"])
-
-
-@router.get(SHEET, summary="The sheet: each row with its outcome, points, paragraph, reason and who decided it")
-async def sheet(
-    evaluation: UUID, request: Request, caller: Overseer, language: Spoken, number: Number = None
-) -> SheetShown:
-    work, found = await _seen(request, caller, evaluation)
-    return await sheet_shown(work, found, number, language)
+VersionQuery = Annotated[
+    int | None, Query(ge=1, le=10_000, description="An approved version; the present count without it")
+]
+LanguageQuery = Annotated[Language | None, Query(description="Of the paper; the caller's own without it")]
+YearQuery = Annotated[int | None, Query(ge=1992, le=9998)]
+router = APIRouter(prefix=API_PREFIX, tags=["sheets"])
 
 
 @router.get(
-    f"{SHEET}.xlsx",
+    SHEET_PATH,
+    name="sheet",
+    summary="The sheet: each row with its outcome, points, paragraph, reason and who decided it",
+)
+async def get_sheet(
+    evaluation: UUID, request: Request, caller: Overseer, language: RequestLanguage, number: VersionQuery = None
+) -> SheetShown:
+    work, aggregate = await _load_visible_evaluation(request, caller, evaluation)
+    return await build_sheet_response(work, aggregate, number, language)
+
+
+@router.get(
+    f"{SHEET_PATH}.xlsx",
+    name="as_workbook",
     summary="The sheet in the order's form as a workbook",
     response_class=Response,
-    responses=file(XLSX),
+    responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
-async def as_workbook(
-    evaluation: UUID, request: Request, caller: Overseer, number: Number = None, lang: Lang = None
+async def download_part_workbook(
+    evaluation: UUID, request: Request, caller: Overseer, number: VersionQuery = None, lang: LanguageQuery = None
 ) -> Response:
-    form = await _form(request, caller, evaluation, number, lang)
-    return _file(await asyncio.to_thread(workbook, form), XLSX, f"sheet-{evaluation}.xlsx")
+    form = await _load_form(request, caller, evaluation, number, lang)
+    return _build_download_response(
+        await asyncio.to_thread(render_workbook, form), XLSX_MEDIA_TYPE, f"sheet-{evaluation}.xlsx"
+    )
 
 
 @router.get(
-    f"{SHEET}.pdf",
+    f"{SHEET_PATH}.pdf",
+    name="as_pdf",
     summary="The sheet in the order's form as PDF",
     response_class=Response,
-    responses=file("application/pdf"),
+    responses=describe_file_response("application/pdf"),
 )
-async def as_pdf(
-    evaluation: UUID, request: Request, caller: Overseer, number: Number = None, lang: Lang = None
+async def download_part_pdf(
+    evaluation: UUID, request: Request, caller: Overseer, number: VersionQuery = None, lang: LanguageQuery = None
 ) -> Response:
-    form = await _form(request, caller, evaluation, number, lang)
-    return _file(
-        sealed(await asyncio.to_thread(pdf, form), request.app.state.secret),
+    form = await _load_form(request, caller, evaluation, number, lang)
+    return _build_download_response(
+        add_seal(await asyncio.to_thread(render_pdf, form), request.app.state.secret),
         "application/pdf",
         f"sheet-{evaluation}.pdf",
     )
 
 
 @router.get(
-    f"{SHEET}.html",
+    f"{SHEET_PATH}.html",
+    name="as_page",
     summary="The sheet as a page: the form, charts, and tables that say the same",
     response_class=Response,
-    responses=file("text/html"),
+    responses=describe_file_response("text/html"),
 )
-async def as_page(
-    evaluation: UUID, request: Request, caller: Overseer, number: Number = None, lang: Lang = None
+async def get_sheet_page(
+    evaluation: UUID, request: Request, caller: Overseer, number: VersionQuery = None, lang: LanguageQuery = None
 ) -> Response:
-    form = await _form(request, caller, evaluation, number, lang)
-    _, found = await _seen(request, caller, evaluation)
-    return Response(page(form, await _periods(request, found.body, found.part)), media_type="text/html; charset=utf-8")
+    form = await _load_form(request, caller, evaluation, number, lang)
+    _, aggregate = await _load_visible_evaluation(request, caller, evaluation)
+    return Response(
+        render_page(form, await _load_period_totals(request, aggregate.body, aggregate.part)),
+        media_type="text/html; charset=utf-8",
+    )
 
 
 @router.get(
-    f"{WHOLE}.xlsx",
+    f"{WHOLE_SHEET_PATH}.xlsx",
+    name="whole_as_workbook",
     summary="The order's form with all its parts as a workbook",
     response_class=Response,
-    responses=file(XLSX),
+    responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
-async def whole_as_workbook(evaluation: UUID, request: Request, caller: Overseer, lang: Lang = None) -> Response:
-    forms = await _parts(request, caller, evaluation, lang)
-    return _file(await asyncio.to_thread(workbook, *forms), XLSX, f"whole-sheet-{evaluation}.xlsx")
+async def download_full_workbook(
+    evaluation: UUID, request: Request, caller: Overseer, lang: LanguageQuery = None
+) -> Response:
+    forms = await _load_all_part_forms(request, caller, evaluation, lang)
+    return _build_download_response(
+        await asyncio.to_thread(render_workbook, *forms), XLSX_MEDIA_TYPE, f"whole-sheet-{evaluation}.xlsx"
+    )
 
 
 @router.get(
-    f"{WHOLE}.pdf",
+    f"{WHOLE_SHEET_PATH}.pdf",
+    name="whole_as_pdf",
     summary="The order's form with all its parts as PDF",
     response_class=Response,
-    responses=file("application/pdf"),
+    responses=describe_file_response("application/pdf"),
 )
-async def whole_as_pdf(evaluation: UUID, request: Request, caller: Overseer, lang: Lang = None) -> Response:
-    forms = await _parts(request, caller, evaluation, lang)
-    return _file(
-        sealed(await asyncio.to_thread(pdf, *forms), request.app.state.secret),
+async def download_full_pdf(
+    evaluation: UUID, request: Request, caller: Overseer, lang: LanguageQuery = None
+) -> Response:
+    forms = await _load_all_part_forms(request, caller, evaluation, lang)
+    return _build_download_response(
+        add_seal(await asyncio.to_thread(render_pdf, *forms), request.app.state.secret),
         "application/pdf",
         f"whole-sheet-{evaluation}.pdf",
     )
 
 
 @router.get(
-    f"{SHEET}/points.svg",
+    f"{SHEET_PATH}/points.svg",
+    name="points",
     summary="Points by criterion, drawn",
     response_class=Response,
-    responses=file(SVG),
+    responses=describe_file_response(SVG_MEDIA_TYPE),
 )
-async def points(
-    evaluation: UUID, request: Request, caller: Overseer, number: Number = None, lang: Lang = None
+async def get_points_chart(
+    evaluation: UUID, request: Request, caller: Overseer, number: VersionQuery = None, lang: LanguageQuery = None
 ) -> Response:
-    form = await _form(request, caller, evaluation, number, lang)
-    return Response(await asyncio.to_thread(points_by_criterion, form), media_type=SVG)
+    form = await _load_form(request, caller, evaluation, number, lang)
+    return Response(await asyncio.to_thread(render_points_chart, form), media_type=SVG_MEDIA_TYPE)
 
 
-@router.get("/parts", summary="Parts of the sheet, to choose from", dependencies=[READING])
-async def parts(language: Spoken) -> list[PartOption]:
-    return [part_shown(code, language) for code in known_parts()]
+@router.get("/parts", name="parts", summary="Parts of the sheet, to choose from", dependencies=[REQUIRE_READER])
+async def list_sheet_parts(language: RequestLanguage) -> list[PartOption]:
+    return [build_part_option(code, language) for code in known_parts()]
 
 
-@router.get("/comparison", summary="What was approved of a body in one part, period by period")
-async def comparison(body: UUID, part: str, request: Request, caller: Overseer) -> list[views.Period]:
-    must_be_of(caller, body)
-    must_be_part(part)
-    return await views.periods(node_of(request).log.pool, body, part)
+@router.get("/comparison", name="comparison", summary="What was approved of a body in one part, period by period")
+async def get_comparison(body: UUID, part: str, request: Request, caller: Overseer) -> list[projections.Period]:
+    require_body_access(caller, body)
+    require_known_part(part)
+    return await projections.list_approved_periods(get_node(request).store.pool, body, part)
 
 
 @router.get(
     "/comparison.svg",
+    name="comparison_drawn",
     summary="The same, drawn",
     response_class=Response,
-    responses=file(SVG),
+    responses=describe_file_response(SVG_MEDIA_TYPE),
 )
-async def comparison_drawn(body: UUID, part: str, request: Request, caller: Overseer, lang: Lang = None) -> Response:
-    must_be_of(caller, body)
-    must_be_part(part)
-    told = await _periods(request, body, part)
-    if not told:
+async def get_comparison_chart(
+    body: UUID, part: str, request: Request, caller: Overseer, lang: LanguageQuery = None
+) -> Response:
+    require_body_access(caller, body)
+    require_known_part(part)
+    results = await _load_period_totals(request, body, part)
+    if not results:
         raise NotFound
-    return Response(await asyncio.to_thread(change_over_periods, told, lang or caller.language), media_type=SVG)
+    return Response(
+        await asyncio.to_thread(render_periods_chart, results, lang or caller.language), media_type=SVG_MEDIA_TYPE
+    )
 
 
 @router.get(
     "/ranking",
+    name="ranking",
     summary="Bodies by what was approved of them in one part: for a period, or for each",
-    dependencies=[OVERSEEING],
+    dependencies=[REQUIRE_OVERSEER],
 )
-async def ranking(part: str, request: Request, period: Year = None) -> list[views.Ranked]:
+async def get_ranking(part: str, request: Request, period: YearQuery = None) -> list[projections.Ranked]:
     """For everybody who sees evaluations: what is approved is public."""
-    must_be_part(part)
-    return await views.ranking(node_of(request).log.pool, period, part)
+    require_known_part(part)
+    return await projections.rank_bodies(get_node(request).store.pool, period, part)
 
 
-async def _seen(request: Request, caller: Caller, evaluation: UUID) -> tuple[UnitOfWork, Evaluation]:
+async def _load_visible_evaluation(request: Request, caller: Caller, evaluation: UUID) -> tuple[UnitOfWork, Evaluation]:
     """Raises UnknownEvaluation."""
-    work = await reading(request, caller)
-    found = await evaluation_of(work, evaluation)
-    must_see(caller, found.body)
-    return work, found
+    work = await begin_read_work(request, caller)
+    aggregate = await load_evaluation(work, evaluation)
+    require_visible_evaluation(caller, aggregate.body)
+    return work, aggregate
 
 
-async def _form(request: Request, caller: Caller, evaluation: UUID, number: int | None, lang: Language | None) -> Form:
-    work, found = await _seen(request, caller, evaluation)
-    return await form_shown(work, found, number, lang or caller.language)
+async def _load_form(
+    request: Request, caller: Caller, evaluation: UUID, number: int | None, lang: Language | None
+) -> SheetForm:
+    work, aggregate = await _load_visible_evaluation(request, caller, evaluation)
+    return await build_sheet_form(work, aggregate, number, lang or caller.language)
 
 
-async def _parts(request: Request, caller: Caller, evaluation: UUID, lang: Language | None) -> list[Form]:
+async def _load_all_part_forms(
+    request: Request, caller: Caller, evaluation: UUID, lang: Language | None
+) -> list[SheetForm]:
     """The form that the evaluation's sheet is a part of: every part of it for the same body and period (annex 2), also one
     that nobody opened. Raises UnknownEvaluation."""
-    work, found = await _seen(request, caller, evaluation)
-    parts, language = (await edition_of(work, found.edition)).evaluation.scale.parts, lang or caller.language
-    opened = {
-        p: await work.find(Evaluation, Evaluation.create_id(Evaluation.id_of(found.body, found.period, p)))
+    work, aggregate = await _load_visible_evaluation(request, caller, evaluation)
+    parts, language = (await load_edition(work, aggregate.edition)).evaluation.scale.parts, lang or caller.language
+    evaluations_by_part = {
+        p: await work.find(Evaluation, Evaluation.create_id(Evaluation.derive_id(aggregate.body, aggregate.period, p)))
         for p in parts
     }
     return [
-        await (form_shown(work, each, None, language) if each else unopened_form(work, found, part, language))
-        for part, each in opened.items()
+        await (
+            build_sheet_form(work, part_evaluation, None, language)
+            if part_evaluation
+            else build_unopened_part_form(work, aggregate, part, language)
+        )
+        for part, part_evaluation in evaluations_by_part.items()
     ]
 
 
-async def _periods(request: Request, body: UUID, part: str) -> list[OfPeriod]:
-    told = await views.periods(node_of(request).log.pool, body, part)
-    return [OfPeriod(p.period, p.total, p.max) for p in told]
+async def _load_period_totals(request: Request, body: UUID, part: str) -> list[PeriodTotal]:
+    results = await projections.list_approved_periods(get_node(request).store.pool, body, part)
+    return [PeriodTotal(p.period, p.total, p.max) for p in results]
 
 
-def _file(content: bytes, media_type: str, name: str) -> Response:
+def _build_download_response(content: bytes, media_type: str, name: str) -> Response:
     return Response(content, media_type=media_type, headers={"Content-Disposition": f'attachment; filename="{name}"'})

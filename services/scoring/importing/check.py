@@ -5,38 +5,42 @@ from pathlib import Path
 
 from services.scoring.importing.row_checks import AllowedOrganisations, EarlierRows
 from services.scoring.sheet.facts import Organisation
-from services.scoring.table.rows import organisation_in, the_table
+from services.scoring.table.rows import get_table_spec, parse_organisation_row
 from shared.tables import check as tables
-from shared.tables.check import CheckedTable, Progress, silent
+from shared.tables.check import CheckedTable, ProgressCallback, ignore_progress
 from shared.tables.rows import Row
 
 
-def check(
-    file: Path, period: int, into: Path, progress: Progress = silent, allowed: AllowedOrganisations | None = None
+def validate_fact_file(
+    file: Path,
+    period: int,
+    into: Path,
+    progress: ProgressCallback = ignore_progress,
+    allowed: AllowedOrganisations | None = None,
 ) -> CheckedTable:
     """Check an XLSX or CSV file of facts of a reporting period (a year); good rows are kept in `into`, for `organisations`."""
-    rows = _Rows(period, allowed)
-    checked = tables.check(file, the_table(), rows.organisation, into, progress)
-    return checked._replace(counts={"organisations": len(rows.earlier), "facts": rows.facts})
+    rows = _RowValidator(period, allowed)
+    checked = tables.check_table(file, get_table_spec(), rows.parse_row, into, progress)
+    return checked._replace(counts={"organisations": len(rows.earlier), "facts": rows.fact_count})
 
 
-def organisations(kept: Path) -> Iterator[Organisation]:
+def read_validated_rows(rows_file: Path) -> Iterator[Organisation]:
     """What `check` kept, one at a time; an organisation may come in several rows."""
-    return tables.kept(kept, Organisation)
+    return tables.read_checked_rows(rows_file, Organisation)
 
 
-class _Rows:
+class _RowValidator:
     """The rows of a file: what each says, and whether it may say so after those before it."""
 
     def __init__(self, period: int, allowed: AllowedOrganisations | None) -> None:
         self.period, self.allowed = period, allowed
-        self.earlier, self.facts = EarlierRows(), 0
+        self.earlier, self.fact_count = EarlierRows(), 0
 
-    def organisation(self, row: Row) -> Organisation | None:
-        organisation = organisation_in(row, self.period)
+    def parse_row(self, row: Row) -> Organisation | None:
+        organisation = parse_organisation_row(row, self.period)
         if organisation:
-            self.earlier.look_at(organisation, row)
+            self.earlier.check_row(organisation, row)
             if self.allowed:
-                self.allowed.look_at(organisation, row)
-            self.facts += len(organisation.facts)
+                self.allowed.check_row(organisation, row)
+            self.fact_count += len(organisation.facts)
         return organisation

@@ -10,33 +10,34 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from services.scoring.organisation.refusals import ImportUnderWay
 from shared.contracts.schema_names import published_as
-from shared.kernel.follow import TROUBLE
-from shared.kernel.pool import DbPool
-from shared.kernel.tasks import ended
+from shared.kernel.postgres.pool import DbPool
+from shared.kernel.runtime.cancellation import cancel_and_wait
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from shared.refusal import Refused
 from shared.tables.check import WrongTable
 from shared.texts.languages import Language
-from shared.texts.texts import name_of
+from shared.texts.texts import display_name
 
-BEAT, SILENT = 5.0, "30 seconds"
-"""How often one that goes on says so; after which silence nobody is at it any more."""
-KEPT = 20
-GOES_ON = f"stage in ('checking', 'taking') and at > now() - interval '{SILENT}'"
-BEGUN = (
+# How often one that goes on says so; after which silence nobody is at it any more.
+HEARTBEAT_SECONDS = 5.0
+STALE_AFTER_INTERVAL = "30 seconds"
+MAX_IMPORTS_KEPT = 20
+IS_RUNNING_SQL = f"stage in ('checking', 'taking') and at > now() - interval '{STALE_AFTER_INTERVAL}'"
+START_IMPORT_SQL = (
     "insert into imports(id, evaluation, account, file, stage) select $1, $2, $3, $4, 'checking'"
-    f" where not exists (select from imports where evaluation = $2 and file = $4 and {GOES_ON}) returning id"
+    f" where not exists (select from imports where evaluation = $2 and file = $4 and {IS_RUNNING_SQL}) returning id"
 )
-FORGET = (
+DELETE_OLD_IMPORTS_SQL = (
     "delete from imports where evaluation = $1"
-    f" and id not in (select id from imports where evaluation = $1 order by at desc limit {KEPT})"
+    f" and id not in (select id from imports where evaluation = $1 order by at desc limit {MAX_IMPORTS_KEPT})"
 )
-TOLD = "update imports set stage = $2, done = $3, rows = $4, at = now() where id = $1"
-ENDED = "update imports set stage = $2, at = now() where id = $1"
-ALIVE = "update imports set at = now() where id = $1"
-LISTED = (
-    f"select id, file, case when stage in ('checking', 'taking') and not ({GOES_ON}) then 'broken-off' else stage end stage,"
+UPDATE_PROGRESS_SQL = "update imports set stage = $2, done = $3, rows = $4, at = now() where id = $1"
+END_IMPORT_SQL = "update imports set stage = $2, at = now() where id = $1"
+HEARTBEAT_SQL = "update imports set at = now() where id = $1"
+LIST_IMPORTS_SQL = (
+    f"select id, file, case when stage in ('checking', 'taking') and not ({IS_RUNNING_SQL}) then 'broken-off' else stage end stage,"
     " done, rows, at from imports where evaluation = $1 and ($2::uuid is null or account = $2)"
-    f" order by at desc, id limit {KEPT}"
+    f" order by at desc, id limit {MAX_IMPORTS_KEPT}"
 )
 
 
@@ -63,53 +64,53 @@ class Import(BaseModel):
     title: str = Field(description="The stage in words", examples=["Being checked"])
 
 
-class ProgressNote:
+class ProgressTracker:
     """What is told of one import. That the store can't be told just now stops nothing."""
 
     def __init__(self, pool: DbPool) -> None:
         self.pool, self.id, self.stage = pool, uuid4(), Stage.CHECKING
 
-    async def checked(self, done: int, rows: int) -> None:
-        await self._write(TOLD, Stage.CHECKING, done, rows)
+    async def report_validated(self, done: int, rows: int) -> None:
+        await self._write(UPDATE_PROGRESS_SQL, Stage.CHECKING, done, rows)
 
-    async def taken(self, done: int, rows: int) -> None:
+    async def report_imported(self, done: int, rows: int) -> None:
         self.stage = Stage.TAKING
-        await self._write(TOLD, Stage.TAKING, done, rows)
+        await self._write(UPDATE_PROGRESS_SQL, Stage.TAKING, done, rows)
 
-    async def ended(self, stage: Stage) -> None:
-        await self._write(ENDED, stage)
+    async def report_end(self, stage: Stage) -> None:
+        await self._write(END_IMPORT_SQL, stage)
 
-    async def beat(self) -> None:
+    async def send_heartbeats(self) -> None:
         while True:
-            await asyncio.sleep(BEAT)
-            await self._write(ALIVE)
+            await asyncio.sleep(HEARTBEAT_SECONDS)
+            await self._write(HEARTBEAT_SQL)
 
     async def _write(self, sql: str, *values: object) -> None:
-        with suppress(*TROUBLE):
+        with suppress(*TRANSIENT_ERRORS):
             await self.pool.execute(sql, self.id, *values)
 
 
 @asynccontextmanager
-async def noted(pool: DbPool, evaluation: UUID, account: UUID, file: str) -> AsyncIterator[ProgressNote]:
+async def track_import(pool: DbPool, evaluation: UUID, account: UUID, file: str) -> AsyncIterator[ProgressTracker]:
     """Within it a file is imported. Raises ImportUnderWay where that is being done already."""
-    note = ProgressNote(pool)
-    if await pool.fetchval(BEGUN, note.id, evaluation, account, file) is None:
+    tracker = ProgressTracker(pool)
+    if await pool.fetchval(START_IMPORT_SQL, tracker.id, evaluation, account, file) is None:
         raise ImportUnderWay(file=file)
-    await pool.execute(FORGET, evaluation)
-    beating = asyncio.create_task(note.beat())
+    await pool.execute(DELETE_OLD_IMPORTS_SQL, evaluation)
+    heartbeat = asyncio.create_task(tracker.send_heartbeats())
     stage = Stage.BROKEN_OFF
     try:
-        yield note
+        yield tracker
         stage = Stage.DONE
     except (Refused, WrongTable):
-        stage = Stage.REFUSED if note.stage is Stage.CHECKING else stage
+        stage = Stage.REFUSED if tracker.stage is Stage.CHECKING else stage
         raise
     finally:
-        await ended(beating)
-        await note.ended(stage)
+        await cancel_and_wait(heartbeat)
+        await tracker.report_end(stage)
 
 
-async def newest(pool: DbPool, evaluation: UUID, account: UUID | None, language: Language) -> list[Import]:
+async def list_recent_imports(pool: DbPool, evaluation: UUID, account: UUID | None, language: Language) -> list[Import]:
     """An evaluation's newest imports: this account's, or everybody's."""
-    found = await pool.fetch(LISTED, evaluation, account)
-    return [Import(**r, title=name_of("imports", r["stage"], language)) for r in found]
+    records = await pool.fetch(LIST_IMPORTS_SQL, evaluation, account)
+    return [Import(**r, title=display_name("imports", r["stage"], language)) for r in records]

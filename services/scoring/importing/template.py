@@ -2,19 +2,22 @@
 
 from functools import cache
 
-from services.scoring.table.cells import KINDS
-from services.scoring.table.columns import the_format
-from services.scoring.table.rows import the_table
+from services.scoring.table.cells import ORGANISATION_KINDS
+from services.scoring.table.columns import load_table_format
+from services.scoring.table.rows import get_table_spec
 from shared.procedure.basics import Names
 from shared.tables import template as tables
 from shared.texts.languages import Language
 
-_CHOICES = {"kind": KINDS, "yes_or_no": ("yes", "no")}
-_TABLE = Names(kk="Мәліметтер", ru="Сведения", en="Facts")
+_CHOICES = {"kind": ORGANISATION_KINDS, "yes_or_no": ("yes", "no")}
+_SHEET_TITLE = Names(kk="Мәліметтер", ru="Сведения", en="Facts")
 
 
 @cache
-def template(language: Language) -> bytes:
+def build_template(language: Language) -> bytes:
     """The XLSX template."""
-    choices = {reads: [the_format().first_words(code)[language] for code in of] for reads, of in _CHOICES.items()}
-    return tables.template(the_table(), _TABLE, language, choices)
+    choices = {
+        reads: [load_table_format().get_preferred_words(code)[language] for code in codes]
+        for reads, codes in _CHOICES.items()
+    }
+    return tables.build_template(get_table_spec(), _SHEET_TITLE, language, choices)

@@ -14,25 +14,25 @@ from uuid import UUID
 from fastapi import UploadFile
 from pydantic import Field
 
-from services.scoring.access import organisations_to_report
-from services.scoring.aggregates import evaluation_of
+from services.scoring.access import get_reportable_organisations
+from services.scoring.aggregates import load_evaluation
 from services.scoring.evaluation.collecting import FileTaken
 from services.scoring.evaluation.domain import Evaluation
-from services.scoring.importing.check import check, organisations
-from services.scoring.importing.progress import ProgressNote, noted
+from services.scoring.importing.check import read_validated_rows, validate_fact_file
+from services.scoring.importing.progress import ProgressTracker, track_import
 from services.scoring.importing.row_checks import AllowedOrganisations
 from services.scoring.reporting import handlers
-from services.scoring.reporting.handlers import reporting_as, side
+from services.scoring.reporting.handlers import get_reporting_side, resolve_reporting_actor
 from services.scoring.sheet.facts import Organisation
-from shared.kernel.answers import IdempotencyKey, answered
+from shared.kernel.commands.idempotency import IdempotencyKey, find_previous_result
+from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.kernel.node import Node
-from shared.kernel.work import UnitOfWork, Who
-from shared.tables.check import CheckedTable, WrongTable, in_parts
-from shared.tables.check_process import check_apart
-from shared.web.commands import Acting
-from shared.web.tables import received
+from shared.tables.check import CheckedTable, WrongTable, iter_batches
+from shared.tables.check_process import check_in_subprocess
+from shared.web.commands import ActorContext
+from shared.web.table_uploads import save_upload
 
-PART = 20
+ROWS_PER_BATCH = 20
 """Rows a command: with 50, requests beside it waited 0.3 s (p99), with 20 0.04 s, and the whole took no longer."""
 
 
@@ -47,62 +47,66 @@ class Upload:
     """One sending of a file."""
 
     node: Node
-    who: Who
-    acting: Acting
+    who: EventActor
+    acting: ActorContext
     evaluation: UUID
     key: IdempotencyKey
 
-    async def take(self, sent: UploadFile) -> Imported:
+    async def import_file(self, uploaded: UploadFile) -> Imported:
         """Check the file, then take it part by part; at the end its answer is kept under its key.
 
         Raises WrongTable, ImportUnderWay, KeyReused, Stale, CheckFailed, and what reporting refuses with.
         """
-        if done := await answered(self.node.log, self.key):
-            return Imported.model_validate_json(done.result)
-        found = await evaluation_of(await self.node.work(self.who), self.evaluation)
-        by = side(reporting_as(self.acting, found))
+        if stored_result := await find_previous_result(self.node.store, self.key):
+            return Imported.model_validate_json(stored_result.result)
+        evaluation = await load_evaluation(await self.node.begin_work(self.who), self.evaluation)
+        reporting_side = get_reporting_side(resolve_reporting_actor(self.acting, evaluation))
         with TemporaryDirectory(prefix="reglament-import-") as folder:
             file = Path(folder) / "table.xlsx"  # openpyxl asks for the name
-            name = await asyncio.to_thread(received, sent.file, file)
-            await sent.close()
-            if earlier := found.files.get((by, name)):
+            file_digest = await asyncio.to_thread(save_upload, uploaded.file, file)
+            await uploaded.close()
+            if earlier := evaluation.imported_files.get((reporting_side, file_digest)):
                 return Imported(**earlier.model_dump(), again=True)
-            found.must_take_reports()
-            self.acting.must_know(found)
-            async with noted(self.node.log.pool, self.evaluation, self.acting.account, name) as note:
-                return await self._take_new(found, file, name, note)
+            evaluation.require_open()
+            self.acting.require_current_version(evaluation)
+            async with track_import(self.node.store.pool, self.evaluation, self.acting.account, file_digest) as tracker:
+                return await self._validate_and_import(evaluation, file, file_digest, tracker)
 
-    async def _take_new(self, found: Evaluation, file: Path, name: str, note: ProgressNote) -> Imported:
+    async def _validate_and_import(
+        self, evaluation: Evaluation, file: Path, file_digest: str, tracker: ProgressTracker
+    ) -> Imported:
         rows = file.with_name("rows")
-        checking = partial(check, file, found.period, rows, allowed=self._allowed(found))
-        checked = await check_apart(checking, note.checked)
+        validation = partial(
+            validate_fact_file, file, evaluation.period, rows, allowed=self._get_allowed_organisations(evaluation)
+        )
+        checked = await check_in_subprocess(validation, tracker.report_validated)
         if checked.problems:
             raise WrongTable(checked)
         await asyncio.to_thread(file.unlink)
-        new = await self._take_parts(name, checked, rows, note)
-        return await self._complete(name, checked, new)
+        new = await self._import_batches(file_digest, checked, rows, tracker)
+        return await self._complete(file_digest, checked, new)
 
-    def _allowed(self, evaluation: Evaluation) -> AllowedOrganisations:
-        return AllowedOrganisations(evaluation.kind, organisations_to_report(self.acting.caller, evaluation.body))
+    def _get_allowed_organisations(self, evaluation: Evaluation) -> AllowedOrganisations:
+        return AllowedOrganisations(evaluation.kind, get_reportable_organisations(self.acting.caller, evaluation.body))
 
-    async def _take_parts(self, file: str, checked: CheckedTable, rows: Path, note: ProgressNote) -> set[str]:
+    async def _import_batches(self, file: str, checked: CheckedTable, rows: Path, tracker: ProgressTracker) -> set[str]:
         """The BINs of whom the file said something new."""
         new: set[str] = set()
         done = 0
-        await note.taken(done, checked.rows)
-        for part in in_parts(organisations(rows), PART):
+        await tracker.report_imported(done, checked.rows)
+        for part in iter_batches(read_validated_rows(rows), ROWS_PER_BATCH):
 
             async def command(work: UnitOfWork, part: list[Organisation] = part) -> str:
-                return await handlers.take(work, self.acting, self.evaluation, file, checked.rows, part)
+                return await handlers.import_batch(work, self.acting, self.evaluation, file, checked.rows, part)
 
-            new.update((await self.node.perform(command, self.who)).result.split())
+            new.update((await self.node.execute(command, self.who)).result.split())
             done += len(part)
-            await note.taken(done, checked.rows)
+            await tracker.report_imported(done, checked.rows)
         return new
 
     async def _complete(self, file: str, checked: CheckedTable, new: set[str]) -> Imported:
         taken = FileTaken(file=file, rows=checked.rows, **checked.counts, new=len(new))
-        done = await self.node.perform(
-            lambda work: handlers.complete(work, self.acting, self.evaluation, taken), self.who, self.key
+        outcome = await self.node.execute(
+            lambda work: handlers.complete_import(work, self.acting, self.evaluation, taken), self.who, self.key
         )
-        return Imported.model_validate_json(done.result)
+        return Imported.model_validate_json(outcome.result)

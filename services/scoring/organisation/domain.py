@@ -9,11 +9,11 @@ from uuid import UUID
 from eventsourcing.domain import event
 
 from services.scoring.organisation.refusals import OtherKindOfOrganisation, SaidTwice
-from services.scoring.organisation.reported_facts import Side, StoredFact, place, says_the_same
+from services.scoring.organisation.reported_facts import Side, StoredFact, get_report_slot, is_same_report
 from services.scoring.sheet import facts as sheet
-from services.scoring.sheet.facts import Fact, Kind
+from services.scoring.sheet.facts import Fact, OrganisationKind
 from shared.identity.number import Bin
-from shared.kernel.events import Aggregate, DomainEvent
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class ManagedOrganisation(Aggregate):
@@ -26,11 +26,11 @@ class ManagedOrganisation(Aggregate):
         edition: str
         bin: str
         name: str
-        kind: Kind
+        kind: OrganisationKind
         region: str
         at: datetime
 
-    class Described(Aggregate.Event):
+    class DetailsChanged(Aggregate.Event):
         name: str
         region: str
         at: datetime
@@ -48,13 +48,13 @@ class ManagedOrganisation(Aggregate):
         reason: str
         at: datetime
 
-    class LeftOut(Aggregate.Event):
+    class Excluded(Aggregate.Event):
         """By the authority: the body doesn't manage it after all; it counts no more, whatever is reported of it."""
 
         reason: str
         at: datetime
 
-    class CountedAgain(Aggregate.Event):
+    class Reincluded(Aggregate.Event):
         """By the authority: it was left out wrongly."""
 
         reason: str
@@ -73,94 +73,96 @@ class ManagedOrganisation(Aggregate):
         edition: str,
         bin: str,
         name: str,
-        kind: Kind,
+        kind: OrganisationKind,
         region: str,
         at: datetime,
     ) -> None:
         self.evaluation, self.part, self.period, self.edition = evaluation, part, period, edition
         self.bin, self.name, self.kind, self.region = bin, name, kind, region
-        self.places: dict[tuple[str, ...], Fact] = {}
+        self.reports: dict[tuple[str, ...], Fact] = {}
         self.settlements: dict[str, Fact] = {}
-        self.left_out: str | None = None
+        self.exclusion_reason: str | None = None
 
     # -- rules
 
-    def describe(self, name: str, kind: Kind, region: str, at: datetime) -> None:
+    def update_details(self, name: str, kind: OrganisationKind, region: str, at: datetime) -> None:
         """What it is called and where it is; raises OtherKindOfOrganisation."""
         if kind != self.kind:
             raise OtherKindOfOrganisation(organisation=self.bin, kind=self.kind)
         if (name, region) != (self.name, self.region):
-            self._described(name, region, at)
+            self._details_changed(name, region, at)
 
     def report(self, facts: Iterable[Fact], by: Side, at: datetime) -> None:
         """Only what says something else than before is taken. Raises SaidTwice."""
-        said: dict[tuple[str, ...], Fact] = {}
+        incoming: dict[tuple[str, ...], Fact] = {}
         for fact in facts:
-            if says_the_same(said.setdefault(place(fact, by), fact), fact):
+            if is_same_report(incoming.setdefault(get_report_slot(fact, by), fact), fact):
                 continue
             raise SaidTwice(organisation=self.bin, fact=fact.fact)
-        new = [f for where, f in said.items() if where not in self.places or not says_the_same(self.places[where], f)]
+        new = [
+            f for slot, f in incoming.items() if slot not in self.reports or not is_same_report(self.reports[slot], f)
+        ]
         if new:
             self._reported(tuple(new), by, at)
 
     def settle(self, fact: Fact, reason: str, at: datetime) -> None:
         """Settled so before: nothing changes."""
-        standing = self.settlements.get(fact.key)
-        if standing is None or not says_the_same(standing, fact):
+        current = self.settlements.get(fact.key)
+        if current is None or not is_same_report(current, fact):
             self._settled(fact, reason, at)
 
-    def leave_out(self, reason: str, at: datetime) -> None:
-        if self.left_out is None:
-            self._left_out(reason, at)
+    def exclude(self, reason: str, at: datetime) -> None:
+        if self.exclusion_reason is None:
+            self._excluded(reason, at)
 
-    def count_again(self, reason: str, at: datetime) -> None:
-        if self.left_out is not None:
-            self._counted_again(reason, at)
+    def reinclude(self, reason: str, at: datetime) -> None:
+        if self.exclusion_reason is not None:
+            self._reincluded(reason, at)
 
     # -- reading
 
     @property
-    def known(self) -> sheet.Organisation:
+    def scoring_input(self) -> sheet.Organisation:
         """What the calculation takes: facts in the order of what they are about."""
-        unsettled = {where: fact for where, fact in self.places.items() if fact.key not in self.settlements}
-        standing = unsettled | {(key,): fact for key, fact in self.settlements.items()}
-        facts = tuple(fact for _, fact in sorted(standing.items()))
+        unsettled = {slot: fact for slot, fact in self.reports.items() if fact.key not in self.settlements}
+        effective = unsettled | {(key,): fact for key, fact in self.settlements.items()}
+        facts = tuple(fact for _, fact in sorted(effective.items()))
         return sheet.Organisation(bin=Bin(self.bin), name=self.name, kind=self.kind, region=self.region, facts=facts)
 
     @property
-    def set_aside(self) -> list[Fact]:
+    def overruled_facts(self) -> list[Fact]:
         """What was reported, before or since, and says otherwise than the settlement that stands in its place."""
-        settled = ((self.settlements.get(fact.key), fact) for _, fact in sorted(self.places.items()))
-        return [fact for settlement, fact in settled if settlement and settlement.said != fact.said]
+        settled = ((self.settlements.get(fact.key), fact) for _, fact in sorted(self.reports.items()))
+        return [fact for settlement, fact in settled if settlement and settlement.content != fact.content]
 
     # -- state
 
-    @event(Described)
-    def _described(self, name: str, region: str, at: datetime) -> None:
+    @event(DetailsChanged)
+    def _details_changed(self, name: str, region: str, at: datetime) -> None:
         self.name, self.region = name, region
 
     @event(FactsReported)
     def _reported(self, facts: tuple[StoredFact, ...], by: Side, at: datetime) -> None:
-        self.places |= {place(fact, by): fact for fact in facts}
+        self.reports |= {get_report_slot(fact, by): fact for fact in facts}
 
     @event(FactSettled)
     def _settled(self, fact: StoredFact, reason: str, at: datetime) -> None:
         self.settlements[fact.key] = fact
 
-    @event(LeftOut)
-    def _left_out(self, reason: str, at: datetime) -> None:
-        self.left_out = reason
+    @event(Excluded)
+    def _excluded(self, reason: str, at: datetime) -> None:
+        self.exclusion_reason = reason
 
-    @event(CountedAgain)
-    def _counted_again(self, reason: str, at: datetime) -> None:
-        self.left_out = None
+    @event(Reincluded)
+    def _reincluded(self, reason: str, at: datetime) -> None:
+        self.exclusion_reason = None
 
 
 STORED: dict[str, type[DomainEvent]] = {
     "organisation.enrolled": ManagedOrganisation.Enrolled,
-    "organisation.described": ManagedOrganisation.Described,
+    "organisation.described": ManagedOrganisation.DetailsChanged,
     "organisation.facts-reported": ManagedOrganisation.FactsReported,
     "organisation.fact-settled": ManagedOrganisation.FactSettled,
-    "organisation.left-out": ManagedOrganisation.LeftOut,
-    "organisation.counted-again": ManagedOrganisation.CountedAgain,
+    "organisation.left-out": ManagedOrganisation.Excluded,
+    "organisation.counted-again": ManagedOrganisation.Reincluded,
 }

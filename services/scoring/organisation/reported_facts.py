@@ -5,31 +5,31 @@ from typing import Annotated, Any, Literal
 from pydantic import ValidatorFunctionWrapHandler, WrapValidator
 from pydantic_core import to_json
 
-from services.scoring.sheet.facts import FACT, Fact, Reported
+from services.scoring.sheet.facts import FACT_ADAPTER, Fact, Reported
 
 Side = Literal["authority", "evaluated"]
 """Who says something: the evaluating authority, or the side that it evaluates, a body and its organisations."""
 
 
-def as_written(value: Any) -> Fact:
+def parse_fact(value: Any) -> Fact:
     """What has been parsed from JSON is read again as JSON: only there a date may be a text."""
-    return FACT.validate_json(to_json(value))
+    return FACT_ADAPTER.validate_json(to_json(value))
 
 
-def _known_or_written(value: Any, _: ValidatorFunctionWrapHandler) -> Any:
-    return value if isinstance(value, Reported) else as_written(value)
+def _coerce_fact(value: Any, _: ValidatorFunctionWrapHandler) -> Any:
+    return value if isinstance(value, Reported) else parse_fact(value)
 
 
-StoredFact = Annotated[Fact, WrapValidator(_known_or_written)]
+StoredFact = Annotated[Fact, WrapValidator(_coerce_fact)]
 
 
-def place(fact: Fact, by: Side) -> tuple[str, ...]:
+def get_report_slot(fact: Fact, by: Side) -> tuple[str, ...]:
     """Where a fact stands: a later report of the same by the same side from the same source takes its place; another source,
     or what the other side reads in this one, stands beside."""
-    where = ("assumed",) if fact.source is None else (fact.source.kind, fact.source.reference)
-    return fact.key, *where, by
+    source_key = ("assumed",) if fact.source is None else (fact.source.kind, fact.source.reference)
+    return fact.key, *source_key, by
 
 
-def says_the_same(one: Fact, other: Fact) -> bool:
+def is_same_report(first: Fact, second: Fact) -> bool:
     """Whoever reports it."""
-    return one == other.model_copy(update={"reporter": one.reporter})
+    return first == second.model_copy(update={"reporter": first.reporter})

@@ -9,18 +9,22 @@ from typing import Literal, NamedTuple
 
 from services.scoring.sheet.tally import Standing, StandingCount, Tally, Verdict
 
-SIGNS: dict[Standing | None, str] = {"for": "+", "against": "-", "apart": "o", "missing": "?", None: "."}
-STANDINGS: dict[str, Standing | None] = {sign: standing for standing, sign in SIGNS.items()}
-ASSUMED, FOUNDED = "a", "."
-WIDTH = 3
+SIGN_BY_STANDING: dict[Standing | None, str] = {"for": "+", "against": "-", "apart": "o", "missing": "?", None: "."}
+STANDING_BY_SIGN: dict[str, Standing | None] = {sign: standing for standing, sign in SIGN_BY_STANDING.items()}
+ASSUMED_SIGN = "a"
+NOT_ASSUMED_SIGN = "."
+SIGNS_PER_ROW = 3
 
-Asked = Literal["against", "missing"]
+StandingFilter = Literal["against", "missing"]
 """Organisations that cost points in a row, or whose facts aren't enough for it; of a row alone: both."""
-ASKED: tuple[Asked, ...] = ("against", "missing")
+ALL_STANDING_FILTERS: tuple[StandingFilter, ...] = ("against", "missing")
 
 
-def written(verdicts: Iterable[Verdict]) -> str:
-    return "".join(SIGNS[v.standing] + SIGNS[v.before] + (ASSUMED if v.assumed else FOUNDED) for v in verdicts)
+def encode_standings(verdicts: Iterable[Verdict]) -> str:
+    return "".join(
+        SIGN_BY_STANDING[v.standing] + SIGN_BY_STANDING[v.before] + (ASSUMED_SIGN if v.assumed else NOT_ASSUMED_SIGN)
+        for v in verdicts
+    )
 
 
 class StandingGroup(NamedTuple):
@@ -28,36 +32,45 @@ class StandingGroup(NamedTuple):
 
     signs: str
     organisations: int
-    texts: tuple[str, ...] | None = None
+    full_standings: tuple[str, ...] | None = None
 
     @property
     def now(self) -> Standing:
-        standing = STANDINGS[self.signs[0]]
+        standing = STANDING_BY_SIGN[self.signs[0]]
         assert standing
         return standing
 
     @property
     def before(self) -> Standing | None:
-        return STANDINGS[self.signs[1]]
+        return STANDING_BY_SIGN[self.signs[1]]
 
     @property
-    def counted(self) -> StandingCount:
-        assumed = self.organisations if self.signs[2] == ASSUMED else 0
+    def standing_count(self) -> StandingCount:
+        assumed = self.organisations if self.signs[2] == ASSUMED_SIGN else 0
         return StandingCount(self.now, self.before, self.organisations, assumed)
 
 
-def tally(groups: Iterable[StandingGroup]) -> Tally:
+def tally_groups(groups: Iterable[StandingGroup]) -> Tally:
     """The tally of a row, by its groups."""
-    return Tally.of(group.counted for group in groups)
+    return Tally.from_counts(group.standing_count for group in groups)
 
 
-def pattern(numbers: Sequence[str], asked: Asked | None, row: str | None, compared: Container[str]) -> str | None:
+def build_standings_pattern(
+    numbers: Sequence[str], standing: StandingFilter | None, row: str | None, compared_rows: Container[str]
+) -> str | None:
     """A regular expression for standings: this sign in the row's place, or in any; of a row alone: either sign."""
-    if asked is None and row is None:
+    if standing is None and row is None:
         return None
-    wanted = [asked] if asked else ASKED
-    sign, lacking = "[" + "".join(SIGNS[each] for each in wanted) + "]", f"[{SIGNS['missing']}]"
-    places = {number: WIDTH * place for place, number in enumerate(numbers) if row in (None, number)}
-    now = [f".{{{place}}}{sign}" for place in places.values()]
-    before = [f".{{{place + 1}}}{lacking}" for n, place in places.items() if "missing" in wanted and n in compared]
+    wanted = [standing] if standing else ALL_STANDING_FILTERS
+    sign, missing_sign = (
+        "[" + "".join(SIGN_BY_STANDING[wanted_standing] for wanted_standing in wanted) + "]",
+        f"[{SIGN_BY_STANDING['missing']}]",
+    )
+    offsets = {number: SIGNS_PER_ROW * offset for offset, number in enumerate(numbers) if row in (None, number)}
+    now = [f".{{{offset}}}{sign}" for offset in offsets.values()]
+    before = [
+        f".{{{offset + 1}}}{missing_sign}"
+        for n, offset in offsets.items()
+        if "missing" in wanted and n in compared_rows
+    ]
     return f"^(?:{'|'.join((*now, *before))})"

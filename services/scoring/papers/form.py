@@ -11,17 +11,17 @@ from pydantic import TypeAdapter
 
 from services.scoring.sheet.result import Sheet
 from services.scoring.sheet.scale import Part, PartLine
-from services.scoring.sheet.shown import MissingShown, RowShown
+from services.scoring.sheet.schemas import MissingShown, RowShown
 from shared.procedure.basics import Names
 from shared.texts.languages import Language
 from shared.texts.paragraphs import paragraph_text
-from shared.texts.texts import shown
+from shared.texts.texts import format_value
 
-_WORDS = Path(__file__).with_name("words.yaml")
+_LABELS_FILE = Path(__file__).with_name("words.yaml")
 
 
 @dataclass(frozen=True, slots=True)
-class About:
+class SheetMetadata:
     """Whose sheet it is. `drawn`: the legal day on which it was computed; `objections`: until when the body that was sent it
     may object; `behind`: organisations whose newest facts aren't counted yet; the others once it is approved."""
 
@@ -45,85 +45,85 @@ class FormLine:
 
 
 @dataclass(frozen=True, slots=True)
-class Form:
+class SheetForm:
     """Everything that any of the papers shows, in one language. `notes`: what the sheet rests on, by name."""
 
     language: Language
     body: str
     period: str
     part: str
-    drawn: date
+    computed_on: date
     lines: tuple[FormLine, ...]
     total: str
     max: int
     missing: tuple[MissingShown, ...]
     notes: tuple[tuple[str, str], ...]
 
-    def word(self, code: str, **params: object) -> str:
-        return word(code, self.language, **params)
+    def label(self, code: str, **params: object) -> str:
+        return translate_label(code, self.language, **params)
 
-    def paragraph(self, row: RowShown) -> str:
+    def format_paragraph(self, row: RowShown) -> str:
         return paragraph_text(row.paragraph, self.language)
 
-    def organisations(self, row: RowShown, most: int) -> str:
+    def format_organisations(self, row: RowShown, limit: int) -> str:
         """The BINs that decided a row, at most so many, and how many more there are."""
-        named, more = row.organisations[:most], self.more(row, most)
-        return ", ".join([*named, self.word("others", count=more)] if more else named)
+        listed, more = row.organisations[:limit], self.count_unlisted(row, limit)
+        return ", ".join([*listed, self.label("others", count=more)] if more else listed)
 
-    def more(self, row: RowShown, most: int) -> int:
+    def count_unlisted(self, row: RowShown, limit: int) -> int:
         """How many decided a row beside those that are named, at most so many."""
-        return row.decided - min(len(row.organisations), most)
+        return row.decided - min(len(row.organisations), limit)
 
 
-def form_of(sheet: Sheet, part: Part, about: About, language: Language) -> Form:
+def build_form(sheet: Sheet, part: Part, metadata: SheetMetadata, language: Language) -> SheetForm:
     """The form of a sheet; `part` is the edition's, for its headings and titles."""
-    rows = {row.number: row.shown(language) for row in sheet.rows}
-    unknown = word(_unscored(sheet), language)
-    return Form(
+    rows = {row.number: row.to_response(language) for row in sheet.rows}
+    placeholder = translate_label(_choose_placeholder_code(sheet), language)
+    return SheetForm(
         language=language,
-        body=getattr(about.body, language),
-        period=word("year", language, year=sheet.period),
+        body=getattr(metadata.body, language),
+        period=translate_label("year", language, year=sheet.period),
         part=getattr(part.title, language),
-        drawn=about.drawn,
-        lines=tuple(_line(line, rows.get(line.number), language, unknown) for line in part.rows),
-        total=unknown if sheet.total is None or not sheet.rows else str(sheet.total),
+        computed_on=metadata.drawn,
+        lines=tuple(_build_line(line, rows.get(line.number), language, placeholder) for line in part.rows),
+        total=placeholder if sheet.total is None or not sheet.rows else str(sheet.total),
         max=sheet.max,
-        missing=tuple(missing.shown(language) for missing in sheet.missing),
-        notes=tuple(_notes(sheet, about, language)),
+        missing=tuple(missing.to_response(language) for missing in sheet.missing),
+        notes=tuple(_build_notes(sheet, metadata, language)),
     )
 
 
-def _unscored(sheet: Sheet) -> str:
+def _choose_placeholder_code(sheet: Sheet) -> str:
     """What stands where points would: nobody evaluates the part, the body manages no such organisation, or facts are missing."""
     if not sheet.rows:
         return "not-opened"
     return "nobody" if {m.fact for m in sheet.missing} == {"organisation"} else "unknown"
 
 
-def word(code: str, language: Language, **params: object) -> str:
+def translate_label(code: str, language: Language, **params: object) -> str:
     """A word of words.yaml with its placeholders filled."""
-    return str(getattr(_words()[code], language)).format(**params)
+    return str(getattr(_load_labels()[code], language)).format(**params)
 
 
 @cache
-def _words() -> Mapping[str, Names]:
-    return TypeAdapter(dict[str, Names]).validate_python(yaml.safe_load(_WORDS.read_text(encoding="utf-8")))
+def _load_labels() -> Mapping[str, Names]:
+    return TypeAdapter(dict[str, Names]).validate_python(yaml.safe_load(_LABELS_FILE.read_text(encoding="utf-8")))
 
 
-def _line(line: PartLine, row: RowShown | None, language: Language, unknown: str) -> FormLine:
-    points = "" if row is None else unknown if row.points is None else str(row.points)
+def _build_line(line: PartLine, row: RowShown | None, language: Language, placeholder: str) -> FormLine:
+    points = "" if row is None else placeholder if row.points is None else str(row.points)
     return FormLine(line.number, getattr(line.title, language), row, points)
 
 
-def _notes(sheet: Sheet, about: About, language: Language) -> list[tuple[str, str]]:
-    approved = shown(about.approved, language) if about.approved else word("draft", language)
-    said = [
-        ("drawn", shown(about.drawn, language)),
+def _build_notes(sheet: Sheet, metadata: SheetMetadata, language: Language) -> list[tuple[str, str]]:
+    approved = format_value(metadata.approved, language) if metadata.approved else translate_label("draft", language)
+    entries = [
+        ("drawn", format_value(metadata.drawn, language)),
         ("approved", approved),
-        ("objections", shown(about.objections, language) if about.objections else ""),
-        ("behind", str(about.behind or "")),
-        ("version", str(about.version or "")),
-        ("digest", about.digest or ""),
+        ("objections", format_value(metadata.objections, language) if metadata.objections else ""),
+        ("behind", str(metadata.behind or "")),
+        ("version", str(metadata.version or "")),
+        ("digest", metadata.digest or ""),
         ("edition", sheet.edition),
     ]
-    return [(word(code, language), value) for code, value in said if value]
+    return [(translate_label(code, language), value) for code, value in entries if value]

@@ -3,97 +3,106 @@
 from collections.abc import Iterable, Sequence
 from html import escape
 
-from services.scoring.papers.charts import OfPeriod, change_over_periods, points_by_criterion
-from services.scoring.papers.form import Form
-from shared.papers.letters import SANS
+from services.scoring.papers.charts import PeriodTotal, render_periods_chart, render_points_chart
+from services.scoring.papers.form import SheetForm
+from shared.documents.fonts import SANS_FONT
 
-MOST_NAMED, MOST_MISSING = 100, 1_000
-_STYLE = f"""body{{font-family:'{SANS}',sans-serif;max-width:60rem;margin:auto;padding:1rem;line-height:1.45}}
+MAX_LISTED_ORGANISATIONS = 100
+MAX_LISTED_MISSING_FACTS = 1_000
+_STYLE = f"""body{{font-family:'{SANS_FONT}',sans-serif;max-width:60rem;margin:auto;padding:1rem;line-height:1.45}}
 table{{border-collapse:collapse;width:100%;margin:1rem 0}}caption{{text-align:start;font-weight:bold}}
 th,td{{border:1px solid #767676;padding:.3rem .5rem;text-align:start;vertical-align:top;overflow-wrap:anywhere}}
 th{{overflow-wrap:normal}}
 figure{{margin:1rem 0}}svg{{max-width:100%;height:auto}}"""
 
 
-def page(form: Form, periods: Sequence[OfPeriod]) -> str:
+def render_page(form: SheetForm, periods: Sequence[PeriodTotal]) -> str:
     """An HTML page that needs no script and nothing from elsewhere; `periods`: this body's totals, in order."""
-    title = escape(f"{form.word('sheet')}: {form.body}, {form.period}")
+    title = escape(f"{form.label('sheet')}: {form.body}, {form.period}")
     return f"""<!doctype html>
 <html lang="{form.language}">
 <head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><title>{title}</title>
 <style>{_STYLE}</style></head>
 <body><main>
-<h1>{escape(form.word("sheet"))}</h1>
+<h1>{escape(form.label("sheet"))}</h1>
 <p><strong>{escape(form.body)}</strong>, {escape(form.period)}</p>
 <h2>{escape(form.part)}</h2>
-{_sheet(form)}
-<h2>{escape(form.word("by-criterion"))}</h2>
-<figure>{points_by_criterion(form)}</figure>
-{_points(form)}
-{_over_periods(form, periods) if periods else ""}
-{_missing(form)}
+{_render_sheet_table(form)}
+<h2>{escape(form.label("by-criterion"))}</h2>
+<figure>{render_points_chart(form)}</figure>
+{_render_points_table(form)}
+{_render_periods_section(form, periods) if periods else ""}
+{_render_missing_facts(form)}
 <dl>{"".join(f"<dt>{escape(name)}</dt><dd>{escape(value)}</dd>" for name, value in form.notes)}</dl>
 </main></body>
 </html>
 """
 
 
-def _over_periods(form: Form, periods: Sequence[OfPeriod]) -> str:
-    drawn = f"<figure>{change_over_periods(periods, form.language)}</figure>"
-    return f"<h2>{escape(form.word('by-period'))}</h2>\n{drawn}\n{_periods(form, periods)}"
+def _render_periods_section(form: SheetForm, periods: Sequence[PeriodTotal]) -> str:
+    figure = f"<figure>{render_periods_chart(periods, form.language)}</figure>"
+    return f"<h2>{escape(form.label('by-period'))}</h2>\n{figure}\n{_render_periods_table(form, periods)}"
 
 
-def _sheet(form: Form) -> str:
+def _render_sheet_table(form: SheetForm) -> str:
     lines = [(line.number, line.title, line.points) for line in form.lines]
-    return _table(form, form.part, ("number", "criterion", "points"), lines, total=(form.word("total"), form.total))
+    return _render_table(
+        form, form.part, ("number", "criterion", "points"), lines, total=(form.label("total"), form.total)
+    )
 
 
-def _points(form: Form) -> str:
+def _render_points_table(form: SheetForm) -> str:
     rows = [
         (
             line.number,
             line.points,
             str(row.max),
-            form.paragraph(row),
+            form.format_paragraph(row),
             row.because,
-            form.organisations(row, MOST_NAMED),
+            form.format_organisations(row, MAX_LISTED_ORGANISATIONS),
         )
         for line in form.lines
         if (row := line.scored)
     ]
-    heads = ("number", "points", "max", "paragraph", "because", "organisations")
-    return _table(form, form.word("by-criterion"), heads, rows)
+    heading_codes = ("number", "points", "max", "paragraph", "because", "organisations")
+    return _render_table(form, form.label("by-criterion"), heading_codes, rows)
 
 
-def _periods(form: Form, periods: Sequence[OfPeriod]) -> str:
-    rows = [(str(p.period), form.word("unknown") if p.total is None else str(p.total), str(p.max)) for p in periods]
-    return _table(form, form.word("by-period"), ("of-period", "sum", "max"), rows)
+def _render_periods_table(form: SheetForm, periods: Sequence[PeriodTotal]) -> str:
+    rows = [(str(p.period), form.label("unknown") if p.total is None else str(p.total), str(p.max)) for p in periods]
+    return _render_table(form, form.label("by-period"), ("of-period", "sum", "max"), rows)
 
 
-def _missing(form: Form) -> str:
+def _render_missing_facts(form: SheetForm) -> str:
     if not form.missing:
         return ""
-    rows = [(lack.row, lack.organisation or "", lack.what, lack.whom) for lack in form.missing[:MOST_MISSING]]
+    rows = [
+        (lack.row, lack.organisation or "", lack.what, lack.whom) for lack in form.missing[:MAX_LISTED_MISSING_FACTS]
+    ]
     more = len(form.missing) - len(rows)
-    table = _table(form, form.word("missing"), ("row", "organisation", "what", "whom"), rows)
-    return table + (f"<p>{escape(form.word('others', count=more))}</p>" if more else "")
+    table = _render_table(form, form.label("missing"), ("row", "organisation", "what", "whom"), rows)
+    return table + (f"<p>{escape(form.label('others', count=more))}</p>" if more else "")
 
 
-def _table(
-    form: Form, caption: str, heads: Iterable[str], rows: Iterable[Sequence[str]], total: tuple[str, str] | None = None
+def _render_table(
+    form: SheetForm,
+    caption: str,
+    heading_codes: Iterable[str],
+    rows: Iterable[Sequence[str]],
+    total: tuple[str, str] | None = None,
 ) -> str:
     """A table whose first cell in each row names the row."""
-    columns = "".join(f'<th scope="col">{escape(form.word(head))}</th>' for head in heads)
-    body = "".join(_row(row) for row in rows)
-    foot = "" if total is None else _foot(*total)
+    columns = "".join(f'<th scope="col">{escape(form.label(head))}</th>' for head in heading_codes)
+    body = "".join(_render_row(row) for row in rows)
+    foot = "" if total is None else _render_footer(*total)
     head = f"<caption>{escape(caption)}</caption><thead><tr>{columns}</tr></thead>"
     return f"<table>{head}<tbody>{body}</tbody>{foot}</table>"
 
 
-def _foot(name: str, total: str) -> str:
+def _render_footer(name: str, total: str) -> str:
     return f'<tfoot><tr><th scope="row" colspan="2">{escape(name)}</th><td>{escape(total)}</td></tr></tfoot>'
 
 
-def _row(cells: Sequence[str]) -> str:
+def _render_row(cells: Sequence[str]) -> str:
     first, *others = (escape(cell) for cell in cells)
     return f'<tr><th scope="row">{first}</th>{"".join(f"<td>{cell}</td>" for cell in others)}</tr>'

@@ -11,60 +11,61 @@ from typing import Any
 
 from typst import Compiler
 
-from services.scoring.papers.form import Form, FormLine
-from services.scoring.sheet.shown import RowShown
-from shared.papers.letters import fonts, legible
+from services.scoring.papers.form import FormLine, SheetForm
+from services.scoring.sheet.schemas import RowShown
+from shared.documents.fonts import load_fonts, replace_unprintable
 
 _TEMPLATE = Path(__file__).with_name("sheet.typ")
-_SAID = ("form", "sheet", "body", "period", "number", "criterion", "points", "total", "max", "reasons", "paragraph",
+_LABEL_CODES = ("form", "sheet", "body", "period", "number", "criterion", "points", "total", "max", "reasons", "paragraph",
          "because", "organisations", "missing", "row", "organisation", "what", "whom")  # fmt: skip
-MOST_NAMED, MOST_MISSING = 12, 200
-"""How many organisations of a row, and how many missing facts, are printed; the workbook has more."""
+# How many organisations of a row, and how many missing facts, are printed; the workbook has more.
+MAX_LISTED_ORGANISATIONS = 12
+MAX_LISTED_MISSING_FACTS = 200
 
 
-def pdf(*forms: Form) -> bytes:
+def render_pdf(*forms: SheetForm) -> bytes:
     """The form and the reasons as a PDF of a few pages; takes some 30 ms of CPU. Several forms are the parts of one sheet: of the
     same body, period and language."""
-    drawn = datetime.combine(max(form.drawn for form in forms), time(), UTC)
-    given = {"sheet": json.dumps(legible(_given(forms, drawn)), ensure_ascii=False)}
-    compiler = Compiler(_TEMPLATE, font_paths=fonts(), ignore_system_fonts=True, sys_inputs=given)
-    made = compiler.compile(format="pdf", pdf_standards=["a-2a", "ua-1"], timestamp=drawn)
-    assert isinstance(made, bytes)
-    return made
+    computed_on = datetime.combine(max(form.computed_on for form in forms), time(), UTC)
+    inputs = {"sheet": json.dumps(replace_unprintable(_build_template_data(forms, computed_on)), ensure_ascii=False)}
+    compiler = Compiler(_TEMPLATE, font_paths=load_fonts(), ignore_system_fonts=True, sys_inputs=inputs)
+    content = compiler.compile(format="pdf", pdf_standards=["a-2a", "ua-1"], timestamp=computed_on)
+    assert isinstance(content, bytes)
+    return content
 
 
-def _given(forms: Sequence[Form], drawn: date) -> dict[str, Any]:
+def _build_template_data(forms: Sequence[SheetForm], computed_on: date) -> dict[str, Any]:
     first = forms[0]
     return {
         "language": first.language,
-        "words": {code: first.word(code) for code in _SAID},
+        "words": {code: first.label(code) for code in _LABEL_CODES},
         "body": first.body,
         "period": first.period,
-        "drawn": {"year": drawn.year, "month": drawn.month, "day": drawn.day},
-        "parts": [_part(form) for form in forms],
+        "drawn": {"year": computed_on.year, "month": computed_on.month, "day": computed_on.day},
+        "parts": [_build_part_data(form) for form in forms],
     }
 
 
-def _part(form: Form) -> dict[str, Any]:
-    more = len(form.missing) - MOST_MISSING
+def _build_part_data(form: SheetForm) -> dict[str, Any]:
+    more = len(form.missing) - MAX_LISTED_MISSING_FACTS
     return {
         "title": form.part,
         "lines": [{"number": line.number, "title": line.title, "points": line.points} for line in form.lines],
         "total": form.total,
-        "reasons": [_reason(form, line, line.scored) for line in form.lines if line.scored],
+        "reasons": [_build_reason_data(form, line, line.scored) for line in form.lines if line.scored],
         "missing": [
             {"row": m.row, "organisation": m.organisation or "", "what": m.what, "whom": m.whom} for m in form.missing
-        ][:MOST_MISSING],
-        "more": form.word("others", count=more) if more > 0 else "",
+        ][:MAX_LISTED_MISSING_FACTS],
+        "more": form.label("others", count=more) if more > 0 else "",
         "notes": form.notes,
     }
 
 
-def _reason(form: Form, line: FormLine, row: RowShown) -> dict[str, str]:
+def _build_reason_data(form: SheetForm, line: FormLine, row: RowShown) -> dict[str, str]:
     return {
         "number": line.number,
         "points": f"{line.points} / {row.max}",
-        "paragraph": form.paragraph(row),
+        "paragraph": form.format_paragraph(row),
         "because": row.because,
-        "organisations": form.organisations(row, MOST_NAMED),
+        "organisations": form.format_organisations(row, MAX_LISTED_ORGANISATIONS),
     }

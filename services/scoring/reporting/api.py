@@ -6,121 +6,158 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Path, Query, Request, Response
 from pydantic import AfterValidator
 
-from services.scoring.access import PREFIX, ByEvaluator, ByReporting, Reader, must_have, must_see, own_organisations
-from services.scoring.aggregates import evaluation_of, organisation_of
-from services.scoring.edition.adopted import edition_of, must_have_row
+from services.scoring.access import (
+    API_PREFIX,
+    ByEvaluator,
+    ByReportingRole,
+    Reader,
+    get_visible_organisations,
+    require_organisation_access,
+    require_visible_evaluation,
+)
+from services.scoring.aggregates import load_evaluation, load_organisation
+from services.scoring.edition.adopted import load_edition, require_scored_row
 from services.scoring.evaluation.commands import GiveReason
-from services.scoring.fresh import FRESH
-from services.scoring.organisation import views
+from services.scoring.fresh import WAIT_IF_FRESH
+from services.scoring.organisation import projections
 from services.scoring.organisation.domain import ManagedOrganisation
 from services.scoring.organisation.refusals import WrongCells
-from services.scoring.organisation.shown import FactShown, OrganisationShown, facts_shown, organisation_shown
-from services.scoring.organisation.standings import Asked
+from services.scoring.organisation.schemas import (
+    FactShown,
+    OrganisationShown,
+    build_organisation_response,
+    build_required_facts_response,
+)
+from services.scoring.organisation.standings import StandingFilter
 from services.scoring.reporting import commands, handlers
-from services.scoring.reporting.effects import Changed, effects
-from shared.identity.number import DIGITS, parse_bin
+from services.scoring.reporting.effects import Changed, simulate_fact_change
+from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_bin
 from shared.pagination import Cursor, Page, PageSize
 from shared.tables.check import WrongTable
-from shared.web.commands import KEEPABLE
-from shared.web.etag import etag
+from shared.web.command_execution import Accepted
+from shared.web.command_request import begin_read_work
+from shared.web.commands import STORABLE_TEXT_PATTERN
+from shared.web.etag import format_etag
 from shared.web.idempotency import no_key_needed
-from shared.web.language import Spoken
-from shared.web.performing import Accepted
-from shared.web.sent import reading
-from shared.web.tables import wrong_cells
+from shared.web.language import RequestLanguage
+from shared.web.table_uploads import build_cell_errors_response
 
-ONE = "/organisations/{bin}"
+ORGANISATION_PATH = "/organisations/{bin}"
 
-Bin = Annotated[str, AfterValidator(parse_bin), Path(json_schema_extra={"pattern": DIGITS}, examples=["990140000384"])]
-router = APIRouter(prefix=PREFIX + "/evaluations/{evaluation}", tags=["organisations"])
+BinPath = Annotated[
+    str,
+    AfterValidator(parse_bin),
+    Path(json_schema_extra={"pattern": TWELVE_DIGITS_PATTERN}, examples=["990140000384"]),
+]
+router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}", tags=["organisations"])
 
 
 @router.post(
-    ONE, summary="Report facts of an organisation; a later report from the same source takes the own earlier's place"
+    ORGANISATION_PATH,
+    summary="Report facts of an organisation; a later report from the same source takes the own earlier's place",
 )
-async def report(evaluation: UUID, bin: Bin, by: ByReporting, command: commands.ReportFacts) -> Accepted:
-    return await by.perform(handlers.report, evaluation, bin, command)
+async def report(evaluation: UUID, bin: BinPath, by: ByReportingRole, command: commands.ReportFacts) -> Accepted:
+    return await by.execute(handlers.report_facts, evaluation, bin, command)
 
 
 @router.post("/organisations", status_code=201, summary="Report of an organisation as a row of the table does")
-async def report_row(evaluation: UUID, request: Request, by: ByReporting, command: commands.ReportRow) -> Accepted:
+async def report_row(evaluation: UUID, request: Request, by: ByReportingRole, command: commands.ReportRow) -> Accepted:
     try:
-        return await by.perform(handlers.report_row, evaluation, command)
-    except WrongTable as wrong:
-        return wrong_cells(request, WrongCells(), wrong, "cells")  # type: ignore[return-value]
+        return await by.execute(handlers.report_row, evaluation, command)
+    except WrongTable as invalid:
+        return build_cell_errors_response(request, WrongCells(), invalid, "cells")  # type: ignore[return-value]
 
 
 @router.post(
-    f"{ONE}/settlements", summary="Settle what is missing or contradictory: one fact in place of all, with a reason"
+    f"{ORGANISATION_PATH}/settlements",
+    summary="Settle what is missing or contradictory: one fact in place of all, with a reason",
 )
-async def settle(evaluation: UUID, bin: Bin, by: ByEvaluator, command: commands.SettleFact) -> Accepted:
-    return await by.perform(handlers.settle, evaluation, bin, command)
+async def settle(evaluation: UUID, bin: BinPath, by: ByEvaluator, command: commands.SettleFact) -> Accepted:
+    return await by.execute(handlers.settle_fact, evaluation, bin, command)
 
 
-@router.post(f"{ONE}/exclusion", summary="Leave out an organisation that the body doesn't manage")
-async def leave_out(evaluation: UUID, bin: Bin, by: ByEvaluator, command: GiveReason) -> Accepted:
-    return await by.perform(handlers.leave_out, evaluation, bin, command)
+@router.post(f"{ORGANISATION_PATH}/exclusion", summary="Leave out an organisation that the body doesn't manage")
+async def leave_out(evaluation: UUID, bin: BinPath, by: ByEvaluator, command: GiveReason) -> Accepted:
+    return await by.execute(handlers.exclude_organisation, evaluation, bin, command)
 
 
-@router.post(f"{ONE}/inclusion", summary="Count an organisation again that was left out")
-async def count_again(evaluation: UUID, bin: Bin, by: ByEvaluator, command: GiveReason) -> Accepted:
-    return await by.perform(handlers.count_again, evaluation, bin, command)
+@router.post(
+    f"{ORGANISATION_PATH}/inclusion", name="count_again", summary="Count an organisation again that was left out"
+)
+async def include_again(evaluation: UUID, bin: BinPath, by: ByEvaluator, command: GiveReason) -> Accepted:
+    return await by.execute(handlers.reinclude_organisation, evaluation, bin, command)
 
 
 @router.get(
     "/organisations",
+    name="organisations",
     summary="Organisations; those that cost points in a row, or whose facts are missing",
-    dependencies=[FRESH],
+    dependencies=[WAIT_IF_FRESH],
 )
-async def organisations(
+async def list_organisations(
     evaluation: UUID,
     request: Request,
     caller: Reader,
-    standing: Asked | None = None,
+    standing: StandingFilter | None = None,
     row: str | None = None,
     cursor: Cursor = None,
     limit: PageSize = 50,
     set_aside: Annotated[bool, Query(description="Those alone that report otherwise than was settled")] = False,
-    named: Annotated[str, Query(max_length=200, pattern=KEEPABLE, description="A part of the name or BIN")] = "",
-) -> Page[views.OrganisationLine]:
-    work = await reading(request, caller)
-    found = await evaluation_of(work, evaluation)
-    own = own_organisations(caller, found.body)
-    pool, edition = work.log.pool, await edition_of(work, found.edition)
-    must_have_row(edition, found.part, row)
-    wanted = views.OrganisationFilter(own, standing, row, set_aside, named)
-    return await views.listed(pool, evaluation, edition.rows(found.part), wanted, cursor, limit)
+    named: Annotated[
+        str, Query(max_length=200, pattern=STORABLE_TEXT_PATTERN, description="A part of the name or BIN")
+    ] = "",
+) -> Page[projections.OrganisationLine]:
+    work = await begin_read_work(request, caller)
+    aggregate = await load_evaluation(work, evaluation)
+    own_bins = get_visible_organisations(caller, aggregate.body)
+    pool, edition = work.store.pool, await load_edition(work, aggregate.edition)
+    require_scored_row(edition, aggregate.part, row)
+    filters = projections.OrganisationFilter(own_bins, standing, row, set_aside, named)
+    return await projections.list_organisations(pool, evaluation, edition.rows(aggregate.part), filters, cursor, limit)
 
 
-@router.get("/facts", summary="What is asked of every organisation, and from whom it is to be had")
-async def facts(evaluation: UUID, request: Request, caller: Reader, language: Spoken) -> list[FactShown]:
-    work = await reading(request, caller)
-    found = await evaluation_of(work, evaluation)
-    own_organisations(caller, found.body)
-    return facts_shown(await edition_of(work, found.edition), found.part, found.period, language)
+@router.get("/facts", name="facts", summary="What is asked of every organisation, and from whom it is to be had")
+async def list_required_facts(
+    evaluation: UUID, request: Request, caller: Reader, language: RequestLanguage
+) -> list[FactShown]:
+    work = await begin_read_work(request, caller)
+    aggregate = await load_evaluation(work, evaluation)
+    get_visible_organisations(caller, aggregate.body)
+    return build_required_facts_response(
+        await load_edition(work, aggregate.edition), aggregate.part, aggregate.period, language
+    )
 
 
-@router.get(ONE, summary="One organisation: its facts, how it stands in each row, and what was said before")
-async def one(
-    evaluation: UUID, bin: Bin, request: Request, response: Response, caller: Reader, language: Spoken
+@router.get(
+    ORGANISATION_PATH,
+    name="one",
+    summary="One organisation: its facts, how it stands in each row, and what was said before",
+)
+async def get_organisation(
+    evaluation: UUID, bin: BinPath, request: Request, response: Response, caller: Reader, language: RequestLanguage
 ) -> OrganisationShown:
-    work = await reading(request, caller)
-    found = await evaluation_of(work, evaluation)
-    must_have(caller, found.body, bin)
-    organisation = await organisation_of(work, evaluation, bin)
-    history = await work.log.stream(ManagedOrganisation.create_id(evaluation, bin))
-    response.headers["ETag"] = etag(organisation.version)
-    edition = await edition_of(work, found.edition)
-    compared = await views.rows_compared(work.log.pool, evaluation, edition.rows(found.part))
-    return organisation_shown(organisation, edition, history, compared, language)
+    work = await begin_read_work(request, caller)
+    aggregate = await load_evaluation(work, evaluation)
+    require_organisation_access(caller, aggregate.body, bin)
+    organisation = await load_organisation(work, evaluation, bin)
+    history = await work.store.read_stream(ManagedOrganisation.create_id(evaluation, bin))
+    response.headers["ETag"] = format_etag(organisation.version)
+    edition = await load_edition(work, aggregate.edition)
+    compared_rows = await projections.find_rows_needing_last_year(
+        work.store.pool, evaluation, edition.rows(aggregate.part)
+    )
+    return build_organisation_response(organisation, edition, history, compared_rows, language)
 
 
 @router.post(
-    f"{ONE}/effects", summary="What another fact would change in the sheet", dependencies=[Depends(no_key_needed)]
+    f"{ORGANISATION_PATH}/effects",
+    name="suppose",
+    summary="What another fact would change in the sheet",
+    dependencies=[Depends(no_key_needed)],
 )
-async def suppose(
-    evaluation: UUID, bin: Bin, request: Request, caller: Reader, command: commands.Supposed
+async def preview_fact_effect(
+    evaluation: UUID, bin: BinPath, request: Request, caller: Reader, command: commands.Supposed
 ) -> list[Changed]:
-    work = await reading(request, caller)
-    must_see(caller, (await evaluation_of(work, evaluation)).body)
-    return await effects(work, evaluation, bin, command)
+    work = await begin_read_work(request, caller)
+    require_visible_evaluation(caller, (await load_evaluation(work, evaluation)).body)
+    return await simulate_fact_change(work, evaluation, bin, command)

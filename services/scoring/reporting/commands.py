@@ -7,25 +7,25 @@ from pydantic import Field, StringConstraints, WrapValidator
 
 from services.scoring.evaluation.commands import Reason
 from services.scoring.organisation.reported_facts import StoredFact
-from services.scoring.sheet.facts import CheckedBin, Kind, ShortText, Source
+from services.scoring.sheet.facts import CheckedBin, OrganisationKind, ShortText, Source
 from shared.web.commands import Command
 
 
-def _by_the_caller(value: Any, handler: Any) -> Any:
+def _discard_reporter(value: Any, handler: Any) -> Any:
     """Who sends a fact is its reporter, whatever the body says."""
     return handler({**value, "reporter": "-"} if isinstance(value, dict) else value)
 
 
 Day = date
 Cell = Annotated[str, StringConstraints(max_length=8000)]
-GivenFact = Annotated[StoredFact, WrapValidator(_by_the_caller)]
+SubmittedFact = Annotated[StoredFact, WrapValidator(_discard_reporter)]
 
 
 class ReportFacts(Command):
     name: ShortText
-    kind: Kind
+    kind: OrganisationKind
     region: ShortText
-    facts: tuple[GivenFact, ...] = Field((), max_length=1000)
+    facts: tuple[SubmittedFact, ...] = Field((), max_length=1000)
 
 
 class ReportRow(Command):
@@ -45,9 +45,9 @@ class ReportRow(Command):
 
 
 class SettleFact(Command):
-    fact: GivenFact
+    fact: SubmittedFact
     reason: Reason
 
 
 class Supposed(Command):
-    fact: GivenFact
+    fact: SubmittedFact

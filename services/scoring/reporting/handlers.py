@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from services.scoring.access import grant_to_report
-from services.scoring.aggregates import evaluation_of, organisation_of
+from services.scoring.access import find_reporting_grant
+from services.scoring.aggregates import load_evaluation, load_organisation
 from services.scoring.evaluation.collecting import FileTaken
 from services.scoring.evaluation.commands import GiveReason
 from services.scoring.evaluation.domain import Evaluation
@@ -14,170 +14,180 @@ from services.scoring.organisation.refusals import AssumedByOthers, MisplacedFac
 from services.scoring.organisation.reported_facts import Side
 from services.scoring.reporting.commands import ReportFacts, ReportRow, SettleFact
 from services.scoring.sheet import facts as sheet
-from services.scoring.sheet.compute import merged
+from services.scoring.sheet.compute import merge_by_bin
+from services.scoring.sheet.fact_validation import find_misplacement
 from services.scoring.sheet.facts import Fact
-from services.scoring.sheet.impossible import misplaced
-from services.scoring.table.typed import organisation_typed
+from services.scoring.table.form_row import parse_organisation_form
 from shared.identity.number import Bin
 from shared.identity.roles import Role
-from shared.kernel.work import UnitOfWork, Who
-from shared.web.commands import Acting
-from shared.web.etag import must_be_current
+from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
+from shared.web.commands import ActorContext
+from shared.web.etag import require_expected_version
 
 
-async def report(work: UnitOfWork, acting: Acting, evaluation: UUID, bin: str, command: ReportFacts) -> str:
+async def report_facts(work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: ReportFacts) -> str:
     """All that is said of one organisation."""
-    found = await _open(work, acting, evaluation, bin)
-    said = sheet.Organisation(
+    aggregate = await _load_for_reporting(work, acting, evaluation, bin)
+    reported = sheet.Organisation(
         bin=Bin(bin), name=command.name, kind=command.kind, region=command.region, facts=command.facts
     )
-    return await _alone(work, acting, found, said)
+    return await _report_single_organisation(work, acting, aggregate, reported)
 
 
-async def report_row(work: UnitOfWork, acting: Acting, evaluation: UUID, command: ReportRow) -> str:
+async def report_row(work: UnitOfWork, acting: ActorContext, evaluation: UUID, command: ReportRow) -> str:
     """The same as a row of the table. Raises WrongTable."""
-    found = await _open(work, acting, evaluation, command.bin)
+    aggregate = await _load_for_reporting(work, acting, evaluation, command.bin)
     source = f"{command.source.kind}: {command.source.reference}"
-    about = {"bin": command.bin, "name": command.name, "kind": found.kind, "region": command.region}
+    identity = {"bin": command.bin, "name": command.name, "kind": aggregate.kind, "region": command.region}
     report = {"date": command.date.isoformat(), "reporter": "-", "source": source}
-    return await _alone(work, acting, found, organisation_typed({**about, **report, **command.cells}, found.period))
+    return await _report_single_organisation(
+        work, acting, aggregate, parse_organisation_form({**identity, **report, **command.cells}, aggregate.period)
+    )
 
 
-async def _alone(work: UnitOfWork, acting: Acting, evaluation: Evaluation, said: sheet.Organisation) -> str:
-    known = await work.find(ManagedOrganisation, ManagedOrganisation.create_id(evaluation.evaluation, said.bin))
-    must_be_current(acting.expected, known.version if known else 0)
-    return _saved(work, acting, evaluation, await _told(work, acting, evaluation, said))
+async def _report_single_organisation(
+    work: UnitOfWork, acting: ActorContext, evaluation: Evaluation, reported: sheet.Organisation
+) -> str:
+    existing = await work.find(ManagedOrganisation, ManagedOrganisation.create_id(evaluation.evaluation, reported.bin))
+    require_expected_version(acting.expected_versions, existing.version if existing else 0)
+    return _save_if_changed(work, acting, evaluation, await _apply_report(work, acting, evaluation, reported))
 
 
-async def settle(work: UnitOfWork, acting: Acting, evaluation: UUID, bin: str, command: SettleFact) -> str:
+async def settle_fact(work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: SettleFact) -> str:
     """One fact in place of all that was reported of the same, contradictions ended."""
-    found, organisation = await _reported(work, acting, evaluation, bin)
-    _must_be_reportable(side(work.who), found, bin, command.fact)
-    organisation.settle(_of(acting, command.fact), command.reason, work.now)
-    return _saved(work, acting, found, organisation)
+    aggregate, organisation = await _load_existing_organisation(work, acting, evaluation, bin)
+    _require_reportable(get_reporting_side(work.actor), aggregate, bin, command.fact)
+    organisation.settle(_with_caller_as_reporter(acting, command.fact), command.reason, work.now)
+    return _save_if_changed(work, acting, aggregate, organisation)
 
 
-async def leave_out(work: UnitOfWork, acting: Acting, evaluation: UUID, bin: str, command: GiveReason) -> str:
-    found, organisation = await _reported(work, acting, evaluation, bin)
-    organisation.leave_out(command.reason, work.now)
-    return _saved(work, acting, found, organisation)
+async def exclude_organisation(
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: GiveReason
+) -> str:
+    aggregate, organisation = await _load_existing_organisation(work, acting, evaluation, bin)
+    organisation.exclude(command.reason, work.now)
+    return _save_if_changed(work, acting, aggregate, organisation)
 
 
-async def count_again(work: UnitOfWork, acting: Acting, evaluation: UUID, bin: str, command: GiveReason) -> str:
-    found, organisation = await _reported(work, acting, evaluation, bin)
-    organisation.count_again(command.reason, work.now)
-    return _saved(work, acting, found, organisation)
+async def reinclude_organisation(
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: GiveReason
+) -> str:
+    aggregate, organisation = await _load_existing_organisation(work, acting, evaluation, bin)
+    organisation.reinclude(command.reason, work.now)
+    return _save_if_changed(work, acting, aggregate, organisation)
 
 
-async def take(
-    work: UnitOfWork, acting: Acting, evaluation: UUID, file: str, rows: int, part: Sequence[sheet.Organisation]
+async def import_batch(
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, file: str, rows: int, batch: Sequence[sheet.Organisation]
 ) -> str:
     """A part of a file of so many rows; returns the BINs of whom it says something new. A file that was taken whole has
     nothing more to say."""
-    streams = [ManagedOrganisation.create_id(evaluation, o.bin) for o in part]
-    await work.expect([], [Evaluation.create_id(evaluation), *streams])
-    found = await _open(work, acting, evaluation, *[o.bin for o in part])
-    if (side(work.who), file) in found.files:
+    streams = [ManagedOrganisation.create_id(evaluation, o.bin) for o in batch]
+    await work.prefetch([], [Evaluation.create_id(evaluation), *streams])
+    aggregate = await _load_for_reporting(work, acting, evaluation, *[o.bin for o in batch])
+    if (get_reporting_side(work.actor), file) in aggregate.imported_files:
         return ""
-    found.must_import_only(file)
-    told = [await _told(work, acting, found, said) for said in merged(part)]
-    new = [organisation for organisation in told if organisation.pending_events]
+    aggregate.require_no_other_import(file)
+    updated = [await _apply_report(work, acting, aggregate, reported) for reported in merge_by_bin(batch)]
+    new = [organisation for organisation in updated if organisation.pending_events]
     if new:
-        found.begin_import(file, rows, work.now)
+        aggregate.begin_import(file, rows, work.now)
     for organisation in new:
-        _saved(work, acting, found, organisation)
-    work.stand_on(found)
-    work.who = reporting_as(acting, found)
-    work.save(found)
+        _save_if_changed(work, acting, aggregate, organisation)
+    work.lock_version(aggregate)
+    work.actor = resolve_reporting_actor(acting, aggregate)
+    work.save(aggregate)
     return " ".join(organisation.bin for organisation in new)
 
 
-async def complete(work: UnitOfWork, acting: Acting, evaluation: UUID, taken: FileTaken) -> str:
+async def complete_import(work: UnitOfWork, acting: ActorContext, evaluation: UUID, taken: FileTaken) -> str:
     """The file was taken whole; returns what it brought, when it first was."""
-    found = await _open(work, acting, evaluation)
-    first = found.complete_import(taken, side(work.who), work.now)
-    work.save(found)
+    aggregate = await _load_for_reporting(work, acting, evaluation)
+    first = aggregate.complete_import(taken, get_reporting_side(work.actor), work.now)
+    work.save(aggregate)
     return first.model_dump_json()
 
 
-async def _open(work: UnitOfWork, acting: Acting, evaluation: UUID, *bins: str) -> Evaluation:
+async def _load_for_reporting(work: UnitOfWork, acting: ActorContext, evaluation: UUID, *bins: str) -> Evaluation:
     """The evaluation, for one who may report these organisations, while it takes facts."""
-    found = await evaluation_of(work, evaluation)
+    aggregate = await load_evaluation(work, evaluation)
     for bin in bins:
-        grant_to_report(acting.caller, found.body, bin)
-    found.must_take_reports()
-    work.who = reporting_as(acting, found)
-    return found
+        find_reporting_grant(acting.caller, aggregate.body, bin)
+    aggregate.require_open()
+    work.actor = resolve_reporting_actor(acting, aggregate)
+    return aggregate
 
 
-async def _reported(
-    work: UnitOfWork, acting: Acting, evaluation: UUID, bin: str
+async def _load_existing_organisation(
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str
 ) -> tuple[Evaluation, ManagedOrganisation]:
     """An organisation that was reported already, in an evaluation that takes facts. Raises UnknownOrganisation, Stale."""
-    found = await _open(work, acting, evaluation, bin)
-    organisation = await organisation_of(work, evaluation, bin)
-    acting.must_know(organisation)
-    return found, organisation
+    aggregate = await _load_for_reporting(work, acting, evaluation, bin)
+    organisation = await load_organisation(work, evaluation, bin)
+    acting.require_current_version(organisation)
+    return aggregate, organisation
 
 
-async def _told(
-    work: UnitOfWork, acting: Acting, evaluation: Evaluation, said: sheet.Organisation
+async def _apply_report(
+    work: UnitOfWork, acting: ActorContext, evaluation: Evaluation, reported: sheet.Organisation
 ) -> ManagedOrganisation:
-    by = side(reporting_as(acting, evaluation, said.bin))
-    for fact in said.facts:
-        _must_be_reportable(by, evaluation, said.bin, fact)
-    stream = ManagedOrganisation.create_id(evaluation.evaluation, said.bin)
-    organisation = await work.find(ManagedOrganisation, stream) or _enrolled(evaluation, said, work.now)
-    organisation.describe(said.name, said.kind, said.region, work.now)
-    organisation.report([_of(acting, fact) for fact in said.facts], by, work.now)
+    by = get_reporting_side(resolve_reporting_actor(acting, evaluation, reported.bin))
+    for fact in reported.facts:
+        _require_reportable(by, evaluation, reported.bin, fact)
+    stream = ManagedOrganisation.create_id(evaluation.evaluation, reported.bin)
+    organisation = await work.find(ManagedOrganisation, stream) or _enrol_organisation(evaluation, reported, work.now)
+    organisation.update_details(reported.name, reported.kind, reported.region, work.now)
+    organisation.report([_with_caller_as_reporter(acting, fact) for fact in reported.facts], by, work.now)
     return organisation
 
 
-def _must_be_of_kind(said: sheet.Organisation, evaluation: Evaluation) -> None:
+def _require_matching_kind(reported: sheet.Organisation, evaluation: Evaluation) -> None:
     """Raises OtherKindOfOrganisation."""
-    if said.kind != evaluation.kind:
-        raise OtherKindOfOrganisation(organisation=said.bin, kind=evaluation.kind)
+    if reported.kind != evaluation.kind:
+        raise OtherKindOfOrganisation(organisation=reported.bin, kind=evaluation.kind)
 
 
-def _enrolled(evaluation: Evaluation, said: sheet.Organisation, at: datetime) -> ManagedOrganisation:
-    _must_be_of_kind(said, evaluation)
+def _enrol_organisation(evaluation: Evaluation, reported: sheet.Organisation, at: datetime) -> ManagedOrganisation:
+    _require_matching_kind(reported, evaluation)
     e = evaluation
     return ManagedOrganisation(
-        e.evaluation, e.part, e.period, e.edition, said.bin, said.name, said.kind, said.region, at
+        e.evaluation, e.part, e.period, e.edition, reported.bin, reported.name, reported.kind, reported.region, at
     )
 
 
-def must_be_of_period(evaluation: Evaluation, bin: str, fact: Fact) -> None:
+def require_fact_in_period(evaluation: Evaluation, bin: str, fact: Fact) -> None:
     """Raises MisplacedFact."""
-    if misplaced(fact, evaluation.period):
+    if find_misplacement(fact, evaluation.period):
         raise MisplacedFact(organisation=bin, fact=fact.fact, period=evaluation.period)
 
 
-def _must_be_reportable(by: Side, evaluation: Evaluation, bin: str, fact: Fact) -> None:
+def _require_reportable(by: Side, evaluation: Evaluation, bin: str, fact: Fact) -> None:
     """Raises MisplacedFact for a fact of another period, AssumedByOthers unless the authority assumes it."""
-    must_be_of_period(evaluation, bin, fact)
+    require_fact_in_period(evaluation, bin, fact)
     if fact.assumed and by != "authority":
         raise AssumedByOthers(organisation=bin, fact=fact.fact)
 
 
-def side(who: Who) -> Side:
+def get_reporting_side(who: EventActor) -> Side:
     return "authority" if who.role is Role.EVALUATOR else "evaluated"
 
 
-def reporting_as(acting: Acting, evaluation: Evaluation, bin: str | None = None) -> Who:
+def resolve_reporting_actor(acting: ActorContext, evaluation: Evaluation, bin: str | None = None) -> EventActor:
     """The caller in the role that opened this evaluation, or this organisation in it, to them."""
-    grant = grant_to_report(acting.caller, evaluation.body, bin)
-    return Who(acting.account, grant.role, grant.provider)
+    grant = find_reporting_grant(acting.caller, evaluation.body, bin)
+    return EventActor(acting.account, grant.role, grant.provider)
 
 
-def _of(acting: Acting, fact: Fact) -> Fact:
+def _with_caller_as_reporter(acting: ActorContext, fact: Fact) -> Fact:
     """Who sends a fact is its reporter, whatever a form or a file says: an account, no person's name."""
     return fact.model_copy(update={"reporter": str(acting.account)})
 
 
-def _saved(work: UnitOfWork, acting: Acting, evaluation: Evaluation, organisation: ManagedOrganisation) -> str:
+def _save_if_changed(
+    work: UnitOfWork, acting: ActorContext, evaluation: Evaluation, organisation: ManagedOrganisation
+) -> str:
     if organisation.pending_events:
-        work.stand_on(evaluation)
-        work.who = reporting_as(acting, evaluation, organisation.bin)
+        work.lock_version(evaluation)
+        work.actor = resolve_reporting_actor(acting, evaluation, organisation.bin)
         work.save(organisation)
     return organisation.bin

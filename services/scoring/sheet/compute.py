@@ -5,67 +5,78 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Literal
 
 from services.scoring.sheet.edition import PartRow, ScaleEdition
+from services.scoring.sheet.fact_resolution import resolve_facts
 from services.scoring.sheet.facts import Facts, Organisation
-from services.scoring.sheet.questions import verdict_by
+from services.scoring.sheet.questions import judge_effective_facts
 from services.scoring.sheet.result import MissingFact, Sheet, SheetRow
-from services.scoring.sheet.rules import asks_of_last_year, outcome
-from services.scoring.sheet.scale import Asks, Scale, ScaleOutcome
-from services.scoring.sheet.tally import Lack, Outcome, StandingCount, Tally, Verdict
-from services.scoring.sheet.which_counts import which_counts
+from services.scoring.sheet.rules import decide_outcome, needs_last_year
+from services.scoring.sheet.scale import FactKind, Scale, ScaleOutcome
+from services.scoring.sheet.tally import FactGap, Outcome, StandingCount, Tally, Verdict
 from shared.procedure.basics import Names
 from shared.texts.languages import LANGUAGES, Language
 from shared.texts.paragraphs import paragraph_text
 
-Deciding = Callable[[PartRow, Outcome], Iterable[str]]
+DecidingBinsLookup = Callable[[PartRow, Outcome], Iterable[str]]
 """BINs of the organisations that an outcome was decided by (see `Outcome.decided_by`), in order."""
-Lacking = Callable[[PartRow], Iterable[tuple[str, Lack]]]
+MissingFactsLookup = Callable[[PartRow], Iterable[tuple[str, FactGap]]]
 """Every lack of a row with the organisation's BIN, in order."""
 Verdicts = Mapping[str, Mapping[str, Verdict]]
 """By the row's number, then by BIN."""
 
 
-def score(edition: ScaleEdition, part: str, facts: Facts) -> Sheet:
+def score_part(edition: ScaleEdition, part: str, facts: Facts) -> Sheet:
     """The sheet of a part from organisations in memory; those of another kind belong to other parts. Raises NoPart."""
-    found = verdicts_of(edition, part, facts)
+    verdicts_by_row = judge_organisations(edition, part, facts)
 
-    def deciding(row: PartRow, came: Outcome) -> Iterator[str]:
-        return (bin_ for bin_, v in found[row.number].items() if came.decided_by(v.standing, v.before))
+    def list_deciding_bins(row: PartRow, row_outcome: Outcome) -> Iterator[str]:
+        return (
+            bin_ for bin_, v in verdicts_by_row[row.number].items() if row_outcome.is_decided_by(v.standing, v.before)
+        )
 
-    def lacking(row: PartRow) -> Iterator[tuple[str, Lack]]:
-        return ((bin_, lack) for bin_, v in found[row.number].items() for lack in v.lacks)
+    def list_missing_facts(row: PartRow) -> Iterator[tuple[str, FactGap]]:
+        return ((bin_, lack) for bin_, v in verdicts_by_row[row.number].items() for lack in v.lacks)
 
-    return sheet_of(edition, part, facts.period, tallies_of(found), deciding, lacking)
+    return build_sheet(
+        edition, part, facts.period, tally_verdicts(verdicts_by_row), list_deciding_bins, list_missing_facts
+    )
 
 
-def tallies_of(found: Verdicts) -> dict[str, Tally]:
+def tally_verdicts(verdicts_by_row: Verdicts) -> dict[str, Tally]:
     """The count of each row's verdicts, by the row's number."""
-    return {number: _tally(verdicts.values()) for number, verdicts in found.items()}
+    return {number: _tally_row(verdicts.values()) for number, verdicts in verdicts_by_row.items()}
 
 
-def verdicts_of(edition: ScaleEdition, part: str, facts: Facts) -> Verdicts:
+def judge_organisations(edition: ScaleEdition, part: str, facts: Facts) -> Verdicts:
     """How each organisation of the part's kind stands in each row, by BIN in order. Raises NoPart."""
     kind, rows = edition.part(part).kind, edition.rows(part)
-    found: dict[str, dict[str, Verdict]] = {row.number: {} for row in rows}
-    for organisation in sorted(merged(facts.organisations), key=lambda o: o.bin):
+    verdicts_by_row: dict[str, dict[str, Verdict]] = {row.number: {} for row in rows}
+    for organisation in sorted(merge_by_bin(facts.organisations), key=lambda o: o.bin):
         if organisation.kind == kind:
-            known = which_counts(organisation.facts)
+            effective_facts = resolve_facts(organisation.facts)
             for row in rows:
-                found[row.number][organisation.bin] = verdict_by(row, known, facts.period)
-    return found
+                verdicts_by_row[row.number][organisation.bin] = judge_effective_facts(
+                    row, effective_facts, facts.period
+                )
+    return verdicts_by_row
 
 
-def merged(organisations: Iterable[Organisation]) -> list[Organisation]:
+def merge_by_bin(organisations: Iterable[Organisation]) -> list[Organisation]:
     """Each organisation once, with everything that was reported of it anywhere."""
     by_bin: dict[str, Organisation] = {}
     for organisation in organisations:
-        known = by_bin.get(organisation.bin)
-        facts = (*known.facts, *organisation.facts) if known else organisation.facts
-        by_bin[organisation.bin] = organisation.model_copy(update={"facts": facts}) if known else organisation
+        earlier = by_bin.get(organisation.bin)
+        facts = (*earlier.facts, *organisation.facts) if earlier else organisation.facts
+        by_bin[organisation.bin] = organisation.model_copy(update={"facts": facts}) if earlier else organisation
     return list(by_bin.values())
 
 
-def sheet_of(
-    edition: ScaleEdition, part: str, period: int, tallies: Mapping[str, Tally], deciding: Deciding, lacking: Lacking
+def build_sheet(
+    edition: ScaleEdition,
+    part: str,
+    period: int,
+    tallies: Mapping[str, Tally],
+    get_deciding_bins: DecidingBinsLookup,
+    get_missing_facts: MissingFactsLookup,
 ) -> Sheet:
     """The sheet of a part from the tally of each row (by number; one that isn't there is empty). Raises NoPart."""
     scale = edition.evaluation.scale
@@ -73,63 +84,73 @@ def sheet_of(
     missing: list[MissingFact] = []
     for row in edition.rows(part):
         tally = tallies.get(row.number, Tally({}))
-        came = outcome(row, tally)
-        if came is None:
-            missing += _missing(row, tally, lacking, scale)
-        rows.append(_row(row, tally, came, tuple(deciding(row, came)) if came else (), scale))
+        row_outcome = decide_outcome(row, tally)
+        if row_outcome is None:
+            missing += _list_missing_facts(row, tally, get_missing_facts, scale)
+        rows.append(
+            _build_row(
+                row, tally, row_outcome, tuple(get_deciding_bins(row, row_outcome)) if row_outcome else (), scale
+            )
+        )
     return Sheet(edition.digest, part, period, tuple(rows), edition.part(part).max, tuple(missing))
 
 
-def _tally(verdicts: Iterable[Verdict]) -> Tally:
+def _tally_row(verdicts: Iterable[Verdict]) -> Tally:
     counted = Counter((v.standing, v.before, bool(v.assumed)) for v in verdicts)
-    return Tally.of(StandingCount(now, before, n, n if assumed else 0) for (now, before, assumed), n in counted.items())
+    return Tally.from_counts(
+        StandingCount(now, before, n, n if assumed else 0) for (now, before, assumed), n in counted.items()
+    )
 
 
-def _row(row: PartRow, tally: Tally, came: Outcome | None, organisations: Sequence[str], scale: Scale) -> SheetRow:
+def _build_row(
+    row: PartRow, tally: Tally, row_outcome: Outcome | None, organisations: Sequence[str], scale: Scale
+) -> SheetRow:
     criterion = row.criterion
-    scored = criterion.scored(came.code) if came else None
+    scored = criterion.get_outcome(row_outcome.code) if row_outcome else None
     return SheetRow(
         number=row.number,
         criterion=row.title,
-        outcome=None if came is None else came.code,
+        outcome=None if row_outcome is None else row_outcome.code,
         points=None if scored is None else scored.points,
         max=criterion.max,
         paragraph=criterion.paragraph,
-        because=_because(row, tally, scored, scale),
-        organisations=came.organisations(tally) if came else 0,
+        because=_explain_row(row, tally, scored, scale),
+        organisations=row_outcome.count_deciding(tally) if row_outcome else 0,
         named=tuple(organisations),
         assumed=tally.assumed,
     )
 
 
-def _because(row: PartRow, tally: Tally, scored: ScaleOutcome | None, scale: Scale) -> Names:
+def _explain_row(row: PartRow, tally: Tally, scored: ScaleOutcome | None, scale: Scale) -> Names:
     template = scale.reasons[row.criterion.rule if scored else "not-enough-data"]
     numbers = {
-        "against": tally.now("against"),
-        "kept": tally.now("for"),
-        "apart": tally.now("apart"),
-        "missing": tally.lacking(asks_of_last_year(tally)),
-        "before": "–" if tally.before("missing") else tally.before("against"),
+        "against": tally.count_this_year("against"),
+        "kept": tally.count_this_year("for"),
+        "apart": tally.count_this_year("apart"),
+        "missing": tally.count_missing(needs_last_year(tally)),
+        "before": "–" if tally.count_last_year("missing") else tally.count_last_year("against"),
         "all": tally.organisations,
     }
-    said = (scored.read_as or scored.says).model_dump() if scored else dict.fromkeys(LANGUAGES, "")
+    outcome_texts = (scored.read_as or scored.says).model_dump() if scored else dict.fromkeys(LANGUAGES, "")
 
-    def told(language: Language) -> str:
-        words = {"outcome": said[language], "paragraph": paragraph_text(row.criterion.paragraph, language)}
+    def format_reason(language: Language) -> str:
+        words = {"outcome": outcome_texts[language], "paragraph": paragraph_text(row.criterion.paragraph, language)}
         pattern: str = getattr(template, language)
         return pattern.format(**words, **numbers)
 
-    return Names(**{language: told(language) for language in LANGUAGES})
+    return Names(**{language: format_reason(language) for language in LANGUAGES})
 
 
-def _missing(row: PartRow, tally: Tally, lacking: Lacking, scale: Scale) -> Iterator[MissingFact]:
+def _list_missing_facts(
+    row: PartRow, tally: Tally, get_missing_facts: MissingFactsLookup, scale: Scale
+) -> Iterator[MissingFact]:
     """The facts that a row waits for; no organisation at all, or none that the row concerns."""
     asks = row.criterion.question.asks
-    if not tally.lacking(asks_of_last_year(tally)):
-        about: Literal["organisation"] | Asks = asks if tally.organisations else "organisation"
-        told = scale.facts[about]
-        yield MissingFact(row.number, None, about, "not-reported", told.what, told.whom)
-    told = scale.facts[asks]
-    for organisation, lack in lacking(row):
-        if not lack.before or asks_of_last_year(tally):
-            yield MissingFact(row.number, organisation, lack.fact, lack.why, told.what, told.whom)
+    if not tally.count_missing(needs_last_year(tally)):
+        fact_name: Literal["organisation"] | FactKind = asks if tally.organisations else "organisation"
+        wording = scale.facts[fact_name]
+        yield MissingFact(row.number, None, fact_name, "not-reported", wording.what, wording.whom)
+    wording = scale.facts[asks]
+    for organisation, lack in get_missing_facts(row):
+        if not lack.before or needs_last_year(tally):
+            yield MissingFact(row.number, organisation, lack.fact, lack.why, wording.what, wording.whom)

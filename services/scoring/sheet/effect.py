@@ -5,11 +5,11 @@ from dataclasses import dataclass
 
 from services.scoring.sheet.edition import PartRow, ScaleEdition
 from services.scoring.sheet.facts import Fact, Organisation
-from services.scoring.sheet.questions import verdict
-from services.scoring.sheet.rules import outcome
+from services.scoring.sheet.questions import judge_organisation
+from services.scoring.sheet.rules import decide_outcome
 from services.scoring.sheet.tally import Tally
 
-Came = tuple[str | None, int | None]
+RowScore = tuple[str | None, int | None]
 """An outcome's code with its points; None for not enough data."""
 
 
@@ -18,32 +18,32 @@ class RowChange:
     """A row that would come out differently."""
 
     row: str
-    before: Came
-    after: Came
+    before: RowScore
+    after: RowScore
 
 
-def replaced(organisation: Organisation, fact: Fact) -> Organisation:
+def replace_fact(organisation: Organisation, fact: Fact) -> Organisation:
     """The organisation with this fact in place of every report of the same."""
-    kept = tuple(known for known in organisation.facts if known.key != fact.key)
-    return organisation.model_copy(update={"facts": (*kept, fact)})
+    other_facts = tuple(existing for existing in organisation.facts if existing.key != fact.key)
+    return organisation.model_copy(update={"facts": (*other_facts, fact)})
 
 
-def effect(
+def find_row_changes(
     edition: ScaleEdition, part: str, period: int, tallies: Mapping[str, Tally], old: Organisation, new: Organisation
 ) -> tuple[RowChange, ...]:
     """The rows that change if `old`, which the tallies hold, becomes `new`. Raises NoPart."""
 
-    def changes() -> Iterator[RowChange]:
+    def iter_changes() -> Iterator[RowChange]:
         for row in edition.rows(part):
             tally = tallies[row.number]
-            moved = tally.moved(verdict(row, old, period), verdict(row, new, period))
-            change = RowChange(row.number, _came(row, tally), _came(row, moved))
+            moved = tally.replace_verdict(judge_organisation(row, old, period), judge_organisation(row, new, period))
+            change = RowChange(row.number, _score_row(row, tally), _score_row(row, moved))
             if change.before != change.after:
                 yield change
 
-    return tuple(changes())
+    return tuple(iter_changes())
 
 
-def _came(row: PartRow, tally: Tally) -> Came:
-    came = outcome(row, tally)
-    return (came.code, row.criterion.scored(came.code).points) if came else (None, None)
+def _score_row(row: PartRow, tally: Tally) -> RowScore:
+    row_outcome = decide_outcome(row, tally)
+    return (row_outcome.code, row.criterion.get_outcome(row_outcome.code).points) if row_outcome else (None, None)

@@ -23,37 +23,39 @@ from pydantic import (
 )
 from pydantic_core import PydanticCustomError
 
-from services.scoring.sheet.numbers import plain, written
-from shared.identity.number import DIGITS, Bin, parse_bin
+from services.scoring.sheet.numbers import format_decimal_canonically, make_decimal_parser
+from shared.identity.number import TWELVE_DIGITS_PATTERN, Bin, parse_bin
 
-Kind = Literal["state-institution", "state-enterprise", "joint-stock-company", "llp"]
+OrganisationKind = Literal["state-institution", "state-enterprise", "joint-stock-company", "llp"]
 """State institution or enterprise; joint-stock company or limited-liability partnership that the state controls."""
 Norm = Literal["areas", "cars", "telephones-furniture", "special-vehicles"]
 """A norm whose keeping the state financial control bodies audit; which act states it depends on the organisation's kind."""
 
-TENGE = r"^-?(0|[1-9][0-9]{0,17})(\.[0-9]{1,2})?$"
-MEASURE = r"^-?(0|[1-9][0-9]{0,17})(\.[0-9]{1,6})?$"
-CheckedBin = Annotated[Bin, AfterValidator(parse_bin), WithJsonSchema({"type": "string", "pattern": DIGITS})]
+TENGE_PATTERN = r"^-?(0|[1-9][0-9]{0,17})(\.[0-9]{1,2})?$"
+MEASURE_PATTERN = r"^-?(0|[1-9][0-9]{0,17})(\.[0-9]{1,6})?$"
+CheckedBin = Annotated[
+    Bin, AfterValidator(parse_bin), WithJsonSchema({"type": "string", "pattern": TWELVE_DIGITS_PATTERN})
+]
 """BIN: twelve digits, the last of which checks the others."""
 Tenge = Annotated[
     Decimal,
-    BeforeValidator(written(TENGE)),
-    PlainSerializer(plain),
-    WithJsonSchema({"type": "string", "pattern": TENGE}),
+    BeforeValidator(make_decimal_parser(TENGE_PATTERN)),
+    PlainSerializer(format_decimal_canonically),
+    WithJsonSchema({"type": "string", "pattern": TENGE_PATTERN}),
 ]
 """An exact amount in tenge, a decimal string: never a floating-point number."""
-Due = Annotated[
+NonNegativeTenge = Annotated[
     Decimal,
-    BeforeValidator(written(TENGE.replace("-?", ""))),
-    PlainSerializer(plain),
-    WithJsonSchema({"type": "string", "pattern": TENGE.replace("-?", "")}),
+    BeforeValidator(make_decimal_parser(TENGE_PATTERN.replace("-?", ""))),
+    PlainSerializer(format_decimal_canonically),
+    WithJsonSchema({"type": "string", "pattern": TENGE_PATTERN.replace("-?", "")}),
 ]
 """An amount in tenge that is never negative."""
 Measure = Annotated[
     Decimal,
-    BeforeValidator(written(MEASURE)),
-    PlainSerializer(plain),
-    WithJsonSchema({"type": "string", "pattern": MEASURE}),
+    BeforeValidator(make_decimal_parser(MEASURE_PATTERN)),
+    PlainSerializer(format_decimal_canonically),
+    WithJsonSchema({"type": "string", "pattern": MEASURE_PATTERN}),
 ]
 """A value of an indicator in its own unit, a decimal string."""
 ShortText = Annotated[
@@ -62,12 +64,12 @@ ShortText = Annotated[
 Count = Annotated[int, Field(ge=0, le=1_000_000_000)]
 
 
-def _in_order(items: tuple[Any, ...]) -> tuple[Any, ...]:
+def _sort_canonically(items: tuple[Any, ...]) -> tuple[Any, ...]:
     """A list whose order says nothing, always in the same order."""
     return tuple(sorted(items, key=lambda item: item.model_dump_json()))
 
 
-def _said(name: str, kind: str) -> dict[str, Any]:
+def _require_field_schema(name: str, kind: str) -> dict[str, Any]:
     """JSON Schema for a field that is given."""
     return {"required": [name], "properties": {name: {"type": kind}}}
 
@@ -89,7 +91,11 @@ class Reported(StrictData):
     `assumed`: the reason for which the fact was assumed where it is missing or contradictory; only then it may lack a source.
     """
 
-    model_config = ConfigDict(json_schema_extra={"anyOf": [_said("source", "object"), _said("assumed", "string")]})
+    model_config = ConfigDict(
+        json_schema_extra={
+            "anyOf": [_require_field_schema("source", "object"), _require_field_schema("assumed", "string")]
+        }
+    )
 
     date: date
     reporter: ShortText
@@ -97,7 +103,7 @@ class Reported(StrictData):
     assumed: ShortText | None = None
 
     @model_validator(mode="after")
-    def has_its_source(self) -> Self:
+    def check_source_or_assumption(self) -> Self:
         if self.source is None and self.assumed is None:
             raise PydanticCustomError("no_source", "name the source, or give the reason for which the fact is assumed")
         return self
@@ -108,7 +114,7 @@ class Reported(StrictData):
         return str(self.model_dump(include={"fact"})["fact"])
 
     @property
-    def said(self) -> str:
+    def content(self) -> str:
         """What the fact says, apart from where it stands and who reported it; equal texts say the same."""
         return self.model_dump_json(exclude=set(Reported.model_fields))
 
@@ -130,7 +136,7 @@ class Payment(StrictData):
     """One payment into the budget."""
 
     on: date
-    amount: Due
+    amount: NonNegativeTenge
 
 
 class Transfer(Reported):
@@ -140,12 +146,12 @@ class Transfer(Reported):
     """
 
     fact: Literal["transfer"]
-    due: Due
+    due: NonNegativeTenge
     due_by: date | None
-    payments: Annotated[tuple[Payment, ...], AfterValidator(_in_order)] = Field(strict=False)
+    payments: Annotated[tuple[Payment, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
 
     @model_validator(mode="after")
-    def names_its_last_day(self) -> Self:
+    def check_deadline_given(self) -> Self:
         if self.due > 0 and self.due_by is None:
             raise PydanticCustomError("no_last_day", "give due_by, the day by which it was to be paid")
         return self
@@ -163,7 +169,7 @@ class Audits(Reported):
 
     fact: Literal["audits"]
     norm: Norm
-    audits: Annotated[tuple[Audit, ...], AfterValidator(_in_order)] = Field(strict=False)
+    audits: Annotated[tuple[Audit, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
 
     @property
     def key(self) -> str:
@@ -190,14 +196,14 @@ class Plans(Reported):
     """Approved development plans, corrected ones too, to be given to the register in the period; empty: none was due."""
 
     fact: Literal["plans"]
-    submissions: Annotated[tuple[Submission, ...], AfterValidator(_in_order)] = Field(strict=False)
+    submissions: Annotated[tuple[Submission, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
 
 
 class Reports(Reported):
     """Reports on the plans' execution to be given to the register in the period; empty: none was due."""
 
     fact: Literal["reports"]
-    submissions: Annotated[tuple[Submission, ...], AfterValidator(_in_order)] = Field(strict=False)
+    submissions: Annotated[tuple[Submission, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
 
 
 class PlanQuality(Reported):
@@ -223,7 +229,7 @@ class Indicators(Reported):
     """The key indicators of the period; empty: the plan sets none, and then none is measurable or tied."""
 
     fact: Literal["indicators"]
-    indicators: Annotated[tuple[Indicator, ...], AfterValidator(_in_order)] = Field(strict=False)
+    indicators: Annotated[tuple[Indicator, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
 
 
 class Solvency(Reported):
@@ -238,7 +244,7 @@ Fact = Annotated[
     Field(discriminator="fact"),
 ]
 """What is reported of an organisation."""
-FACT: TypeAdapter[Fact] = TypeAdapter(Fact)
+FACT_ADAPTER: TypeAdapter[Fact] = TypeAdapter(Fact)
 
 
 class Organisation(StrictData):
@@ -246,7 +252,7 @@ class Organisation(StrictData):
 
     bin: CheckedBin
     name: ShortText
-    kind: Kind
+    kind: OrganisationKind
     region: ShortText
     facts: tuple[Fact, ...] = Field(default=(), strict=False)
 

@@ -6,23 +6,25 @@ from decimal import Decimal
 
 from pydantic_core import PydanticCustomError
 
-NO_DECIMAL = "no_decimal_text"
+NOT_DECIMAL_ERROR_TYPE = "no_decimal_text"
 
 
-def written(pattern: str) -> Callable[[object], Decimal]:
+def make_decimal_parser(pattern: str) -> Callable[[object], Decimal]:
     """A reader of decimal strings of this form; ValueError for anything else, floating-point numbers too."""
 
-    def read(value: object) -> Decimal:
+    def parse(value: object) -> Decimal:
         if isinstance(value, Decimal):
-            value = plain(value)
+            value = format_decimal_canonically(value)
         if not isinstance(value, str) or not re.fullmatch(pattern, value):
-            raise PydanticCustomError(NO_DECIMAL, 'write the number as text with a point, such as "-1250000.50"')
-        return Decimal(plain(Decimal(value)))
+            raise PydanticCustomError(
+                NOT_DECIMAL_ERROR_TYPE, 'write the number as text with a point, such as "-1250000.50"'
+            )
+        return Decimal(format_decimal_canonically(Decimal(value)))
 
-    return read
+    return parse
 
 
-def plain(value: Decimal) -> str:
+def format_decimal_canonically(value: Decimal) -> str:
     """Always the same text for the same number: no exponent, no zeros that say nothing."""
     text = format(value, "f")
     return (text.rstrip("0").rstrip(".") if "." in text else text) if value else "0"

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Literal
 
-from services.scoring.sheet.shown import MissingShown, RowShown
+from services.scoring.sheet.schemas import MissingShown, RowShown
 from shared.procedure.basics import Names
 from shared.texts.languages import Language
 
@@ -20,7 +20,7 @@ class MissingFact:
     what: Names
     whom: Names
 
-    def shown(self, language: Language) -> MissingShown:
+    def to_response(self, language: Language) -> MissingShown:
         what, whom = getattr(self.what, language), getattr(self.whom, language)
         return MissingShown(
             row=self.row, organisation=self.organisation, fact=self.fact, why=self.why, what=what, whom=whom
@@ -44,7 +44,7 @@ class SheetRow:
     named: tuple[str, ...]
     assumed: int
 
-    def shown(self, language: Language, most: int | None = None) -> RowShown:
+    def to_response(self, language: Language, max_listed: int | None = None) -> RowShown:
         """`most`: how many organisations are named, if not all that are known."""
         return RowShown(
             number=self.number,
@@ -54,7 +54,7 @@ class SheetRow:
             max=self.max,
             paragraph=self.paragraph,
             because=getattr(self.because, language),
-            organisations=list(self.named[:most]),
+            organisations=list(self.named[:max_listed]),
             decided=self.organisations,
             assumed=self.assumed,
         )

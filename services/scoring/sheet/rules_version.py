@@ -6,10 +6,10 @@ from pathlib import Path
 
 
 @cache
-def rules_version(folder: Path = Path(__file__).parent) -> str:
+def compute_rules_version(folder: Path = Path(__file__).parent) -> str:
     """SHA-256 over the source of the calculation, but for how it is shown. Data are named apart from it, by the digest of their
     edition."""
-    whole = hashlib.sha256()
-    for path in sorted(set(folder.glob("*.py")) - {folder / "shown.py"}):
-        whole.update(hashlib.sha256(path.read_bytes()).digest())
-    return whole.hexdigest()
+    hasher = hashlib.sha256()
+    for path in sorted(set(folder.glob("*.py")) - {folder / "schemas.py"}):
+        hasher.update(hashlib.sha256(path.read_bytes()).digest())
+    return hasher.hexdigest()

@@ -14,7 +14,7 @@ facts aren't enough to say."""
 Counts = Mapping[tuple[Standing, Standing | None], int]
 
 
-class Lack(NamedTuple):
+class FactGap(NamedTuple):
     """A fact that is needed, by its key, and why it can't be used: nobody reported it, or reports contradict each other.
     `before`: it is of the year before, and only needed where that is compared."""
 
@@ -29,7 +29,7 @@ class Verdict(NamedTuple):
 
     standing: Standing
     before: Standing | None = None
-    lacks: tuple[Lack, ...] = ()
+    lacks: tuple[FactGap, ...] = ()
     assumed: tuple[str, ...] = ()
 
 
@@ -50,7 +50,7 @@ class Tally:
     assumed: int = 0
 
     @classmethod
-    def of(cls, lines: Iterable[StandingCount]) -> "Tally":
+    def from_counts(cls, lines: Iterable[StandingCount]) -> "Tally":
         counts: Counter[tuple[Standing, Standing | None]] = Counter()
         assumed = 0
         for line in lines:
@@ -58,7 +58,7 @@ class Tally:
             assumed += line.assumed
         return cls(counts, assumed)
 
-    def moved(self, old: Verdict, new: Verdict) -> "Tally":
+    def replace_verdict(self, old: Verdict, new: Verdict) -> "Tally":
         """The tally once an organisation that stood so stands otherwise."""
         counts = Counter(self.counts)
         counts[old.standing, old.before] -= 1
@@ -69,13 +69,13 @@ class Tally:
     def organisations(self) -> int:
         return sum(self.counts.values())
 
-    def now(self, standing: Standing) -> int:
+    def count_this_year(self, standing: Standing) -> int:
         return sum(n for (now, _), n in self.counts.items() if now == standing)
 
-    def before(self, standing: Standing) -> int:
+    def count_last_year(self, standing: Standing) -> int:
         return sum(n for (_, before), n in self.counts.items() if before == standing)
 
-    def lacking(self, last_year_too: bool) -> int:
+    def count_missing(self, last_year_too: bool) -> int:
         """How many organisations lack a fact of this year, or of the year before where that is needed."""
         return sum(
             n for (now, before), n in self.counts.items() if now == "missing" or (last_year_too and before == "missing")
@@ -90,10 +90,10 @@ class Outcome:
     now: frozenset[Standing]
     before: frozenset[Standing] = frozenset()
 
-    def decided_by(self, standing: Standing, before: Standing | None) -> bool:
+    def is_decided_by(self, standing: Standing, before: Standing | None) -> bool:
         """Whether an organisation that stands so is one of those whose fact decided it."""
         return standing in self.now or before in self.before
 
-    def organisations(self, tally: Tally) -> int:
+    def count_deciding(self, tally: Tally) -> int:
         """How many of them decided it."""
-        return sum(n for (now, before), n in tally.counts.items() if self.decided_by(now, before))
+        return sum(n for (now, before), n in tally.counts.items() if self.is_decided_by(now, before))

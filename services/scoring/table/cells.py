@@ -9,34 +9,35 @@ from decimal import Decimal
 from functools import lru_cache
 from typing import Any, get_args
 
-from services.scoring.sheet.facts import Kind
+from services.scoring.sheet.facts import OrganisationKind
 from services.scoring.table import refusals
-from services.scoring.table.columns import the_format, words
+from services.scoring.table.columns import get_accepted_spellings, load_table_format
 from shared.identity.number import Bin, parse_bin
 from shared.tables import cells
-from shared.tables.cells import Cell, count, day, decimal, tenge, text, written_day
-from shared.tables.columns import plain
+from shared.tables.cells import Cell, count, day, parse_date_text, parse_decimal, tenge, text
+from shared.tables.columns import normalize_heading
 from shared.tables.refusals import NotAnAmount
 
-OFTEN, SHORT = 4096, 100
-"""Of how many cells what they say is remembered, and how long those are at most."""
-_WITHOUT_ZEROS = re.compile(r"([1-9]?(0[1-9]|1[0-2])|[1-9])[4-6][0-9]{7}")
+# Of how many cells what they say is remembered, and how long those are at most.
+CACHE_SIZE = 4096
+MAX_CACHED_LENGTH = 100
+_BIN_WITHOUT_LEADING_ZEROS_PATTERN = re.compile(r"([1-9]?(0[1-9]|1[0-2])|[1-9])[4-6][0-9]{7}")
 """A BIN of 2000 to 2009 once a program took it for a number: year, month, kind of body, and seven digits more."""
-_NUMBER = re.compile(r"[-\u2212]?[0-9][0-9\s.,]*")
-KINDS: tuple[str, ...] = get_args(Kind)
+_NUMBER_PATTERN = re.compile(r"[-\u2212]?[0-9][0-9\s.,]*")
+ORGANISATION_KINDS: tuple[str, ...] = get_args(OrganisationKind)
 
 
 def number(cell: Cell) -> Bin:
     """A BIN; its check digit tells whether zeros were rightly put back."""
-    return parse_bin(cells.number(cell, _WITHOUT_ZEROS))
+    return parse_bin(cells.read_id_digits(cell, _BIN_WITHOUT_LEADING_ZEROS_PATTERN))
 
 
 def kind(cell: Cell) -> str:
-    return word(cell, KINDS)
+    return parse_keyword(cell, ORGANISATION_KINDS)
 
 
 def yes_or_no(cell: Cell) -> bool:
-    return cell if isinstance(cell, bool) else word(cell, ("yes", "no")) == "yes"
+    return cell if isinstance(cell, bool) else parse_keyword(cell, ("yes", "no")) == "yes"
 
 
 def tenge_or_none(cell: Cell) -> Decimal | None:
@@ -45,10 +46,10 @@ def tenge_or_none(cell: Cell) -> Decimal | None:
 
 def tenge_due(cell: Cell) -> Decimal:
     """An amount that isn't negative."""
-    found = tenge(cell)
-    if found < 0:
+    amount_due = tenge(cell)
+    if amount_due < 0:
         raise NotAnAmount
-    return found
+    return amount_due
 
 
 def source(cell: Cell) -> dict[str, str]:
@@ -56,55 +57,55 @@ def source(cell: Cell) -> dict[str, str]:
     name, colon, reference = text(cell).partition(":")
     if not colon or not reference.strip():
         raise refusals.UnclearSource
-    return {"kind": word(name, ("document", "register", "audit")), "reference": reference.strip()}
+    return {"kind": parse_keyword(name, ("document", "register", "audit")), "reference": reference.strip()}
 
 
 def payments(cell: Cell) -> list[dict[str, Any]]:
     """`2022-04-10: 1500000; 2022-04-14: 250000.50`, or none."""
-    return [{"on": written_day(on), "amount": tenge_due(amount)} for on, amount in _pairs(cell)]
+    return [{"on": parse_date_text(on), "amount": tenge_due(amount)} for on, amount in _split_pairs(cell)]
 
 
 def audits(cell: Cell) -> list[dict[str, Any]]:
     """`2022-10-03: 0`, the day and how many violations, or none."""
-    return [{"on": written_day(on), "violations": count(violations)} for on, violations in _pairs(cell)]
+    return [{"on": parse_date_text(on), "violations": count(violations)} for on, violations in _split_pairs(cell)]
 
 
 def submissions(cell: Cell) -> list[dict[str, Any]]:
     """`2022-05-01: 2022-04-28`, the last day and the day given; `2022-05-01: none` for what wasn't given; or none."""
     return [
-        {"due_by": written_day(due), "given_on": None if is_none(given) else written_day(given)}
-        for due, given in _pairs(cell)
+        {"due_by": parse_date_text(due), "given_on": None if is_none(submitted) else parse_date_text(submitted)}
+        for due, submitted in _split_pairs(cell)
     ]
 
 
 def indicators(cell: Cell) -> list[dict[str, Any]]:
     """`Patients: 100: 104: more is better; Waiting days: 9: 8: less is better`, or none. Which is better is never guessed."""
-    return [_indicator(parts) for parts in _items(cell)]
+    return [_parse_indicator(parts) for parts in _split_items(cell)]
 
 
-def word(cell: Cell, among: tuple[str, ...]) -> str:
+def parse_keyword(cell: Cell, codes: tuple[str, ...]) -> str:
     """The code of the word that stands there, in any of the languages or as code."""
-    said = plain(text(cell))
-    for code in among:
-        if said in words(code):
+    normalised = normalize_heading(text(cell))
+    for code in codes:
+        if normalised in get_accepted_spellings(code):
             return code
-    expected = "; ".join(" / ".join(the_format().first_words(code).values()) for code in among)
+    expected = "; ".join(" / ".join(load_table_format().get_preferred_words(code).values()) for code in codes)
     raise refusals.UnknownWord(expected=expected)
 
 
 def is_none(cell: Cell) -> bool:
     """Whether the cell says that there is nothing."""
-    return isinstance(cell, str) and plain(cell) in words("none")
+    return isinstance(cell, str) and normalize_heading(cell) in get_accepted_spellings("none")
 
 
-def _remembering(read: Callable[[Cell], Any]) -> Callable[[Cell], Any]:
+def _with_cache(read: Callable[[Cell], Any]) -> Callable[[Cell], Any]:
     """Most columns say the same few short things over and over."""
-    known = lru_cache(maxsize=OFTEN, typed=True)(read)
-    return lambda cell: (read if isinstance(cell, str) and len(cell) > SHORT else known)(cell)
+    cached = lru_cache(maxsize=CACHE_SIZE, typed=True)(read)
+    return lambda cell: (read if isinstance(cell, str) and len(cell) > MAX_CACHED_LENGTH else cached)(cell)
 
 
-READERS: dict[str, Callable[[Cell], Any]] = {
-    read.__name__: _remembering(read)
+CELL_READERS: dict[str, Callable[[Cell], Any]] = {
+    read.__name__: _with_cache(read)
     for read in (
         text, number, kind, yes_or_no, day, tenge, tenge_or_none, tenge_due, count, source,
         payments, audits, submissions, indicators,
@@ -112,7 +113,7 @@ READERS: dict[str, Callable[[Cell], Any]] = {
 }  # fmt: skip
 
 
-def _items(cell: Cell) -> list[list[str]]:
+def _split_items(cell: Cell) -> list[list[str]]:
     if is_none(cell):
         return []
     if not isinstance(cell, str):
@@ -121,25 +122,27 @@ def _items(cell: Cell) -> list[list[str]]:
     return [[part.strip() for part in item.split(":")] for item in items]
 
 
-def _pairs(cell: Cell) -> list[list[str]]:
-    items = _items(cell)
+def _split_pairs(cell: Cell) -> list[list[str]]:
+    items = _split_items(cell)
     if any(len(item) != 2 for item in items):
         raise refusals.NotInParts
     return items
 
 
-def _indicator(parts: list[str]) -> dict[str, Any]:
+def _parse_indicator(parts: list[str]) -> dict[str, Any]:
     if len(parts) < 3:
         raise refusals.NotInParts
-    better = word(parts[-1], ("more", "less"))
+    better = parse_keyword(parts[-1], ("more", "less"))
     *name, planned, reached = parts[:-1]
     if not any(name):
         raise refusals.NotInParts
-    if any(_NUMBER.fullmatch(part) for part in name[1:]):  # 8:1 or 2:30: which numbers belong together isn't clear
+    if any(
+        _NUMBER_PATTERN.fullmatch(part) for part in name[1:]
+    ):  # 8:1 or 2:30: which numbers belong together isn't clear
         raise refusals.NoMeasure
     return {
         "name": ": ".join(name),
-        "planned": decimal(planned, 6, refusals.NoMeasure),
-        "reached": decimal(reached, 6, refusals.NoMeasure),
+        "planned": parse_decimal(planned, 6, refusals.NoMeasure),
+        "reached": parse_decimal(reached, 6, refusals.NoMeasure),
         "better": better,
     }

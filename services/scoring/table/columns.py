@@ -8,13 +8,13 @@ from typing import Any, NamedTuple, cast
 import yaml
 from pydantic import Field
 
-from services.scoring.sheet.scale import Asks
-from shared.procedure.basics import Data, Names
+from services.scoring.sheet.scale import FactKind
+from shared.procedure.basics import Names, RegulationModel
 from shared.tables import columns as tables
-from shared.tables.columns import plain
+from shared.tables.columns import normalize_heading
 from shared.texts.languages import LANGUAGES, Language
 
-_FILE = Path(__file__).with_name("columns.yaml")
+_COLUMNS_FILE = Path(__file__).with_name("columns.yaml")
 
 
 class Column(tables.Column):
@@ -26,14 +26,14 @@ class Column(tables.Column):
     optional: bool = False
 
 
-class ColumnGroup(Data):
+class ColumnGroup(RegulationModel):
     """Columns whose facts have one source."""
 
     title: Names
     columns: tuple[Column, ...]
 
 
-class Format(Data):
+class TableFormat(RegulationModel):
     """All of it: the words that stand for values, and the columns in the order of the template."""
 
     words: dict[str, dict[Language, tuple[str, ...]]]
@@ -46,14 +46,17 @@ class Format(Data):
         """The column for the source of all facts of a row that have none of their own."""
         return next(column for column in self.report if column.reads == "source")
 
-    def source_of(self, group: ColumnGroup) -> Column:
+    def build_source_column(self, group: ColumnGroup) -> Column:
         """The column for the source of a group's facts, called after the group."""
         common = self.common_source
-        named = {language: f"{getattr(group.title, language)}: {_small(common, language)}" for language in LANGUAGES}
+        headings = {
+            language: f"{getattr(group.title, language)}: {_lowercase_heading(common, language)}"
+            for language in LANGUAGES
+        }
         code = f"{group.columns[0].code}-source"
-        return common.model_copy(update={"code": code, "field": "source", "heading": Names(**named)})
+        return common.model_copy(update={"code": code, "field": "source", "heading": Names(**headings)})
 
-    def first_words(self, code: str) -> Mapping[Language, str]:
+    def get_preferred_words(self, code: str) -> Mapping[Language, str]:
         """The word for a value that the template shows, by language."""
         return {language: words[0] for language, words in self.words[code].items()}
 
@@ -66,9 +69,9 @@ class FactColumns(NamedTuple):
     title: Names
 
     @property
-    def fact(self) -> Asks:
+    def fact(self) -> FactKind:
         """The kind of fact."""
-        return cast("Asks", self.columns[0].makes["fact"])
+        return cast("FactKind", self.columns[0].makes["fact"])
 
     def key(self, period: int) -> str:
         """Of the fact that they make for this period, as the fact itself has it."""
@@ -77,45 +80,50 @@ class FactColumns(NamedTuple):
 
 
 @cache
-def the_format() -> Format:
+def load_table_format() -> TableFormat:
     """The format as columns.yaml has it."""
-    return Format.model_validate(yaml.safe_load(_FILE.read_text(encoding="utf-8")))
+    return TableFormat.model_validate(yaml.safe_load(_COLUMNS_FILE.read_text(encoding="utf-8")))
 
 
 @cache
-def columns() -> tuple[Column, ...]:
+def list_columns() -> tuple[Column, ...]:
     """All columns in the order of the template."""
-    form = the_format()
-    grouped = (column for group in form.groups for column in (*group.columns, form.source_of(group)))
-    return (*form.organisation, *form.report, *grouped)
+    table_format = load_table_format()
+    grouped = (
+        column for group in table_format.groups for column in (*group.columns, table_format.build_source_column(group))
+    )
+    return (*table_format.organisation, *table_format.report, *grouped)
 
 
 @cache
-def facts_of_a_row() -> tuple[FactColumns, ...]:
+def list_fact_columns() -> tuple[FactColumns, ...]:
     """Every fact that a row can make."""
     facts: dict[tuple[Any, ...], FactColumns] = {}
-    for group in the_format().groups:
-        source = the_format().source_of(group)
+    for group in load_table_format().groups:
+        source = load_table_format().build_source_column(group)
         for column in group.columns:
-            made = (*column.makes.items(), column.year)
-            several = made in facts
-            before = facts[made].columns if several else ()
-            facts[made] = FactColumns((*before, column), source, group.title if several else column.heading)
+            fact_identity = (*column.makes.items(), column.year)
+            several = fact_identity in facts
+            before = facts[fact_identity].columns if several else ()
+            facts[fact_identity] = FactColumns((*before, column), source, group.title if several else column.heading)
     return tuple(facts.values())
 
 
 @cache
-def by_fact(period: int) -> Mapping[str, FactColumns]:
+def get_columns_by_fact_key(period: int) -> Mapping[str, FactColumns]:
     """The columns by the key of the fact that they make for this period, in the order of the table."""
-    return {of.key(period): of for of in facts_of_a_row()}
+    return {fact_columns.key(period): fact_columns for fact_columns in list_fact_columns()}
 
 
 @cache
-def words(code: str) -> frozenset[str]:
+def get_accepted_spellings(code: str) -> frozenset[str]:
     """Every way to write a word, as `plain` gives it."""
-    return frozenset(plain(w) for w in (code, *(w for written in the_format().words[code].values() for w in written)))
+    return frozenset(
+        normalize_heading(w)
+        for w in (code, *(w for spellings in load_table_format().words[code].values() for w in spellings))
+    )
 
 
-def _small(column: Column, language: Language) -> str:
+def _lowercase_heading(column: Column, language: Language) -> str:
     heading: str = getattr(column.heading, language)
     return heading[:1].lower() + heading[1:]

@@ -18,7 +18,7 @@ class NoMeasure(Unimportable):
 class UnknownWord(Unimportable):
     """The cell takes one of a few words."""
 
-    takes = ("expected",)
+    param_names = ("expected",)
 
 
 class UnclearSource(Unimportable):
@@ -36,22 +36,22 @@ class NotInParts(Unimportable):
 class OutsidePeriod(Unimportable):
     """A day that has to lie in the reporting year doesn't."""
 
-    takes = ("period",)
+    param_names = ("period",)
 
 
 class AfterItsDate(Unimportable):
     """A day lies after the date of the facts, which nobody could know then."""
 
-    takes = ("date",)
+    param_names = ("date",)
 
 
 class ReportedTwice(Unimportable):
     """The same fact of the same organisation stands in an earlier row too."""
 
-    takes = ("earlier",)
+    param_names = ("earlier",)
 
 
 class DescribedOtherwise(Unimportable):
     """An earlier row gives the organisation of this BIN another name, kind or region."""
 
-    takes = ("earlier",)
+    param_names = ("earlier",)

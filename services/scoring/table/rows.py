@@ -6,57 +6,59 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
-from services.scoring.sheet.facts import FACT, Fact, Organisation
-from services.scoring.sheet.impossible import misplaced
+from services.scoring.sheet.fact_validation import find_misplacement
+from services.scoring.sheet.facts import FACT_ADAPTER, Fact, Organisation
 from services.scoring.table import refusals
-from services.scoring.table.cells import READERS
-from services.scoring.table.columns import FactColumns, columns, facts_of_a_row, the_format
+from services.scoring.table.cells import CELL_READERS
+from services.scoring.table.columns import FactColumns, list_columns, list_fact_columns, load_table_format
 from shared.tables.columns import Table
 from shared.tables.rows import Row
 
-_ORGANISATION = TypeAdapter(Organisation)
+_ORGANISATION_ADAPTER = TypeAdapter(Organisation)
 
 
 @cache
-def the_table() -> Table:
+def get_table_spec() -> Table:
     """What every table of facts has."""
-    return Table(columns(), READERS, refusals.NoHeadings, refusals.NothingToImport)
+    return Table(list_columns(), CELL_READERS, refusals.NoHeadings, refusals.NothingToImport)
 
 
-def organisation_in(row: Row, period: int) -> Organisation | None:
+def parse_organisation_row(row: Row, period: int) -> Organisation | None:
     """The organisation that a row describes with its facts of this period; None when anything in the row is wrong."""
-    described = row.values(the_format().organisation)
-    report = row.values(the_format().report)
-    facts = [_fact(row, of, report, period) for of in facts_of_a_row()]
-    if row.wrong:
+    fields = row.read_values(load_table_format().organisation)
+    report = row.read_values(load_table_format().report)
+    facts = [_parse_fact(row, fact_columns, report, period) for fact_columns in list_fact_columns()]
+    if row.errors:
         return None
-    described["facts"] = tuple(fact for fact in facts if fact)
-    return row.made(_ORGANISATION, described, the_format().organisation)
+    fields["facts"] = tuple(fact for fact in facts if fact)
+    return row.build_model(_ORGANISATION_ADAPTER, fields, load_table_format().organisation)
 
 
-def _fact(row: Row, of: FactColumns, report: Mapping[str, Any], period: int) -> Fact | None:
+def _parse_fact(row: Row, fact_columns: FactColumns, report: Mapping[str, Any], period: int) -> Fact | None:
     """The fact that these columns make; None where all of them are empty, or something is wrong."""
-    if not any(column.code in row.cells for column in of.columns):
+    if not any(column.code in row.cells for column in fact_columns.columns):
         return None
-    known, said = len(row.wrong), row.values((*of.columns, of.source))
-    source = said.get(of.source.code) or report.get("source")
-    if row.cells.keys().isdisjoint({of.source.code, "source"}):
-        row.refuse(of.columns[0].code, refusals.NoSource())
-    if len(row.wrong) > known or not source or not {"date", "reporter"} <= report.keys():
+    error_count, values = len(row.errors), row.read_values((*fact_columns.columns, fact_columns.source))
+    source = values.get(fact_columns.source.code) or report.get("source")
+    if row.cells.keys().isdisjoint({fact_columns.source.code, "source"}):
+        row.add_error(fact_columns.columns[0].code, refusals.NoSource())
+    if len(row.errors) > error_count or not source or not {"date", "reporter"} <= report.keys():
         return None
-    fact = {"date": report["date"], "reporter": report["reporter"], "source": source} | of.columns[0].makes
-    fact |= {c.field: said.get(c.code) for c in of.columns if c.code in said or c.optional}
-    if (year := of.columns[0].year) is not None:
+    fact = {"date": report["date"], "reporter": report["reporter"], "source": source} | fact_columns.columns[0].makes
+    fact |= {c.field: values.get(c.code) for c in fact_columns.columns if c.code in values or c.optional}
+    if (year := fact_columns.columns[0].year) is not None:
         fact["year"] = period + year
-    made = row.made(FACT, fact, (*of.columns, of.source, *the_format().report))
-    if made:
-        _look_at_days(row, of, made, period)
-    return made
+    parsed = row.build_model(
+        FACT_ADAPTER, fact, (*fact_columns.columns, fact_columns.source, *load_table_format().report)
+    )
+    if parsed:
+        _check_fact_dates(row, fact_columns, parsed, period)
+    return parsed
 
 
-def _look_at_days(row: Row, of: FactColumns, fact: Fact, period: int) -> None:
-    found = misplaced(fact, period)
-    if found:
-        late = found.why == "after-its-date"
-        why = refusals.AfterItsDate(date=fact.date) if late else refusals.OutsidePeriod(period=period)
-        row.refuse(next(column for column in of.columns if column.field == found.field).code, why)
+def _check_fact_dates(row: Row, fact_columns: FactColumns, fact: Fact, period: int) -> None:
+    misplacement = find_misplacement(fact, period)
+    if misplacement:
+        is_after_report_date = misplacement.reason == "after-its-date"
+        error = refusals.AfterItsDate(date=fact.date) if is_after_report_date else refusals.OutsidePeriod(period=period)
+        row.add_error(next(column for column in fact_columns.columns if column.field == misplacement.field).code, error)

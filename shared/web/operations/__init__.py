@@ -2,15 +2,15 @@
 
 from fastapi import APIRouter
 
-from shared.web.operations.checks import add_checks
-from shared.web.operations.facts import add_facts
-from shared.web.operations.openings import add_openings
-from shared.web.operations.parked import add_parked
+from shared.web.operations.access_log import add_access_log_routes
+from shared.web.operations.checks import add_check_routes
+from shared.web.operations.dead_letters import add_dead_letter_routes
+from shared.web.operations.events import add_event_routes
 
 
-def operations(prefix: str) -> APIRouter:
+def build_operations_router(prefix: str) -> APIRouter:
     """The router to include under a service's prefix."""
     router = APIRouter(prefix=prefix, tags=["operations"])
-    for add in (add_parked, add_checks, add_facts, add_openings):
+    for add in (add_dead_letter_routes, add_check_routes, add_event_routes, add_access_log_routes):
         add(router)
     return router

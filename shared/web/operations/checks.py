@@ -7,20 +7,21 @@ from fastapi import APIRouter, Query, Request
 from pydantic import BaseModel, Field
 
 from shared.contracts.schema_names import published_as
-from shared.kernel.checks.chains import Link, chains
-from shared.kernel.checks.copies import Fact, Version, section
-from shared.kernel.checks.difference import Wrong
-from shared.kernel.checks.effects import doubled, undone
-from shared.kernel.checks.folds import folds
-from shared.kernel.checks.papers import missing
-from shared.kernel.checks.waiting import Late, Transaction, late, oldest_transaction
+from shared.kernel.checks.delays import Late, Transaction, find_delays, find_oldest_transaction
+from shared.kernel.checks.event_copies import Fact, StreamVersion, read_event_range
+from shared.kernel.checks.finding import Wrong
+from shared.kernel.checks.reaction_effects import find_duplicate_effects, find_missing_effects
+from shared.kernel.checks.read_models import check_read_model
+from shared.kernel.checks.signed_documents import find_missing_documents
+from shared.kernel.checks.stream_integrity import ChainLink, check_streams
 from shared.pagination import Cursor, decode_cursor, encode_cursor
-from shared.web.operations.who import Reader
-from shared.web.performing import node_of
+from shared.web.command_execution import get_node
+from shared.web.operations.access import OperatorOrAuditor
 
-FACTS, SUBJECTS = 5000, 100
+EVENTS_PER_PAGE = 5000
+SUBJECTS_PER_PAGE = 100
 Source = Annotated[str, Query(pattern="^[a-z]{1,40}$", description="The service whose facts they are")]
-Limit = Annotated[int, Query(ge=1, le=FACTS)]
+Limit = Annotated[int, Query(ge=1, le=EVENTS_PER_PAGE)]
 
 
 class Checked(BaseModel):
@@ -45,76 +46,84 @@ class Lateness(BaseModel):
     oldest_transaction: Transaction | None
 
 
-def add_checks(router: APIRouter) -> None:
+def add_check_routes(router: APIRouter) -> None:
     router.get("/checks/streams", summary="Are all streams whole?")(_streams)
     router.get("/checks/effects", summary="Was anything reacted to twice?")(_effects)
     router.get("/checks/reactions", summary="Has a reaction still something to do?")(_reactions)
     router.get("/checks/views", summary="Are the read models what their facts say?")(_views)
     router.get("/checks/papers", summary="Is every paper there that was signed?")(_papers)
-    router.get("/checks/facts", summary="Public facts with a digest, to be compared with a neighbour's")(_facts)
+    router.get("/checks/facts", summary="Public facts with a digest, to be compared with a neighbour's")(_events)
     router.get("/checks/late", summary="What doesn't come or doesn't go on")(_late)
 
 
-async def _streams(request: Request, _: Reader, cursor: Cursor = None) -> Checked:
-    after = Link(*decode_cursor(cursor, tuple[str, int, str, int, int])) if cursor else Link()
-    found, last = await chains(node_of(request).log, after, FACTS)
-    return _checked(found, encode_cursor(*last) if last else None)
+async def _streams(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
+    after = ChainLink(*decode_cursor(cursor, tuple[str, int, str, int, int])) if cursor else ChainLink()
+    problems, last = await check_streams(get_node(request).store, after, EVENTS_PER_PAGE)
+    return _build_check_page(problems, encode_cursor(*last) if last else None)
 
 
-async def _effects(request: Request, _: Reader) -> Checked:
-    return _checked(await doubled(node_of(request).log), None)
+async def _effects(request: Request, _: OperatorOrAuditor) -> Checked:
+    return _build_check_page(await find_duplicate_effects(get_node(request).store), None)
 
 
-async def _reactions(request: Request, _: Reader, cursor: Cursor = None) -> Checked:
+async def _reactions(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
     """Every reaction is asked again, and nothing of it is written."""
     after = decode_cursor(cursor, tuple[str])[0] if cursor else ""
-    found, last = await undone(node_of(request), after, SUBJECTS)
-    return _checked(found, encode_cursor(last) if last else None)
+    problems, last = await find_missing_effects(get_node(request), after, SUBJECTS_PER_PAGE)
+    return _build_check_page(problems, encode_cursor(last) if last else None)
 
 
-async def _views(request: Request, _: Reader, cursor: Cursor = None) -> Checked:
+async def _views(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
     """One view after the other."""
-    projectors = node_of(request).projectors
-    which, after = decode_cursor(cursor, tuple[int, str]) if cursor else (0, "")
-    if not 0 <= which < len(projectors):
+    projectors = get_node(request).projectors
+    projector_index, after = decode_cursor(cursor, tuple[int, str]) if cursor else (0, "")
+    if not 0 <= projector_index < len(projectors):
         return Checked(differences=[])
-    found, last = await folds(projectors[which], after, SUBJECTS)
-    more = last is not None or which + 1 < len(projectors)
-    following = (which, last) if last is not None else (which + 1, "")
-    return _checked(found, encode_cursor(*following) if more else None)
+    problems, last = await check_read_model(projectors[projector_index], after, SUBJECTS_PER_PAGE)
+    has_more = last is not None or projector_index + 1 < len(projectors)
+    next_cursor = (projector_index, last) if last is not None else (projector_index + 1, "")
+    return _build_check_page(problems, encode_cursor(*next_cursor) if has_more else None)
 
 
-async def _papers(request: Request, _: Reader, cursor: Cursor = None) -> Checked:
-    node, after = node_of(request), decode_cursor(cursor, tuple[str])[0] if cursor else ""
-    found, last = await missing(node.log, node.vault, after, FACTS)
-    return _checked(found, encode_cursor(last) if last else None)
+async def _papers(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
+    node, after = get_node(request), decode_cursor(cursor, tuple[str])[0] if cursor else ""
+    problems, last = await find_missing_documents(node.store, node.vault, after, EVENTS_PER_PAGE)
+    return _build_check_page(problems, encode_cursor(last) if last else None)
 
 
-async def _facts(
+async def _events(
     request: Request,
-    _: Reader,
+    _: OperatorOrAuditor,
     of: Source,
     after: Cursor = None,
     until: Cursor = None,
-    limit: Limit = FACTS,
+    limit: Limit = EVENTS_PER_PAGE,
     listed: bool = False,
 ) -> Section:
     """Behind `after`, up to `until` or else so many; `of` may be a source that this service reads, or itself."""
-    found = await section(node_of(request).log, of, _place(after) or Version(), _place(until), limit)
-    end = encode_cursor(*found.until) if found.until else None
-    facts = found.facts if listed else None
-    return Section(count=len(found.facts), digest=found.digest, until=end, facts=facts)
+    event_range = await read_event_range(
+        get_node(request).store,
+        of,
+        _decode_stream_version(after) or StreamVersion(),
+        _decode_stream_version(until),
+        limit,
+    )
+    end = encode_cursor(*event_range.until) if event_range.until else None
+    events = event_range.events if listed else None
+    return Section(count=len(event_range.events), digest=event_range.digest, until=end, facts=events)
 
 
-async def _late(request: Request, _: Reader) -> Lateness:
-    node = node_of(request)
-    readers = [*(view.name for view in node.views), *([node.reactor.name] if node.reactions else [])]
-    return Lateness(late=await late(node.log, readers), oldest_transaction=await oldest_transaction(node.log))
+async def _late(request: Request, _: OperatorOrAuditor) -> Lateness:
+    node = get_node(request)
+    subscriptions = [*(view.name for view in node.projections), *([node.reactor.name] if node.reactions else [])]
+    return Lateness(
+        late=await find_delays(node.store, subscriptions), oldest_transaction=await find_oldest_transaction(node.store)
+    )
 
 
-def _checked(found: Iterable[Wrong], following: str | None) -> Checked:
-    return Checked(differences=list(found), next=following)
+def _build_check_page(problems: Iterable[Wrong], next_cursor: str | None) -> Checked:
+    return Checked(differences=list(problems), next=next_cursor)
 
 
-def _place(cursor: str | None) -> Version | None:
-    return Version(*decode_cursor(cursor, tuple[str, int])) if cursor else None
+def _decode_stream_version(cursor: str | None) -> StreamVersion | None:
+    return StreamVersion(*decode_cursor(cursor, tuple[str, int])) if cursor else None

@@ -1,0 +1,57 @@
+"""Kafka's administration by librdkafka, which knows the requests for users, grants and settings that aiokafka lacks."""
+
+from collections.abc import Iterable, Iterator
+from concurrent.futures import Future
+from contextlib import contextmanager
+from typing import TypeVar
+
+from aiokafka.errors import (
+    ClusterAuthorizationFailedError,
+    GroupAuthorizationFailedError,
+    TopicAuthorizationFailedError,
+)
+from confluent_kafka import KafkaError, KafkaException
+from confluent_kafka.admin import AdminClient
+
+from shared.telemetry.log import log
+from shared.transport.cluster import KafkaCluster
+
+Result = TypeVar("Result")
+PROPAGATION_TIMEOUT_SECONDS = 10.0
+"""Seconds in which every broker has learnt what was set."""
+_NOT_PERMITTED_CODES = (
+    KafkaError.CLUSTER_AUTHORIZATION_FAILED,
+    KafkaError.TOPIC_AUTHORIZATION_FAILED,
+    KafkaError.SECURITY_DISABLED,
+    KafkaError.UNSUPPORTED_VERSION,
+    KafkaError._UNSUPPORTED_FEATURE,
+)
+
+
+def create_admin_client(cluster: KafkaCluster) -> AdminClient:
+    options: dict[str, str | int | float | bool] = {"bootstrap.servers": cluster.bootstrap, "log_level": 0}
+    options["security.protocol"] = cluster.security_protocol
+    if cluster.user is not None:
+        options |= {"sasl.mechanism": "SCRAM-SHA-512", "sasl.username": cluster.user}
+        options["sasl.password"] = cluster.password or ""
+    if cluster.ca_file:
+        options["ssl.ca.location"] = str(cluster.ca_file)
+    return AdminClient(options)
+
+
+def wait_for_results(futures: Iterable[Future[Result]]) -> list[Result]:
+    """Once all have come. Raises KafkaException."""
+    return [future.result() for future in futures]
+
+
+@contextmanager
+def skip_if_not_permitted(task_name: str) -> Iterator[None]:
+    """What this Kafka doesn't let its administrator do within it is left to whoever may."""
+    try:
+        yield
+    except (ClusterAuthorizationFailedError, TopicAuthorizationFailedError, GroupAuthorizationFailedError):
+        log("left-to-others", what=task_name)
+    except KafkaException as error:
+        if error.args[0].code() not in _NOT_PERMITTED_CODES:
+            raise
+        log("left-to-others", what=task_name)

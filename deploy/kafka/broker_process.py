@@ -1,0 +1,116 @@
+"""One Kafka process, broker and controller in one, with its folder: configured, formatted, started, ended."""
+
+import re
+import signal
+import subprocess
+import time
+from pathlib import Path
+
+from deploy.child import ServerStartFailed, defer_signals, exit_with_parent
+from deploy.kafka.jars import KAFKA_DEPLOY_DIR
+from deploy.kafka.jvm import build_java_command
+
+_STARTED_LOG_TEXT = "Kafka Server started"
+_PORT_TAKEN_LOG_TEXT = "Address already in use"
+
+
+class PortTaken(ServerStartFailed):
+    """Another program listens where the broker was to listen."""
+
+
+class BrokerProcess:
+    """Its data lie in `root` and outlive it; the process doesn't outlive the one that started it."""
+
+    def __init__(self, root: Path) -> None:
+        self.root = root.absolute()
+        self.log_path = self.root / "broker.log"
+        self._properties = self.root / "server.properties"
+        self._process: subprocess.Popen[bytes] | None = None
+        self._log_start_offset = 0
+
+    @property
+    def pid(self) -> int:
+        """The process id; RuntimeError when it isn't running."""
+        if self._process is None:
+            raise RuntimeError("the broker isn't running")
+        return self._process.pid
+
+    @property
+    def is_running(self) -> bool:
+        return self._process is not None and self._process.poll() is None
+
+    @property
+    def cluster_id(self) -> str | None:
+        """The cluster's id, by which its data are known; None before they are formatted."""
+        meta_file = self.root / "data" / "meta.properties"
+        return re.findall(r"^cluster\.id=(.+)$", meta_file.read_text(), re.M)[0] if meta_file.exists() else None
+
+    def configure(self, *files: str, **values: object) -> None:
+        """Write its settings from these files of ours; a setting that stands twice holds as it stands last."""
+        self.root.mkdir(parents=True, exist_ok=True, mode=0o700)
+        text = "\n".join((KAFKA_DEPLOY_DIR / file).read_text() for file in files)
+        for name, value in {**values, "ROOT": self.root}.items():
+            text = text.replace(f"{{{name}}}", str(value))
+        self._properties.touch(mode=0o600)  # it may hold a password
+        self._properties.write_text(text)
+        self.log_path.touch()
+
+    def format_storage(self, cluster_id: str, *options: str) -> None:
+        """Give the data folder the cluster's id. What is said goes by a file: other users see every command line."""
+        arguments = self.root / "format.arguments"
+        arguments.touch(mode=0o600)
+        arguments.write_text("\n".join(["format", "-t", cluster_id, "-c", str(self._properties), *options]))
+        tool = build_java_command("kafka.tools.StorageTool", f"@{arguments}")
+        with self.log_path.open("ab") as log:
+            result = subprocess.run(tool, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        arguments.unlink()
+        if result.returncode != 0:
+            raise ServerStartFailed(f"Kafka couldn't prepare {self.root}", self.log_path)
+
+    def launch(self, *options: str) -> None:
+        """Start the process, from the main thread; `wait` tells when it serves."""
+        self._log_start_offset = self.log_path.stat().st_size
+        preexec = exit_with_parent(signal.SIGKILL)
+        with self.log_path.open("ab") as log, defer_signals():
+            self._process = subprocess.Popen(
+                build_java_command("kafka.Kafka", str(self._properties), options=options),
+                stdin=subprocess.DEVNULL,
+                stdout=log,
+                stderr=log,
+                preexec_fn=preexec,
+                start_new_session=True,
+            )
+
+    def wait_until_ready(self, seconds: float = 60) -> None:
+        """Return when it serves, by its own word: the port alone could be somebody else's.
+
+        Raises StartFailed, and ends the process, when it doesn't; PortTaken where the reason is that.
+        """
+        deadline = time.monotonic() + seconds
+        while self.is_running and time.monotonic() < deadline:
+            if _STARTED_LOG_TEXT in self._read_new_log():
+                return
+            time.sleep(0.02)
+        self.stop(signal.SIGKILL)
+        raise (PortTaken if _PORT_TAKEN_LOG_TEXT in self._read_new_log() else ServerStartFailed)(
+            "The Kafka broker didn't start", self.log_path
+        )
+
+    def send_signal(self, stop_signal: signal.Signals) -> None:
+        if self._process is not None:
+            self._process.send_signal(stop_signal)
+
+    def stop(self, stop_signal: signal.Signals, seconds: float = 15) -> None:
+        """End it, by force when that takes longer than `seconds`; does nothing when it isn't running."""
+        if self._process is None:
+            return
+        self._process.send_signal(stop_signal)
+        try:
+            self._process.wait(seconds)
+        except subprocess.TimeoutExpired:  # without its controllers' quorum a broker never finishes
+            self._process.kill()
+            self._process.wait()
+        self._process = None
+
+    def _read_new_log(self) -> str:
+        return self.log_path.read_bytes()[self._log_start_offset :].decode(errors="replace")

@@ -1,0 +1,147 @@
+"""What an installation needs of Kafka, whoever runs it."""
+
+import asyncio
+import time
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from functools import partial
+
+from aiokafka.conn import collect_hosts
+from aiokafka.errors import KafkaError
+from confluent_kafka import KafkaException, TopicCollection
+from confluent_kafka.admin import AclOperation, AdminClient
+
+from deploy.kafka.admin_client import create_admin_client
+from deploy.kafka.retention import find_wrong_settings
+from deploy.requirements import ServerRequirement
+from shared.contracts.topics import BY_NAME
+from shared.contracts.watermark import WATERMARKS, read_by, written_by
+from shared.transport.cluster import KafkaCluster, cluster_id, open_admin_client
+
+MAX_LISTED_NAMES = 3
+ALTER_SCRAM_CREDENTIALS_API_KEY = 51
+"""The request that makes users."""
+_build_requirement = partial(ServerRequirement, "Kafka")
+
+
+async def check_kafka_requirements(
+    admin: KafkaCluster, services: Mapping[str, KafkaCluster]
+) -> list[ServerRequirement]:
+    """All that its administrator and the services can see; of one that can't be reached, that alone.
+
+    `services`: as whom each speaks to it.
+    """
+    if not (connection_check := await check_connection(admin)).met:
+        return [connection_check]
+    client = create_admin_client(admin)
+    topics = await asyncio.to_thread(_check_topics, client, admin)
+    retention = await asyncio.to_thread(_check_retention, client, admin.prefix)
+    missing_rights = [
+        missing_right
+        for name, service in services.items()
+        for missing_right in await _find_missing_rights(name, service)
+    ]
+    message = (
+        f"{_abbreviate_list(missing_rights, '; ')}; docs/operations/kafka.md says what each needs"
+        if missing_rights
+        else "services may do their work"
+    )
+    return [
+        connection_check,
+        await _check_version(admin),
+        topics,
+        retention,
+        _build_requirement("rights", not missing_rights, message),
+    ]
+
+
+async def check_connection(admin: KafkaCluster, timeout_seconds: float = 0.0) -> ServerRequirement:
+    """Whether it lets its administrator in. `patience`: seconds for one that takes no connections yet, since it starts."""
+    deadline = time.monotonic() + timeout_seconds
+    while time.monotonic() < deadline and not await _is_listening(admin):  # noqa: ASYNC110 - it tells nobody
+        await asyncio.sleep(0.1)
+    target = f"{admin.user} at {admin.bootstrap} over {admin.security_protocol}"
+    try:
+        await cluster_id(admin)
+    except (KafkaError, OSError) as error:
+        reason = f" ({error})" if isinstance(error, OSError) else ""
+        message = (
+            f"nobody lets in {target}{reason}; see KAFKA_BOOTSTRAP, KAFKA_ADMIN and its secret, KAFKA_TLS and KAFKA_CA"
+        )
+        return _build_requirement("connection", False, message)
+    return _build_requirement("connection", True, f"it lets in {target}")
+
+
+async def _is_listening(cluster: KafkaCluster) -> bool:
+    for host, port, _ in collect_hosts(cluster.bootstrap):
+        with suppress(OSError):
+            _, writer = await asyncio.open_connection(host, port)
+            writer.close()
+            return True
+    return False
+
+
+async def _check_version(admin: KafkaCluster) -> ServerRequirement:
+    """Kafka doesn't tell it, but which requests it knows."""
+    async with open_admin_client(admin) as client:
+        await client.list_topics()
+        (api_versions, *_) = [connection._versions for connection in client._client._conns.values()]
+    return _build_requirement(
+        "version", ALTER_SCRAM_CREDENTIALS_API_KEY in api_versions, "2.7 or later is needed, by which users can be made"
+    )
+
+
+def _check_topics(client: AdminClient, admin: KafkaCluster) -> ServerRequirement:
+    existing_topics = client.list_topics(timeout=30).topics
+    if missing := [name for topic in (*BY_NAME, *WATERMARKS) if (name := admin.prefix + topic) not in existing_topics]:
+        message = f"{admin.user} doesn't see {_abbreviate_list(missing)} and can't make what is missing; have it made, or grant Create"
+        return _build_requirement("topics", False, message)
+    return _build_requirement("topics", True, f"all {len(BY_NAME) + len(WATERMARKS)} are there")
+
+
+def _check_retention(client: AdminClient, prefix: str) -> ServerRequirement:
+    try:
+        wrong_settings = find_wrong_settings(client, prefix)
+    except KafkaException:
+        message = "whether topics keep everything can't be seen; grant the administrator DescribeConfigs"
+        return _build_requirement("retention of topics", False, message, to_start=False)
+    if wrong_settings:
+        wanted = sorted({f"{name}={value}" for settings in wrong_settings.values() for name, value in settings.items()})
+        message = f"facts would be lost in {_abbreviate_list(wrong_settings)}; set {', '.join(wanted)}, or grant the administrator AlterConfigs"
+        return _build_requirement("retention of topics", False, message)
+    return _build_requirement("retention of topics", True, "every fact is kept, and the largest are taken")
+
+
+async def _find_missing_rights(name: str, service: KafkaCluster) -> list[str]:
+    """What it should be allowed and isn't."""
+    try:
+        async with open_admin_client(service) as client:
+            await client.find_coordinator(service.prefix + name)
+    except (KafkaError, OSError):
+        return [f"{service.user} isn't let in by the secret kafka-{name}, or not into the group of its name"]
+    writes, reads = ([service.prefix + topic for topic in topics] for topics in (written_by(name), read_by(name)))
+    allowed_operations = await asyncio.to_thread(
+        _fetch_allowed_operations, create_admin_client(service), [*writes, *reads]
+    )
+    wanted = {"write": (writes, AclOperation.WRITE), "read": (reads, AclOperation.READ)}
+    missing = {
+        verb: [t for t in topics if operation not in allowed_operations[t]]
+        for verb, (topics, operation) in wanted.items()
+    }
+    return [f"{service.user} may not {verb} {_abbreviate_list(topics)}" for verb, topics in missing.items() if topics]
+
+
+def _fetch_allowed_operations(client: AdminClient, topics: list[str]) -> dict[str, list[AclOperation]]:
+    """What the client's user may do with each of these topics."""
+    descriptions = client.describe_topics(TopicCollection(topics), include_authorized_operations=True)
+    return {
+        topic: [] if future.exception() else future.result().authorized_operations
+        for topic, future in descriptions.items()
+    }
+
+
+def _abbreviate_list(names: Iterable[str], separator: str = ", ") -> str:
+    """The first few, and how many more."""
+    all_names = list(names)
+    more = f"{separator}{len(all_names) - MAX_LISTED_NAMES} more" if len(all_names) > MAX_LISTED_NAMES else ""
+    return separator.join(all_names[:MAX_LISTED_NAMES]) + more

@@ -1,0 +1,147 @@
+"""What an installation needs of PostgreSQL, whoever runs it."""
+
+from collections.abc import Iterable, Sequence
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import asyncpg
+
+from deploy.postgres.provision import PostgresCluster, get_database_name
+from deploy.postgres.session import open_session
+from deploy.requirements import ServerRequirement
+from shared.kernel.postgres.collation import SELECT_COLLATION_FIXES_SQL
+
+MIN_VERSION = 17
+MIN_CONNECTIONS = 200
+LONG_TRANSACTION_AGE = timedelta(seconds=10)
+MAX_CLOCK_SKEW = timedelta(seconds=5)
+PROBE_TIMEOUT_SETTING = "61s"
+"""One that no server has by itself: by it one sees whether a session's own settings come to the server."""
+SELECT_SERVER_INFO_SQL = """select current_setting('server_version_num')::int / 10000 as version, version() as called,
+    current_setting('idle_in_transaction_session_timeout') as timeout, pg_backend_pid() as pid, clock_timestamp() as now,
+    current_setting('max_connections')::int as connections, rolname as role,
+    array(select datname::text from pg_database) as databases,
+    rolsuper or rolcreaterole and (rolcreatedb or not exists(
+      select from unnest($1::text[]) name where name not in (select datname from pg_database))) as may
+  from pg_roles where rolname = current_user"""
+SELECT_BLOCKING_TRANSACTION_SQL = """select datname as database, application_name as what, xact_start as since from pg_stat_activity
+    where backend_xid is not null and xact_start < now() - $1::interval and datname <> all($2::text[])
+  union all select database, gid, prepared from pg_prepared_xacts where prepared < now() - $1::interval
+  order by since limit 1"""
+
+
+async def check_postgres_requirements(cluster: PostgresCluster, names: Sequence[str]) -> list[ServerRequirement]:
+    """All that its administrator can see; of a server that can't be reached, that alone. `names`: who has a database."""
+    try:
+        admin = await asyncpg.connect(
+            cluster.dsn("postgres"), server_settings={"idle_in_transaction_session_timeout": PROBE_TIMEOUT_SETTING}
+        )
+    except (OSError, asyncpg.PostgresError, asyncpg.InterfaceError) as error:
+        return [_report_unreachable(error)]
+    try:
+        started_at = datetime.now(UTC)
+        our_databases = [cluster.prefix + get_database_name(name) for name in names]
+        server_info = await admin.fetchrow(SELECT_SERVER_INFO_SQL, our_databases)
+        assert server_info is not None
+        clock_skew = max(started_at - server_info["now"], server_info["now"] - datetime.now(UTC))
+        is_direct = (server_info["pid"], server_info["timeout"]) == (admin.get_server_pid(), PROBE_TIMEOUT_SETTING)
+        blocking_transaction = await admin.fetchrow(
+            SELECT_BLOCKING_TRANSACTION_SQL, LONG_TRANSACTION_AGE, our_databases
+        )
+    finally:
+        await admin.close()
+    existing = [name for name in names if cluster.prefix + get_database_name(name) in server_info["databases"]]
+    return [
+        _check_no_pooler(is_direct),
+        *_check_server(server_info),
+        await _check_collation(cluster, existing),
+        _check_clock(clock_skew),
+        _check_foreign_transactions(blocking_transaction),
+    ]
+
+
+def _build_requirement(name: str, met: bool, message: str, to_start: bool = True) -> ServerRequirement:
+    return ServerRequirement("PostgreSQL", name, met, message, to_start)
+
+
+def _report_unreachable(error: Exception) -> ServerRequirement:
+    if "startup parameter" in str(error):
+        return _check_no_pooler(False)
+    reason = str(error) or type(error).__name__
+    return _build_requirement(
+        "connection", False, f"it can't be reached ({reason}); see POSTGRES_HOST, its password and PGSSLMODE"
+    )
+
+
+def _check_no_pooler(is_direct: bool) -> ServerRequirement:
+    message = (
+        "the services speak to the server itself"
+        if is_direct
+        else (
+            "a pooler stands in between, which loses settings, locks and notices of sessions; name the server itself by"
+            " POSTGRES_HOST and POSTGRES_PORT"
+        )
+    )
+    return _build_requirement("pooler", is_direct, message)
+
+
+def _check_server(server_info: Any) -> list[ServerRequirement]:
+    can_create, connections = server_info["may"], server_info["connections"]
+    rights = (
+        "may make databases and roles" if can_create else "needs CREATEDB and CREATEROLE to make databases and roles"
+    )
+    return [
+        _build_requirement(
+            "version",
+            server_info["version"] >= MIN_VERSION,
+            f"{server_info['called'].split(' on ')[0]}; {MIN_VERSION} or later is needed",
+        ),
+        _build_requirement("rights", can_create, f"{server_info['role']} {rights}"),
+        _build_requirement(
+            "connections",
+            connections >= MIN_CONNECTIONS,
+            f"max_connections is {connections}; one process of each kind takes up to {MIN_CONNECTIONS} when it is busy",
+            to_start=False,
+        ),
+    ]
+
+
+async def _check_collation(cluster: PostgresCluster, names: Iterable[str]) -> ServerRequirement:
+    wrongly_sorted = [
+        get_database_name(name) for name in names if await _has_wrong_collation(cluster.dsn(get_database_name(name)))
+    ]
+    message = (
+        "texts are sorted by their code points"
+        if not wrongly_sorted
+        else (
+            f"{', '.join(wrongly_sorted)}: made with another collation; `reglament process provision` has every table sorted right"
+        )
+    )
+    return _build_requirement("collation", not wrongly_sorted, message, to_start=False)
+
+
+async def _has_wrong_collation(dsn: str) -> bool:
+    async with open_session(dsn) as connection:
+        return bool(await connection.fetch(SELECT_COLLATION_FIXES_SQL, "public", None))
+
+
+def _check_clock(clock_skew: timedelta) -> ServerRequirement:
+    seconds = round(max(clock_skew, timedelta()).total_seconds(), 1)
+    return _build_requirement(
+        "clock",
+        clock_skew <= MAX_CLOCK_SKEW,
+        f"its clock and this machine's are {seconds:g} seconds apart; keep both by NTP",
+        to_start=False,
+    )
+
+
+def _check_foreign_transactions(blocking_transaction: Any) -> ServerRequirement:
+    message = (
+        "no transaction holds up the services"
+        if blocking_transaction is None
+        else (
+            f"a transaction in the database {blocking_transaction['database']} ({blocking_transaction['what'] or 'no name'}) is open since"
+            f" {blocking_transaction['since']:%Y-%m-%d %H:%M:%S %Z} and holds up the services; end it, and give Reglament a server of its own"
+        )
+    )
+    return _build_requirement("transactions of others", blocking_transaction is None, message, to_start=False)

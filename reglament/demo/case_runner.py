@@ -1,0 +1,75 @@
+"""One demonstration case from start to end, and what is told of it."""
+
+import time
+from typing import Any
+
+from reglament.client.client import Client
+from reglament.client.connection import opened
+from reglament.demo.case_player import StateCallback
+from reglament.demo.driver import CaseDriver
+from reglament.demo.environment import DemoEnvironment
+from reglament.demo.worked_case import WorkedCase, parse_local_time
+from shared.procedure.editions import PublishedEdition
+
+REPORTED_ACTION_FIELDS = ("code", "actor", "started_at", "due_at", "completed_at", "paragraph", "because", "event")
+
+
+async def run_worked_case(
+    url: str,
+    token: str,
+    published: PublishedEdition,
+    worked_case: WorkedCase,
+    on_state: StateCallback,
+    by_certificate: bool = False,
+) -> dict[str, Any]:
+    """Run a worked case through the interface at `url`; the operator's token sets the stage. Raises Answered."""
+    started_at = time.monotonic()
+    async with opened(url, 30) as http:
+        stage = DemoEnvironment(http, Client(http, token), published)
+        await stage.prepare(parse_local_time(worked_case.acts[0].receipt or worked_case.acts[0].at, stage.zone))
+        driver = CaseDriver(stage, worked_case, on_state, by_certificate)
+        state = await driver.play()
+    return build_case_report(state, published, time.monotonic() - started_at)
+
+
+def build_case_report(state: dict[str, Any], published: PublishedEdition, seconds: float) -> dict[str, Any]:
+    """The one JSON object of `reglament demo --json`."""
+    result = state["result"] or {}
+    return {
+        "application": {"id": state["id"], "number": state["number"]},
+        "procedure": published.edition.code,
+        "edition": published.digest,
+        "channel": state["channel"],
+        "outcome": result.get("outcome"),
+        "given": state["given"] and state["given"]["gives"],
+        "actions": [{key: action[key] for key in REPORTED_ACTION_FIELDS} for action in state["actions"]],
+        "escalations": [
+            {key: escalation[key] for key in ("event", "action", "due")} for escalation in state["escalations"]
+        ],
+        "cabinet": {"status": state["status"]["code"], "timeline": state["timeline"]},
+        "seconds": round(seconds, 2),
+    }
+
+
+def compare_with_expected(result: dict[str, Any], published: PublishedEdition, worked_case: WorkedCase) -> list[str]:
+    """What came otherwise than worked out by hand."""
+    zone, differences = (
+        published.edition.act.zone,
+        [f"outcome {result['outcome']}, expected {worked_case.expect.outcome}"],
+    )
+    differences = [] if result["outcome"] == worked_case.expect.outcome else differences
+    escalations = [
+        (e.event, e.action, parse_local_time(e.due_at, zone).isoformat()) for e in worked_case.expect.escalations
+    ]
+    if escalations and escalations != (actual := [(e["event"], e["action"], e["due"]) for e in result["escalations"]]):
+        differences.append(f"escalations {actual}, expected {escalations}")
+    codes = [a["code"] for a in result["actions"]]
+    if codes != [e.code for e in worked_case.expect.actions]:
+        return [*differences, f"actions {codes}, expected {[e.code for e in worked_case.expect.actions]}"]
+    for action, expected in zip(result["actions"], worked_case.expect.actions, strict=True):
+        for key in ("started_at", "due_at", "completed_at"):
+            actual, expected_time = action[key][:16], parse_local_time(getattr(expected, key), zone).isoformat()[:16]
+            differences += (
+                [f"{action['code']}: {key} {actual}, expected {expected_time}"] if actual != expected_time else []
+            )
+    return differences

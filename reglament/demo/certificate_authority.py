@@ -1,0 +1,62 @@
+"""A demonstration's own authority, by GOST: it vouches for everybody who is invented, and has revoked nobody.
+
+Its keys follow from the installation's secret, so every process has them and every home has others.
+"""
+
+from dataclasses import dataclass, field
+from functools import partial
+
+from asn1crypto import core
+
+from reglament.demo.certificates import CertificateHolder, GostKey, create_root_authority
+from reglament.demo.people import APPLICANT, DEMO_USERS
+from shared.calendar.clock import Clock
+from shared.eds.notary import SignatureVerifier
+from shared.eds.trust import DEMO_EXTENSION_OID, TrustConfig, load_trust_config
+from shared.kernel.runtime.demonstration_clock import DemonstrationClock
+
+AUTHORITY_NAME = "КӨРСЕТІЛІМНІҢ КУӘЛАНДЫРУШЫ ОРТАЛЫҒЫ"
+PERSON_KEY_PURPOSES = ("1.2.398.3.3.4.1.1",)
+HEAD_KEY_PURPOSES = ("1.2.398.3.3.4.1.2", "1.2.398.3.3.4.1.2.1")
+ORGANISATION_NAME = "«Көрсетілім» ЖШС"
+NAMES_BY_IIN = {person.number: person.name for person in DEMO_USERS.values()}
+
+
+@dataclass
+class DemonstrationAuthority:
+    secret: bytes
+    clock: Clock
+    root: CertificateHolder = field(init=False)
+    _holders: dict[tuple[str, str | None], CertificateHolder] = field(default_factory=dict)
+
+    def __post_init__(self) -> None:
+        self.root = create_root_authority(AUTHORITY_NAME, GostKey(self.secret, "authority"), DEMO_EXTENSION_OID)
+
+    @property
+    def trust(self) -> TrustConfig:
+        return TrustConfig("either", (self.root.certificate,), self.answer_ocsp_request)
+
+    async def answer_ocsp_request(self, request: bytes) -> bytes:
+        return self.root.build_ocsp_response(request, await self.clock.now(), {"good": core.Null()})
+
+    def get_holder(self, iin: str | None, bin_: str | None = None) -> CertificateHolder:
+        """Whoever has this number, as the head of the organisation where one is named."""
+        number = iin or APPLICANT.number
+        if (number, bin_) not in self._holders:
+            subject = {
+                "common_name": NAMES_BY_IIN.get(number, APPLICANT.name).upper(),
+                "serial_number": f"IIN{number}",
+                "country_name": "KZ",
+                **({"organization_name": ORGANISATION_NAME, "organizational_unit_name": f"BIN{bin_}"} if bin_ else {}),
+            }
+            issue = partial(
+                self.root.issue, purposes=("email_protection", *(HEAD_KEY_PURPOSES if bin_ else PERSON_KEY_PURPOSES))
+            )
+            self._holders[number, bin_] = issue(subject, GostKey(self.secret, f"{number} {bin_}"))
+        return self._holders[number, bin_]
+
+
+def build_notary(clock: Clock, secret: bytes) -> SignatureVerifier:
+    """By the operator's file; a demonstration trusts its own authority. Raises InvalidRegulation."""
+    demonstration = isinstance(clock, DemonstrationClock)
+    return SignatureVerifier(DemonstrationAuthority(secret, clock).trust if demonstration else load_trust_config())

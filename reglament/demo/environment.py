@@ -1,0 +1,128 @@
+"""The stage of a demonstration: officials with accounts, a body with its members, an applicant, and the legal clock.
+
+Everything goes through the public REST interface, as portals and officials' programs do it.
+"""
+
+import hashlib
+import random
+from dataclasses import dataclass, field
+from datetime import datetime
+from time import monotonic
+from typing import Any
+
+import httpx
+
+from reglament.client.client import Client
+from reglament.demo.form_answers import fill_project_form
+from reglament.demo.people import DEMO_PASSWORD, OFFICIALS, make_valid_number
+from reglament.demo.seed_data import (
+    create_accounts,
+    ensure_body,
+    ensure_budgets,
+    ensure_subsistence_minimum,
+    list_provider_codes,
+)
+from shared.procedure.editions import PublishedEdition
+
+BENEFICIARY_NAMES = ("Әбдіқадыр Сейітов", "Мария Ивановна Ким", "Зейнеп Оразбаева")
+RELOGIN_SECONDS = 600.0
+"""Seconds after which somebody logs in anew: tokens last a little longer."""
+
+
+@dataclass
+class DemoEnvironment:
+    """Who acts for one procedure. `as_` gives a caller by handle, logged in when first asked for."""
+
+    http: httpx.AsyncClient
+    operator: Client
+    published: PublishedEdition
+    accounts: dict[str, str] = field(default_factory=dict)
+    body: str = ""
+    _numbers: dict[str, str] = field(default_factory=dict)
+    _clients: dict[str, tuple[Client, float]] = field(default_factory=dict)
+
+    @property
+    def provider(self) -> str:
+        return self.published.edition.procedure.provider.code
+
+    @property
+    def zone(self) -> str:
+        return self.published.edition.act.zone
+
+    async def prepare(self, day: datetime) -> "DemoEnvironment":
+        """Officials of the provider and the body that decides; what is there already is used."""
+        edition = self.published.edition
+        await self.move_clock(day)
+        self.accounts |= await create_accounts(self.operator, OFFICIALS, list_provider_codes(edition))
+        self._numbers |= {person.handle: person.number for person in OFFICIALS}
+        if edition.procedure.body:
+            self.body = await ensure_body(self.operator, self.accounts, edition.procedure, day)
+        await ensure_budgets(self.operator, edition, day)
+        await ensure_subsistence_minimum(self.operator, edition, day)
+        return self
+
+    async def get_client(self, handle: str) -> Client:
+        caller, until = self._clients.get(handle, (None, 0.0))
+        if caller is None or monotonic() > until:
+            caller = await self.operator.log_in(self._numbers[handle], DEMO_PASSWORD)
+            self._clients[handle] = caller, monotonic() + RELOGIN_SECONDS
+        return caller
+
+    async def add_user(self, handle: str, number: str, account: str) -> None:
+        """Somebody who came by themselves: the applicant, once the cabinet is open."""
+        self._numbers[handle], self.accounts[handle] = number, account
+
+    async def move_clock(self, to: datetime) -> None:
+        await self.operator.put("/api/demonstration/v1/clock", {"now": to.isoformat()})
+
+
+@dataclass(frozen=True)
+class InventedApplicant:
+    """An invented applicant with a package of their own, somebody who lives with them, and whom an organisation proposes."""
+
+    number: str
+    name: str
+    documents: tuple[tuple[str, bytes], ...]
+    project: dict[str, str]
+    kind: str = "entrepreneur"
+    relative: str = ""
+    people: tuple[tuple[str, str], ...] = ()
+
+    @classmethod
+    def generate(cls, seed: str, published: PublishedEdition) -> "InventedApplicant":
+        rng = random.Random(seed)  # noqa: S311 - invents people, keeps no secrets
+        number, relative = _generate_iin(rng), _generate_iin(rng)
+        people = tuple((_generate_iin(rng), name) for name in BENEFICIARY_NAMES)
+        codes = [d.code for d in published.edition.procedure.documents if d.required]
+        documents = tuple((code, make_scan_pdf(f"{seed} {code}")) for code in codes)
+        kinds = published.edition.procedure.applicants
+        kind = "entrepreneur" if "entrepreneur" in kinds else kinds[0]
+        return cls(
+            number,
+            "Алия Серікқызы",
+            documents,
+            fill_project_form(published.edition.procedure.form.project),
+            kind,
+            relative,
+            people,
+        )
+
+    def build_beneficiary_csv(self) -> bytes:
+        """As an organisation would send it."""
+        rows = [f"{index};{number};{name};Таукент, 5-үй" for index, (number, name) in enumerate(self.people, 1)]
+        return "\n".join(["№;ЖСН;Аты-жөні;Мекенжайы", *rows]).encode()
+
+    def to_payload(self) -> dict[str, Any]:
+        contact = {"phone": "+77015550123", "email": "aliya@example.kz", "language": "kk"}
+        return {"kind": self.kind, "number": self.number, "name": self.name, **contact}
+
+
+def _generate_iin(rng: random.Random) -> str:
+    birth_date = f"{rng.randint(60, 99):02d}{rng.randint(1, 12):02d}{rng.randint(1, 28):02d}"
+    return make_valid_number(f"{birth_date}{rng.choice((3, 4))}{rng.randint(0, 9999):04d}")
+
+
+def make_scan_pdf(text: str) -> bytes:
+    """A small PDF whose bytes are its own."""
+    mark = hashlib.sha256(text.encode()).hexdigest()
+    return f"%PDF-1.4\n% {mark}\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n".encode()

@@ -1,0 +1,54 @@
+"""What the invented applicant answers to a procedure's form: whatever fits the question."""
+
+from typing import Any
+
+from jsonschema import Draft202012Validator
+
+ANSWERS_BY_FIELD = {"title": "Наубайхана", "kind_of_activity": "Нан пісіру", "amount": "3000000.00"}
+LONG_ANSWER = "Жоба ауданда жаңа жұмыс орындарын ашады, шикізат жергілікті шаруа қожалықтарынан алынады."
+FALLBACK_ANSWERS = (
+    "Көрсетілген",
+    "3000000.00",
+    "3000000",
+    "2031-01-15",
+    "15.01.2031",
+    "2031-01-15T10:00:00+05:00",
+    "10:00",
+    "10.71",
+    "1.5",
+    "+77015550123",
+    "87015550123",
+    "aliya@example.kz",
+    "https://example.kz",
+    "KZ86125KZT5004100100",
+    "01-234-056-789",
+    "Иә",
+    "A",
+    LONG_ANSWER,
+    LONG_ANSWER * 9,
+    *("1" * digits for digits in range(1, 21)),
+)
+"""Words, a sum, days, a moment, an hour, numbers, ways to reach somebody, an account, a plot of land, a long text, and digits."""
+
+
+def fill_project_form(form: dict[str, Any]) -> dict[str, str]:
+    """What the form asks, filled in as far as something fits."""
+    questions = form.get("properties", {})
+    answers = {
+        name: find_valid_answer(name, questions[name]) for name in form.get("required", questions) if name in questions
+    }
+    return {name: text for name, text in answers.items() if text is not None}
+
+
+def find_valid_answer(name: str, schema: dict[str, Any]) -> str | None:
+    """Its own `examples` go before what is usual. None: nothing fits."""
+    validator = Draft202012Validator(schema, format_checker=Draft202012Validator.FORMAT_CHECKER)
+    declared = [schema[word] for word in ("const", "default") if word in schema]
+    candidates = (
+        *declared,
+        *schema.get("enum", ()),
+        *schema.get("examples", ()),
+        *([ANSWERS_BY_FIELD[name]] if name in ANSWERS_BY_FIELD else ()),
+        *FALLBACK_ANSWERS,
+    )
+    return next((text for text in candidates if isinstance(text, str) and validator.is_valid(text)), None)

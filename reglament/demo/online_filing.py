@@ -1,0 +1,27 @@
+"""What an applicant does at home: fills an application in part by part, as the pages have them do it."""
+
+from typing import Any
+
+from reglament.client.client import Client
+from reglament.demo.environment import InventedApplicant
+from shared.procedure.act import Edition
+
+DRAFTS_PATH = "/api/intake/v1/drafts"
+
+
+async def fill_draft(caller: Client, applicant: InventedApplicant, edition: Edition) -> str:
+    """All that is asked for; returns the draft."""
+    draft = str((await caller.command(DRAFTS_PATH, {"procedure": edition.code}))["id"])
+    own_data = {name: value for name, value in applicant.to_payload().items() if name != "number"}
+    units = {"unit": next(iter(edition.act.units))} if edition.act.units else {}
+    household = [{"number": applicant.relative, "name": "Марат Серікқызы"}] if edition.procedure.means else []
+    await caller.command(f"{DRAFTS_PATH}/{draft}/own-data", {**own_data, **units, "household": household})
+    await caller.command(f"{DRAFTS_PATH}/{draft}/project", {"project": applicant.project})
+    documents = list[dict[str, Any]]()
+    required_codes = {document["code"] for document in (await caller.get(f"{DRAFTS_PATH}/{draft}"))["documents"]}
+    for code, content in ((code, content) for code, content in applicant.documents if code in required_codes):
+        file = {"file": ("scan.pdf", content, "application/pdf")}
+        upload = await caller.command(f"{DRAFTS_PATH}/{draft}/documents", files=file)
+        documents.append({"code": code, "digest": upload["id"]})
+    await caller.command(f"{DRAFTS_PATH}/{draft}/package", {"documents": documents})
+    return draft

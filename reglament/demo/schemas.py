@@ -1,0 +1,144 @@
+"""What the demonstration's interface answers with, in the language of whoever asks."""
+
+from functools import cache
+from typing import Literal
+from uuid import UUID
+
+import yaml
+from pydantic import AwareDatetime, BaseModel, Field
+
+from reglament.demo.action_labels import get_action_title, list_actors
+from reglament.demo.people import DemoUser
+from reglament.demo.playback import Playback, PlayState
+from reglament.demo.worked_case import CaseAct, parse_local_time
+from reglament.demo.worked_cases import find_case_files
+from shared.procedure.display_names import get_display_names
+from shared.procedure.editions import load_all_editions
+from shared.texts.languages import Language
+from shared.texts.texts import display_name
+
+
+class RoleShown(BaseModel):
+    code: str = Field(examples=["executor"])
+    title: str
+
+
+class PersonShown(BaseModel):
+    """Somebody whose role one can take. `number`: the invented IIN, for forms that ask for it."""
+
+    handle: str = Field(examples=["clerk"])
+    name: str
+    number: str
+    roles: list[RoleShown]
+
+    @classmethod
+    def from_user(cls, person: DemoUser, language: Language) -> "PersonShown":
+        roles = [RoleShown(code=role, title=display_name("roles", role, language)) for role in person.roles]
+        return cls(handle=person.handle, name=person.name, number=person.number, roles=roles)
+
+
+class CaseShown(BaseModel):
+    name: str = Field(examples=["granted"])
+    title: str
+
+
+class CasesShown(BaseModel):
+    """The worked cases of one procedure."""
+
+    procedure: str = Field(examples=["karaganda-2019/new-business-ideas"])
+    title: str
+    short: str = Field(description="As people call it")
+    provider: str
+    cases: list[CaseShown]
+
+
+@cache
+def list_worked_cases(language: Language) -> list[CasesShown]:
+    """Of every procedure that has some."""
+    found = ((published.edition, _load_case_titles(code)) for code, published in load_all_editions().items())
+    return [
+        CasesShown(
+            procedure=edition.code,
+            title=getattr(edition.procedure.title, language),
+            short=getattr(get_display_names(edition).short, language),
+            provider=getattr(get_display_names(edition).provider, language),
+            cases=[CaseShown(name=name, title=title[language]) for name, title in cases.items()],
+        )
+        for edition, cases in found
+        if cases
+    ]
+
+
+def _load_case_titles(procedure: str) -> dict[str, dict[str, str]]:
+    """What its worked cases are called by language; a case is looked at whole only once it is played."""
+    return {
+        name: yaml.load(path.read_text(), yaml.CSafeLoader)["title"]
+        for name, path in find_case_files(procedure).items()
+    }
+
+
+class ActorShown(BaseModel):
+    handle: str
+    name: str
+    role: str
+
+
+class ActShown(BaseModel):
+    """`at`: its legal instant. `by`: nobody where a term runs out."""
+
+    title: str
+    at: AwareDatetime
+    state: Literal["done", "now", "next", "later"]
+    by: list[ActorShown]
+
+
+class PlayShown(BaseModel):
+    """A worked case that is being played, or was. `application`, once it is registered."""
+
+    id: UUID
+    procedure: str
+    title: str
+    state: PlayState
+    by_itself: bool = Field(description="Whether it goes on without being asked for each act")
+    application: str | None
+    number: str | None = Field(examples=["KRG/2019/000001"])
+    problem: str | None = Field(description="Why it failed")
+    acts: list[ActShown]
+
+    @classmethod
+    def from_playback(cls, play: Playback, language: Language) -> "PlayShown":
+        return cls(
+            id=play.id,
+            procedure=play.published.edition.code,
+            title=getattr(play.worked_case.title, language),
+            state=play.state,
+            by_itself=play.autoplay,
+            application=play.application,
+            number=play.number,
+            problem=play.problem,
+            acts=[
+                _build_action_response(play, index, act, language) for index, act in enumerate(play.worked_case.acts)
+            ],
+        )
+
+
+def _build_action_response(play: Playback, index: int, act: CaseAct, language: Language) -> ActShown:
+    edition = play.published.edition
+    by = [
+        ActorShown(handle=person.handle, name=person.name, role=display_name("roles", person.roles[-1], language))
+        for person in list_actors(act, edition.procedure, play.worked_case.channel)
+    ]
+    return ActShown(
+        title=get_action_title(act.do, language),
+        at=parse_local_time(act.at, edition.act.zone),
+        state=_get_action_state(play, index),
+        by=by,
+    )
+
+
+def _get_action_state(play: Playback, index: int) -> Literal["done", "now", "next", "later"]:
+    if index < play.done:
+        return "done"
+    if index > play.done:
+        return "later"
+    return "now" if play.is_performing else "next"

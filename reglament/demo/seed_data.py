@@ -1,0 +1,113 @@
+"""The people of a demonstration at an installation: their accounts, and the bodies in which they decide."""
+
+from collections.abc import Iterable, Sequence
+from datetime import datetime, timedelta
+from typing import Any
+
+from reglament.client.client import Answered, Client
+from reglament.demo.people import DEMO_PASSWORD, DEMO_USERS, MEMBER_HANDLES, OFFICIALS, DemoUser
+from shared.procedure.act import Edition
+from shared.procedure.figures import load_figures
+from shared.procedure.format import Procedure
+
+DEMO_BUDGET_TENGE = "50000000.00"
+DEMO_SUBSISTENCE_MINIMUM_TENGE = "40000.00"
+DEMO_FIGURE_SOURCE = "Demonstration"
+ACTS_PATH = "/api/intake/v1/acts"
+SEAT_BY_HANDLE = {"chair": "chair", "deputy": "deputy", "secretary": "secretary"}
+
+
+async def create_accounts(operator: Client, people: Sequence[DemoUser], providers: Iterable[str]) -> dict[str, str]:
+    """Their accounts by handle, with their roles for these providers.
+
+    Where the last of them can log in, all have their passwords: a new one would end the sessions of who acts as them now.
+    """
+    password = {} if await _can_log_in(operator, people[-1]) else {"password": DEMO_PASSWORD}
+    accounts, providers = {}, list(providers)
+    for person in people:
+        account = {"number": person.number, "name": person.name, "grants": person.build_grants(providers), **password}
+        accounts[person.handle] = str((await operator.command("/api/intake/v1/accounts", account))["id"])
+    return accounts
+
+
+def list_provider_codes(edition: Edition) -> list[str]:
+    """The provider, and the offices of every settlement: whoever tries it takes any."""
+    return [edition.procedure.provider.code, *edition.act.office_scopes()]
+
+
+async def ensure_budgets(operator: Client, edition: Edition, day: datetime) -> None:
+    """What the provider can give in that year and the next, where nobody has said so."""
+    if edition.procedure.gives is None or edition.procedure.gives.budget is None:
+        return
+    head = await operator.log_in(DEMO_USERS["head"].number, DEMO_PASSWORD)
+    for year in (day.year, day.year + 1):
+        budget = f"/api/commission/v1/budgets/{edition.procedure.provider.code}/{year}"
+        try:
+            await head.get(budget)
+        except Answered as error:
+            if error.status != 404:
+                raise
+            await head.command(budget, {"amount": DEMO_BUDGET_TENGE}, method="PUT")
+
+
+async def ensure_subsistence_minimum(operator: Client, edition: Edition, day: datetime) -> None:
+    """A region's own subsistence minimum, which the product doesn't know, where nobody has entered it."""
+    means = edition.procedure.means
+    if means is None or load_figures()[means.at_most.of].since:
+        return
+    entered = [
+        figure for act in await operator.get(ACTS_PATH) if act["code"] == edition.act.code for figure in act["figures"]
+    ]
+    if not any(figure["code"] == means.at_most.of and figure["tenge"] for figure in entered):
+        for year in (day.year, day.year + 1):
+            figure_entry = {
+                "figure": means.at_most.of,
+                "tenge": DEMO_SUBSISTENCE_MINIMUM_TENGE,
+                "since": f"{year}-01-01",
+                "source": DEMO_FIGURE_SOURCE,
+            }
+            await operator.command(f"{ACTS_PATH}/{edition.act.code}/figures", figure_entry)
+
+
+async def _can_log_in(operator: Client, person: DemoUser) -> bool:
+    try:
+        await operator.log_in(person.number, DEMO_PASSWORD)
+    except Answered as error:
+        if error.status != 401:
+            raise
+        return False
+    return True
+
+
+async def ensure_body(operator: Client, accounts: dict[str, str], procedure: Procedure, day: datetime) -> str:
+    """Where exactly our people sit on that day; somebody may have formed others for the same procedures."""
+    kind, provider, seats = procedure.sitting_body.kind, procedure.provider.code, _get_demo_seats(accounts)
+    candidates = [
+        b for b in await operator.get("/api/commission/v1/bodies") if (b["kind"], b["provider"]) == (kind, provider)
+    ]
+    if existing_id := next(
+        (b["id"] for b in candidates if _get_seats_on_day(b, day.date().isoformat()) == seats.items()), None
+    ):
+        return str(existing_id)
+    created = await operator.command("/api/commission/v1/bodies", {"kind": kind, "provider": provider})
+    since = (day - timedelta(days=365)).date().isoformat()
+    names = {accounts[person.handle]: person.name for person in OFFICIALS}
+    for account, seat in seats.items():
+        path = f"/api/commission/v1/bodies/{created['id']}/appointments"
+        appointment = {"account": account, "seat": seat, "since": since, "name": names[account]}
+        await operator.command(path, appointment)
+    return str(created["id"])
+
+
+def _get_demo_seats(accounts: dict[str, str]) -> dict[str, str]:
+    """What each of our people in the body is there, by account."""
+    return {accounts[handle]: SEAT_BY_HANDLE.get(handle, "member") for handle in (*MEMBER_HANDLES, "secretary")}
+
+
+def _get_seats_on_day(body: dict[str, Any], day: str) -> set[tuple[str, str]]:
+    """Accounts and their seats in a body on that day."""
+    return {
+        (membership["account"], membership["seat"])
+        for membership in body["seats"]
+        if membership["since"] <= day and (membership["until"] is None or day < membership["until"])
+    }

@@ -1,0 +1,215 @@
+"""HTTP through the front door: a request goes, as it came, to one of a service's processes, and the answer back."""
+
+import asyncio
+from collections.abc import AsyncIterator, Coroutine, Iterable
+from contextlib import suppress
+from typing import Any
+
+import httpcore
+from starlette.responses import Response
+from starlette.types import Message, Receive, Scope, Send
+
+from reglament.gateway.proxy_socket import proxy_websocket
+from reglament.gateway.upstreams import Upstreams
+from shared.kernel.checks.finding import CHECK_TIMEOUT_SECONDS
+from shared.kernel.runtime.cancellation import cancel_and_wait
+from shared.refusal import Unavailable
+from shared.web.connection_capacity import build_retry_later_response, has_connection_capacity
+from shared.web.problem import build_problem_response
+
+Headers = list[tuple[bytes, bytes]]
+# Between two neighbours only (RFC 9110 §7.6.1); `expect` was answered here, and the server here dates its answers itself.
+HOP_BY_HOP_HEADERS = {
+    b"connection",
+    b"keep-alive",
+    b"proxy-connection",
+    b"te",
+    b"trailer",
+    b"transfer-encoding",
+    b"upgrade",
+}
+DROPPED_REQUEST_HEADERS = HOP_BY_HOP_HEADERS | {
+    b"expect",
+    b"x-forwarded-for",
+    b"x-forwarded-host",
+    b"x-forwarded-proto",
+}
+DROPPED_RESPONSE_HEADERS = HOP_BY_HOP_HEADERS | {b"date", b"server"}
+EVENT_STREAM_CONTENT_TYPE = b"text/event-stream"
+SAFE_METHODS = {"GET", "HEAD", "OPTIONS"}
+CONNECT_ERRORS = (httpcore.ConnectError, httpcore.ConnectTimeout)
+TRANSPORT_ERRORS = (httpcore.NetworkError, httpcore.ProtocolError, httpcore.TimeoutException)
+DEFAULT_TIMEOUTS_SECONDS = {"connect": 2.0, "pool": 5.0, "write": 30.0, "read": 60.0}
+CHECK_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": CHECK_TIMEOUT_SECONDS}
+IMPORT_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": 3600.0}
+# Shorter than the services keep an idle connection, so that hardly a request meets one that is just closed.
+KEEPALIVE_SECONDS = 3.0
+
+
+class ServiceProxy:
+    """An ASGI app in place of a service: HTTP and WebSocket go on to one of `upstreams`, the next where connecting fails.
+
+    What may have been taken is never sent again: the caller hears 503 and repeats it under its Idempotency-Key.
+    """
+
+    def __init__(self, upstreams: Upstreams, connections: int = 512) -> None:
+        self.upstreams = upstreams
+        self._pool = httpcore.AsyncConnectionPool(max_connections=connections, keepalive_expiry=KEEPALIVE_SECONDS)
+        self._probes = httpcore.AsyncConnectionPool(
+            keepalive_expiry=KEEPALIVE_SECONDS
+        )  # they don't wait behind requests
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        headers = build_forwarded_headers(scope)
+        if scope["type"] == "websocket":
+            await proxy_websocket(self.upstreams, _get_raw_target(scope), headers, scope, receive, send)
+        elif (response := await self._send_upstream(scope, headers, receive)) is None:
+            await self.build_unavailable_response(scope)(scope, receive, send)
+        elif not _is_event_stream(response):
+            await _stream_response(response, send)
+        elif has_connection_capacity():
+            await _stream_until_disconnect(receive, _stream_response(response, send))
+        else:
+            await response.aclose()
+            await build_retry_later_response()(scope, receive, send)
+
+    def build_unavailable_response(self, scope: Scope) -> Response:
+        """What is said where nobody answers."""
+        return build_problem_response(scope, Unavailable())
+
+    async def is_ready(self) -> bool:
+        """Whether a process of the service says that it can do its work."""
+        for url in self.upstreams.round_robin():
+            with suppress(*CONNECT_ERRORS, *TRANSPORT_ERRORS):
+                extensions = {"timeout": dict.fromkeys(DEFAULT_TIMEOUTS_SECONDS, 2.0)}
+                if (await self._probes.request("GET", f"{url}/ready", extensions=extensions)).status == 200:
+                    return True
+        return False
+
+    async def close(self) -> None:
+        await self._pool.aclose()
+        await self._probes.aclose()
+
+    async def _send_upstream(self, scope: Scope, headers: Headers, receive: Receive) -> httpcore.Response | None:
+        """The beginning of an answer; None when there is none, or the way there broke."""
+        body = _stream_request_body(receive) if _has_body(scope) else None
+        for url in self.upstreams.round_robin():
+            request = httpcore.Request(
+                scope["method"],
+                _build_upstream_url(url, scope),
+                headers=headers,
+                content=body,
+                extensions={"timeout": choose_timeouts(scope)},
+            )
+            try:
+                return await self._pool.handle_async_request(request)
+            except CONNECT_ERRORS:
+                continue
+            except TRANSPORT_ERRORS:
+                if body or scope["method"] not in SAFE_METHODS:
+                    return None
+        return None
+
+
+def choose_timeouts(scope: Scope) -> dict[str, float]:
+    """Seconds for each part of a request; an operator's check may look through a whole log, and a table have a hundred
+    thousand rows."""
+    if scope["path"].endswith("/imports"):
+        return IMPORT_TIMEOUTS_SECONDS
+    return CHECK_TIMEOUTS_SECONDS if "/checks/" in scope["path"] else DEFAULT_TIMEOUTS_SECONDS
+
+
+def build_forwarded_headers(scope: Scope) -> Headers:
+    """The headers for the next hop, saying for whom and how the request came here."""
+    received: Headers = [(name.lower(), value) for name, value in scope["headers"]]
+    connection_headers = {
+        n.strip().lower() for name, value in received if name == b"connection" for n in value.split(b",")
+    }
+    headers = [
+        (name, value)
+        for name, value in received
+        if name not in DROPPED_REQUEST_HEADERS and name not in connection_headers
+    ]
+    if any(name == b"transfer-encoding" for name, _ in received):  # a length beside it means nothing (RFC 9112 §6.3)
+        headers = [(name, value) for name, value in headers if name != b"content-length"]
+        headers.append((b"transfer-encoding", b"chunked"))
+    client, host = scope.get("client"), dict(received).get(b"host")
+    forwarding_headers = {
+        b"x-forwarded-proto": scope["scheme"].replace("ws", "http").encode(),
+        b"x-forwarded-host": host,
+    }
+    forwarding_headers[b"x-forwarded-for"] = client[0].encode() if client else None
+    return [*headers, *((name, value) for name, value in forwarding_headers.items() if value)]
+
+
+def _get_raw_target(scope: Scope) -> bytes:
+    """Path and query exactly as they came."""
+    path: bytes = scope.get("raw_path") or scope["path"].encode()
+    return path + (b"?" + scope["query_string"] if scope["query_string"] else b"")
+
+
+def _build_upstream_url(base: str, scope: Scope) -> httpcore.URL:
+    url = httpcore.URL(base)
+    return httpcore.URL(scheme=url.scheme, host=url.host, port=url.port, target=_get_raw_target(scope))
+
+
+def _has_body(scope: Scope) -> bool:
+    return any(name.lower() in (b"content-length", b"transfer-encoding") for name, _ in scope["headers"])
+
+
+async def _stream_request_body(receive: Receive) -> AsyncIterator[bytes]:
+    """The request's body as it comes in; a caller who goes away in the middle breaks the request there too."""
+    more = True
+    while more:
+        message = await receive()
+        if message["type"] == "http.disconnect":
+            raise httpcore.ReadError
+        yield message.get("body", b"")
+        more = message.get("more_body", False)
+
+
+async def _stream_response(response: httpcore.Response, send: Send) -> None:
+    """An answer that breaks off must not look whole: it ends this connection, too."""
+    try:
+        await send(
+            {
+                "type": "http.response.start",
+                "status": response.status,
+                "headers": _filter_response_headers(response.headers),
+            }
+        )
+        async for chunk in response.aiter_stream():
+            await send(_build_body_message(chunk, more=True))
+        await send(_build_body_message(b"", more=False))
+    finally:
+        await response.aclose()
+
+
+def _is_event_stream(response: httpcore.Response) -> bool:
+    """Whether it tells of changes for as long as somebody listens."""
+    return any(
+        name.lower() == b"content-type" and EVENT_STREAM_CONTENT_TYPE in value for name, value in response.headers
+    )
+
+
+async def _stream_until_disconnect(receive: Receive, streaming: Coroutine[Any, Any, None]) -> None:
+    """Until the reader goes, which nothing but its own words tell, or the answer breaks off."""
+    streaming_task, disconnect_task = asyncio.create_task(streaming), asyncio.create_task(_wait_for_disconnect(receive))
+    await asyncio.wait({streaming_task, disconnect_task}, return_when=asyncio.FIRST_COMPLETED)
+    stream_ended = streaming_task.done()
+    await cancel_and_wait(streaming_task, disconnect_task)
+    if stream_ended:
+        streaming_task.result()
+
+
+async def _wait_for_disconnect(receive: Receive) -> None:
+    while (await receive())["type"] != "http.disconnect":
+        pass
+
+
+def _build_body_message(body: bytes, *, more: bool) -> Message:
+    return {"type": "http.response.body", "body": body, "more_body": more}
+
+
+def _filter_response_headers(headers: Iterable[tuple[bytes, bytes]]) -> Headers:
+    return [(name.lower(), value) for name, value in headers if name.lower() not in DROPPED_RESPONSE_HEADERS]

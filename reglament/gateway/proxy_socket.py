@@ -1,0 +1,120 @@
+"""A WebSocket through the front door: frames and the way it is closed pass in both directions."""
+
+import asyncio
+from contextlib import suppress
+from typing import Any
+
+from starlette.responses import Response
+from starlette.types import Receive, Scope, Send
+from websockets.asyncio.client import ClientConnection, connect
+from websockets.exceptions import ConnectionClosed, InvalidHandshake, InvalidStatus
+from websockets.http11 import Response as Refusal
+from websockets.typing import Subprotocol
+
+from reglament.gateway.upstreams import Upstreams
+from shared.refusal import Overloaded, Unavailable
+from shared.web.connection_capacity import has_connection_capacity
+from shared.web.problem import build_problem_response
+
+# The client library makes those of the handshake itself.
+HANDSHAKE_HEADER_PREFIXES = (b"sec-websocket-", b"host", b"user-agent", b"content-length", b"transfer-encoding")
+CLOSE_NO_STATUS = 1005
+CLOSE_ABNORMAL = 1006
+CLOSE_SERVICE_RESTART = 1012
+HTTP_SERVICE_UNAVAILABLE = 503
+FORWARDED_REFUSAL_HEADERS = ("content-type", "content-language", "retry-after")
+"""What a refusal says beside its words."""
+
+
+async def proxy_websocket(
+    upstreams: Upstreams,
+    target: bytes,
+    headers: list[tuple[bytes, bytes]],
+    scope: Scope,
+    receive: Receive,
+    send: Send,
+) -> None:
+    """Accept what a process of the service accepts, refuse as it refuses, or with 503 where none answers or no room is left."""
+    await receive()  # websocket.connect
+    if not has_connection_capacity():
+        await build_problem_response(scope, Overloaded())(scope, receive, send)
+        return
+    socket = await _connect_upstream(upstreams, target, headers, scope.get("subprotocols") or [])
+    if socket is None:
+        await build_problem_response(scope, Unavailable())(scope, receive, send)
+    elif isinstance(socket, Refusal):
+        refusal_headers = {name: socket.headers[name] for name in FORWARDED_REFUSAL_HEADERS if name in socket.headers}
+        await Response(bytes(socket.body or b""), socket.status_code, refusal_headers)(scope, receive, send)
+    else:
+        async with socket:
+            await send({"type": "websocket.accept", "subprotocol": socket.subprotocol})
+            await _forward_both_ways(socket, receive, send)
+
+
+async def _connect_upstream(
+    upstreams: Upstreams, target: bytes, headers: list[tuple[bytes, bytes]], subprotocols: list[str]
+) -> ClientConnection | Refusal | None:
+    forwarded_headers = [
+        (n.decode("latin-1"), v.decode("latin-1")) for n, v in headers if not n.startswith(HANDSHAKE_HEADER_PREFIXES)
+    ]
+    agent = next((value.decode("latin-1") for name, value in headers if name == b"user-agent"), None)
+    refusal = None
+    for url in upstreams.round_robin():
+        try:
+            return await connect(
+                url.replace("http", "ws", 1) + target.decode("latin-1"),
+                additional_headers=forwarded_headers,
+                user_agent_header=agent,
+                subprotocols=[Subprotocol(s) for s in subprotocols] or None,
+                open_timeout=5,
+                max_size=None,
+                compression=None,
+                proxy=None,
+            )
+        except InvalidStatus as error:
+            refusal = error.response
+            if refusal.status_code != HTTP_SERVICE_UNAVAILABLE:
+                break
+        except (OSError, TimeoutError, InvalidHandshake):
+            continue
+    return refusal
+
+
+async def _forward_both_ways(socket: ClientConnection, receive: Receive, send: Send) -> None:
+    inbound_task = asyncio.ensure_future(_forward_to_service(socket, receive))
+    try:
+        await _forward_to_client(socket, send)
+    finally:
+        inbound_task.cancel()
+        await asyncio.wait({inbound_task})
+
+
+async def _forward_to_service(socket: ClientConnection, receive: Receive) -> None:
+    while (message := await receive())["type"] == "websocket.receive":
+        with suppress(ConnectionClosed):
+            await socket.send(_get_frame_content(message))
+    code = message.get("code") or CLOSE_NO_STATUS
+    await socket.close(code if code not in (CLOSE_NO_STATUS, CLOSE_ABNORMAL) else 1000, message.get("reason") or "")
+
+
+async def _forward_to_client(socket: ClientConnection, send: Send) -> None:
+    """Ends when the service has closed, or the caller has, which closes there."""
+    async for frame in _read_frames(socket):
+        await send({"type": "websocket.send", "text" if isinstance(frame, str) else "bytes": frame})
+    code = socket.close_code or CLOSE_ABNORMAL
+    close_fields = {
+        "code": 1000 if code == CLOSE_NO_STATUS else CLOSE_SERVICE_RESTART if code == CLOSE_ABNORMAL else code
+    }
+    with suppress(RuntimeError, OSError):  # the caller closed first
+        await send({"type": "websocket.close", **close_fields, "reason": socket.close_reason or ""})
+
+
+async def _read_frames(socket: ClientConnection) -> Any:
+    with suppress(ConnectionClosed):
+        async for frame in socket:
+            yield frame
+
+
+def _get_frame_content(message: Any) -> str | bytes:
+    text: str | None = message.get("text")
+    return text if text is not None else message["bytes"]

@@ -1,0 +1,47 @@
+"""What `reglament lint` prints for people."""
+
+from collections.abc import Iterator, Sequence
+
+from services.intake.lint.coverage import find_invalid_citations, list_sub_item_coverage
+from services.intake.lint.finding import ProcedureText
+from services.intake.lint.report import LintReport
+from shared.procedure.editions import FileFault
+from shared.procedure.format import Contradiction
+
+
+def format_report(report: LintReport) -> Iterator[str]:
+    yield report.code
+    for finding in report.findings:
+        declared = report.find_declaration(finding)
+        where = ", ".join(finding.paragraphs)
+        yield f"  {'declared' if declared else 'UNDECLARED'}  {finding.key}  {finding.message} ({where})"
+        if declared:
+            yield f"      {_format_readings(declared)}"
+    for contradiction in report.declared_without_finding:
+        yield f"  by reading  {contradiction.code}  {contradiction.about.en}"
+        yield f"      {_format_readings(contradiction)}"
+    for what in report.not_compared:
+        yield f"  not compared  {what}"
+
+
+def _format_readings(contradiction: Contradiction) -> str:
+    readings = " | ".join(f"{r.value} ({r.paragraph or 'assumed'}): {r.says.en}" for r in contradiction.readings)
+    return f"{readings}; in use {contradiction.in_use}: {contradiction.why.en}"
+
+
+def format_unreviewed_notes(notes: Sequence[FileFault]) -> Iterator[str]:
+    """What each of them says, and then where."""
+    if notes:
+        yield notes[0].message
+        yield from (f"  {note.path}:{note.line}  {note.key_path}" for note in notes)
+
+
+def format_coverage(text: ProcedureText, report: LintReport) -> Iterator[str]:
+    """Each sub-item with its facts; then what is missing, both ways, and what isn't declared."""
+    yield text.code
+    for item in list_sub_item_coverage(text):
+        yield f"  {item.about}  {item.paragraph}  {', '.join(item.entries) or 'MISSING'}"
+    missing = [item.paragraph for item in list_sub_item_coverage(text) if not item.entries]
+    yield f"  sub-items without a fact: {', '.join(missing) or 'none'}"
+    yield f"  facts at no paragraph of the act: {', '.join(f'{f} ({p})' for f, p in find_invalid_citations(text)) or 'none'}"
+    yield f"  undeclared contradictions: {', '.join(f.key for f in report.undeclared) or 'none'}"

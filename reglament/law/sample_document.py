@@ -1,0 +1,20 @@
+"""A sample of a paper, for whoever writes its template."""
+
+from pathlib import Path
+
+from reglament.law.input import InvalidArgument
+from reglament.law.procedures.find import find_edition
+from shared.documents.rendering import render_pdf
+from shared.documents.samples import build_sample
+from shared.documents.templates import DOCUMENT_KINDS, list_act_templates
+
+
+def render_sample(code: str, kind: str, output: Path) -> Path:
+    """`code`: of the procedure, or its file, whose folder's own template is taken then. Raises Unknown, InvalidRegulation."""
+    if kind not in DOCUMENT_KINDS:
+        raise InvalidArgument(f"there is no paper {kind}; those there are: {', '.join(DOCUMENT_KINDS)}")
+    found, file = find_edition(code), Path(code)
+    custom_templates = dict(list_act_templates(file.parent, found.procedure.code)) if file.suffix == ".yaml" else {}
+    written = output / f"{kind}.pdf" if output.is_dir() else output
+    written.write_bytes(render_pdf(build_sample(found, kind), custom_templates.get(kind)))
+    return written

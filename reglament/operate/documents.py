@@ -1,0 +1,112 @@
+"""Papers: those of a case, samples for whoever writes templates, and whether one is as it was issued."""
+
+import hashlib
+import re
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from reglament.operate.rest import call_api
+from reglament.output import print_lines
+
+app = typer.Typer(no_args_is_help=True)
+EXIT_NOT_GENUINE = 1
+ISSUER_KEY_PATTERN = re.compile(r"[0-9A-Fa-f]{64}")
+
+
+@app.command("paper")
+def print_papers(
+    of: Annotated[
+        list[str],
+        typer.Argument(help="KRG/2019/000001; or: draw ACT/PROCEDURE PAPER; or: check FILE", metavar="NUMBER"),
+    ],
+    output: Annotated[Path, typer.Option("--output", "-o", help="A folder; for a sample a file")] = Path(),
+    issuer: Annotated[
+        str | None, typer.Option(help="For check: whose paper it should be, by the key at /api/intake/v1/papers/key")
+    ] = None,
+) -> None:
+    """All papers of a case as PDF; a sample of one paper, as a procedure gives it; or whether a paper is as it was issued.
+
+    reglament paper KRG/2019/000001 -o FOLDER
+    reglament paper draw karaganda-2019/new-business-ideas contract -o contract.pdf
+    reglament paper check contract.pdf --issuer KEY      # offline; exit 1: it isn't
+    """
+    match of:
+        case ["draw", procedure, kind]:
+            from reglament.law.input import load_or_exit
+            from reglament.law.sample_document import render_sample
+
+            try:
+                print_lines([str(load_or_exit(lambda: render_sample(procedure, kind, output), as_json=False))])
+            except OSError as error:
+                raise typer.BadParameter(f"{output} can't be written: {error.strerror}") from None
+        case ["draw", *_]:
+            raise typer.BadParameter(
+                "name the procedure and the paper: draw karaganda-2019/new-business-ideas contract"
+            )
+        case ["check", file]:
+            _verify_document(Path(file), issuer)
+        case ["check", *_]:
+            raise typer.BadParameter("name one file: check contract.pdf")
+        case _:
+            from reglament.client.papers import fetch
+
+            try:
+                print_lines(
+                    map(str, call_api(lambda client: fetch(client, " ".join(of), output), "drawing the papers"))
+                )
+            except OSError as error:
+                raise typer.BadParameter(f"{error.filename} can't be written: {error.strerror}") from None
+
+
+def _verify_document(file: Path, issuer: str | None) -> None:
+    from shared.documents.seal import SealBroken, SealMissing, verify_seal
+
+    if issuer is not None and not ISSUER_KEY_PATTERN.fullmatch(issuer.strip()):
+        raise typer.BadParameter(
+            "--issuer takes a key: 64 digits and letters from a to f, as /api/intake/v1/papers/key tells it"
+        )
+    try:
+        key = verify_seal(content := file.read_bytes())
+    except OSError as error:
+        raise typer.BadParameter(f"{file} can't be read: {error.strerror}") from None
+    except SealMissing:
+        problem = "It has no seal: no installation issued it, a program saved it anew, or it is older than the seals."
+    except SealBroken:
+        problem = "It was changed after it was issued."
+    else:
+        _verify_embedded_signatures(content)
+        if issuer is None:
+            typer.echo(
+                f"It is whole. Who issued it can't be told offline: ask the issuer for their key (--issuer). Its own:\n{key}"
+            )
+            return
+        if issuer.strip().lower() == key:
+            typer.echo("It is whole, and this issuer's.")
+            return
+        problem = f"It is another issuer's, whose key is\n{key}"
+    typer.echo(problem)
+    raise typer.Exit(EXIT_NOT_GENUINE)
+
+
+def _verify_embedded_signatures(content: bytes) -> None:
+    """Anybody can call an authority of their own by the national one's name: its certificate's digest tells them apart."""
+    from shared.documents.embedded_signatures import verify_embedded_signatures
+    from shared.refusal import Refused
+    from shared.texts.texts import problem_text
+
+    try:
+        found = verify_embedded_signatures(content)
+    except Refused as refused:
+        typer.echo(f"A signature in it doesn't hold. {problem_text(refused.code(), 'en', refused.params).title}.")
+        raise typer.Exit(EXIT_NOT_GENUINE) from None
+    for signed, at in found.signatures:
+        signer = ", ".join(filter(None, (signed.holder.name, signed.holder.organisation)))
+        typer.echo(
+            f"✓ {signer}: signed by {'GOST' if signed.certificate.is_gost else 'RSA'}, not revoked on {at:%d.%m.%Y %H:%M} UTC"
+        )
+    for authority in dict.fromkeys(signed.issuer for signed, _ in found.signatures):
+        typer.echo(f"Certified by {authority.holder.name}, SHA-256 {hashlib.sha256(authority.der).hexdigest()}")
+    if found.signatures and not found.covers_pages:
+        typer.echo("What they signed is the enclosed text.json, which doesn't name these pages: read it.")

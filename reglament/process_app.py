@@ -1,0 +1,61 @@
+"""What a process itself answers: whether all of it is ready, and what a demonstration alone has, such as its legal clock."""
+
+from collections.abc import Callable
+
+from fastapi import APIRouter, Depends, FastAPI, WebSocket
+
+from reglament.demo import ncalayer
+from reglament.demo.api import build_router as demonstration
+from reglament.demo.certificate_authority import DemonstrationAuthority
+from reglament.demo.legal_clock import LegalTime
+from reglament.service_apps import ApiKeys
+from shared.calendar.clock import Clock
+from shared.identity.roles import Role
+from shared.kernel.runtime.demonstration_clock import DemonstrationClock
+from shared.web.access import allow, allow_anyone
+from shared.web.idempotency import no_key_needed
+from shared.web.service_app import ReadinessCheck, create_app
+
+DEMO_API_PREFIX = "/api/demonstration/v1"
+PROCESS_PATH_PREFIXES = ("/api", "/health", "/ready", "/metrics")
+"""What begins so and belongs to no service is answered here; pages begin otherwise."""
+
+
+def build_process_app(
+    clock: Clock, keys: ApiKeys, readiness: ReadinessCheck, get_operator_token: Callable[[], str] | None = None
+) -> FastAPI:
+    """`operator`: gives the token with which a demonstration sets its stage, where all interfaces answer."""
+    app = create_app("Reglament", "1.0.0", DEMO_API_PREFIX, keys.public_key, keys.secret)
+    app.state.readiness = readiness
+    if isinstance(clock, DemonstrationClock):
+        app.include_router(_build_clock_router(clock))
+        app.include_router(_build_signing_router(DemonstrationAuthority(keys.secret, clock)))
+        if get_operator_token:
+            app.include_router(demonstration(DEMO_API_PREFIX, get_operator_token))
+    return app
+
+
+def _build_signing_router(authority: DemonstrationAuthority) -> APIRouter:
+    router = APIRouter(prefix=DEMO_API_PREFIX, dependencies=[Depends(allow_anyone)])
+
+    @router.websocket("/ncalayer")
+    async def listen(socket: WebSocket) -> None:
+        await ncalayer.serve_ncalayer_socket(socket, authority)
+
+    return router
+
+
+def _build_clock_router(clock: DemonstrationClock) -> APIRouter:
+    router = APIRouter(prefix=DEMO_API_PREFIX, tags=["clock"])
+    operators = [Depends(allow(Role.OPERATOR)), Depends(no_key_needed)]
+
+    @router.get("/clock", name="read", summary="Legal time", dependencies=[Depends(allow_anyone)])
+    async def get_legal_time() -> LegalTime:
+        return LegalTime(now=await clock.now())
+
+    @router.put("/clock", name="move", summary="Set legal time, forwards or back", dependencies=operators)
+    async def set_legal_time(to: LegalTime) -> LegalTime:
+        await clock.set_to(to.now)
+        return LegalTime(now=await clock.now())
+
+    return router

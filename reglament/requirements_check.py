@@ -1,0 +1,59 @@
+"""What an installation needs of its servers: those that POSTGRES_HOST and KAFKA_BOOTSTRAP name, else the home's own."""
+
+import os
+from contextlib import suppress
+from pathlib import Path
+
+from deploy.kafka import requirements as kafka
+from deploy.postgres import requirements as postgres
+from deploy.requirements import ServerRequirement, check_open_file_limit
+from reglament.settings import Settings
+from reglament.stack.control import StackNotRunning, read_state
+from reglament.storage.home_folder import HomeUnusable
+from reglament.storage.postgres import open_postgres
+from reglament.storage.stores import DATABASES
+from shared.address import get_public_address
+from shared.contracts.topics import SERVICES
+from shared.environment import ConfigurationError
+
+
+async def check_requirements(home: Path) -> list[ServerRequirement]:
+    """What the servers must have, and whether they have it. Where Kafka alone is named, PostgreSQL isn't looked at."""
+    requirements = [check_open_file_limit(), _check_public_address()]
+    if os.environ.get("POSTGRES_HOST") or not os.environ.get("KAFKA_BOOTSTRAP"):
+        try:
+            with open_postgres(home) as cluster:
+                requirements += await postgres.check_postgres_requirements(cluster, DATABASES)
+        except HomeUnusable as unusable:
+            requirements.append(ServerRequirement("PostgreSQL", "installation", False, str(unusable)))
+    if brokers := os.environ.get("KAFKA_BOOTSTRAP") or _find_local_brokers(home):
+        kafka_settings = Settings.from_environment(
+            {"SECRETS": str(home / "secrets"), **os.environ, "KAFKA_BOOTSTRAP": brokers}
+        )
+        try:
+            clusters = {user: kafka_settings.kafka_cluster(user) for user in ("admin", *SERVICES)}
+        except ConfigurationError as unset:
+            return [
+                *requirements,
+                ServerRequirement(
+                    "Kafka", "secrets", False, f"{unset}; `reglament secrets` writes what there has to be"
+                ),
+            ]
+        requirements += await kafka.check_kafka_requirements(clusters.pop("admin"), clusters)
+    return requirements
+
+
+def _check_public_address() -> ServerRequirement:
+    """Nothing fails without one, but papers and e-mails don't say then where people go."""
+    unnamed = "none, so papers and e-mails name no place; ADDRESS=https://grants.example.kz does"
+    try:
+        return ServerRequirement("This installation", "address", True, get_public_address() or unnamed, to_start=False)
+    except ConfigurationError as unset:
+        return ServerRequirement("This installation", "address", False, str(unset))
+
+
+def _find_local_brokers(home: Path) -> str:
+    """Those of the stack that runs here, if one does."""
+    with suppress(StackNotRunning):
+        return ",".join(f"127.0.0.1:{row.port}" for row in read_state(home).processes if row.role == "broker")
+    return ""

@@ -1,0 +1,60 @@
+"""Whether a service's own log went further once: its neighbours' copies tell, and what it lacks is noted in its store."""
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+
+import asyncpg
+
+from deploy.postgres.provision import PostgresCluster, get_database_name
+from deploy.postgres.session import open_session
+from shared.contracts.topics import READERS, SERVICES
+from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
+
+STREAM_HEADS_SQL = "select stream, max(version) as head from events where stream >= $1 and stream < $2 group by stream"
+FIND_LAGGING_STREAMS_SQL = """select stream from unnest($1::text[], $2::int[]) c(stream, head)
+  where head > coalesce((select max(version) from events e where e.stream = c.stream), 0)"""
+STREAM_VERSIONS_SQL = "select stream, version from events where stream = any($1::text[])"
+RECORD_MISSING_SQL = """insert into missing select c.stream, c.version from unnest($1::text[], $2::int[]) c(stream, version)
+  where not exists (select from events e where (e.stream, e.version) = (c.stream, c.version)) on conflict do nothing"""
+PAGE_SIZE = 10_000
+
+
+async def record_missing_events(cluster: PostgresCluster) -> dict[str, int]:
+    """Note in each service's store which of its own public facts only neighbours have; returns how many, by service.
+
+    Only the heads of its streams are compared where no neighbour's goes further: its own have no gaps.
+    """
+    return {service: await _record_missing_for_service(cluster, service) for service in SERVICES}
+
+
+async def _record_missing_for_service(cluster: PostgresCluster, service: str) -> int:
+    async with _connect_as_admin(cluster, service) as own_connection, own_connection.transaction():
+        await own_connection.execute("delete from missing")
+        for reader in READERS[service]:
+            async with _connect_as_admin(cluster, reader) as subscriber_connection:
+                await _compare_with_subscriber(subscriber_connection, own_connection, service)
+        return int(await own_connection.fetchval("select count(*) from missing"))
+
+
+@asynccontextmanager
+async def _connect_as_admin(cluster: PostgresCluster, service: str) -> AsyncIterator[asyncpg.Connection]:
+    """As its administrator, for as long as it takes."""
+    async with open_session(cluster.dsn(get_database_name(service))) as connection:
+        await connection.execute(DISABLE_TIMEOUTS_SQL)
+        yield connection
+
+
+async def _compare_with_subscriber(
+    subscriber_connection: asyncpg.Connection, own_connection: asyncpg.Connection, service: str
+) -> None:
+    async with subscriber_connection.transaction():
+        cursor = await subscriber_connection.cursor(STREAM_HEADS_SQL, f"{service}:", f"{service};")
+        while heads := await cursor.fetch(PAGE_SIZE):
+            behind = await own_connection.fetch(
+                FIND_LAGGING_STREAMS_SQL, [h["stream"] for h in heads], [h["head"] for h in heads]
+            )
+            if behind:
+                rows = await subscriber_connection.fetch(STREAM_VERSIONS_SQL, [b["stream"] for b in behind])
+                await own_connection.execute(
+                    RECORD_MISSING_SQL, [r["stream"] for r in rows], [r["version"] for r in rows]
+                )

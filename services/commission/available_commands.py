@@ -1,0 +1,78 @@
+"""What the caller may do now, over all folders: with an application before the body, and in a sitting."""
+
+from collections import defaultdict
+from typing import Any
+
+from services.commission.body.access import load_body
+from services.commission.contract.available_commands import offer_contract_commands
+from services.commission.contract.domain import Contract, contract_stream_id
+from services.commission.determination.available_commands import offer_determination_commands
+from services.commission.entitlement.domain import Entitlement
+from services.commission.payment.entitlement_available_commands import offer_entitlement_commands
+from services.commission.people.available_commands import offer_list_commands
+from services.commission.projections import get_scheduled_sitting, query_docket_entries
+from services.commission.result.available_commands import offer_result_commands
+from services.commission.result.domain import Result, result_stream_id
+from services.commission.sitting.agenda_available_commands import offer_agenda_commands, offer_convene_command
+from services.commission.sitting.available_commands import (
+    offer_item_corrections,
+    offer_member_commands,
+    offer_secretary_commands,
+)
+from services.commission.sitting.domain import Sitting
+from services.commission.sitting.state import AgendaItem
+from shared.case.case import Case
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.languages import Language
+from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.time_limits import list_time_limit_commands
+
+
+async def offer_application_commands(work: UnitOfWork, case: Case, caller: Caller, language: Language) -> list[Offer]:
+    offers = await offer_convene_command(work, case, caller, language)
+    if scheduled := get_scheduled_sitting(case):
+        sitting = await work.load(Sitting, Sitting.create_id(scheduled))
+        offers += await offer_sitting_commands(work, sitting, caller, language, sitting.items[case.application])
+    if contract := await work.find(Contract, contract_stream_id(case.application)):
+        offers += offer_contract_commands(contract, caller)
+    offers += offer_result_commands(case, await work.find(Result, result_stream_id(case.application)))
+    offers += await offer_list_commands(work, case)
+    offers += await _offer_grant_commands(work, case, language)
+    offers += list_time_limit_commands(case, language)
+    return offers
+
+
+async def _offer_grant_commands(work: UnitOfWork, case: Case, language: Language) -> list[Offer]:
+    """An official's decision, and what is done with what it gave."""
+    today, gives = case.calendar.local_date(work.now), case.procedure.gives
+    offers = await offer_determination_commands(work, case, language)
+    entitlement = await work.find(Entitlement, Entitlement.create_id(case.application)) if gives else None
+    if entitlement and not entitlement.annulled:
+        offers += offer_entitlement_commands(case, entitlement, today, language)
+    return offers
+
+
+async def offer_sitting_commands(
+    work: UnitOfWork, sitting: Sitting, caller: Caller, language: Language, selected_item: AgendaItem | None = None
+) -> list[Offer]:
+    """Of the whole sitting, with the items at hand, or with `one`, also when it isn't its turn. Nothing any more once the
+    protocol is final."""
+    if sitting.end_reason or (sitting.protocol and sitting.protocol.is_final):
+        return []
+    body, items = await load_body(work, sitting.body), [selected_item] if selected_item else sitting.current_items
+    offers = await offer_agenda_commands(work, sitting, body, caller, items, language)
+    offers += offer_member_commands(sitting, items, caller.account)
+    if body.is_secretary(caller.account, sitting.to_local_date(work.now)):
+        names = defaultdict(lambda: "–", {a: name.text for a, name in body.names.items() if name.text})
+        docket = await query_docket_entries(work.store, sitting.items)
+        titles = defaultdict(lambda: "–", {a: e.summary["about"] for a, e in docket.items()})
+        benefit_choices = {a: _list_benefit_choices(e.summary["gives"], language) for a, e in docket.items()}
+        offers += offer_secretary_commands(sitting, items, names, titles, benefit_choices)
+        offers += offer_item_corrections(sitting, selected_item, names) if selected_item else ()
+    return offers
+
+
+def _list_benefit_choices(gives: dict[str, Any], language: Language) -> dict[str, str]:
+    """In the act's order, which the store doesn't keep."""
+    return {code: gives[code]["choice"][language] for code in sorted(gives, key=lambda c: gives[c].get("place", 0))}

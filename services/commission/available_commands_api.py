@@ -1,0 +1,82 @@
+"""What the caller may do now with an application before the body, in a sitting, and with bodies themselves, over HTTP."""
+
+from typing import Annotated
+from uuid import UUID
+from zoneinfo import ZoneInfo
+
+from fastapi import APIRouter, Depends, Request
+
+from services.commission.access import PREFIX, OperatorOrAuditor
+from services.commission.available_commands import offer_application_commands, offer_sitting_commands
+from services.commission.body.access import load_all_bodies, load_body
+from services.commission.body.titles import collect_required_bodies
+from services.commission.body_available_commands import offer_form_body, offer_seat_commands
+from services.commission.sitting.access import load_cases
+from services.commission.sitting.domain import Sitting
+from shared.case.loading import load_case, load_edition_contents
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller
+from shared.web.access import allow
+from shared.web.available_commands import filter_available_commands
+from shared.web.available_commands.schemas import CommandShown
+from shared.web.command_request import begin_read_work
+from shared.web.language import RequestLanguage, negotiate_language
+from shared.web.read_your_writes import ReadYourWrites
+
+AnyCaller = Annotated[Caller, Depends(allow(*Role))]
+
+router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
+
+
+@router.get(
+    "/applications/{application}/commands",
+    name="of_application",
+    summary="What I may do now with this application before the body",
+)
+async def list_application_commands(
+    request: Request, application: UUID, caller: AnyCaller, language: RequestLanguage
+) -> list[CommandShown]:
+    work = await begin_read_work(request, caller)
+    case = await load_case(work, application)
+    return await filter_available_commands(
+        request, await offer_application_commands(work, case, caller, language), case
+    )
+
+
+@router.get(
+    "/bodies/commands",
+    name="of_bodies",
+    summary="What I may do about bodies",
+    dependencies=[Depends(negotiate_language)],
+)
+async def list_body_collection_commands(request: Request, caller: OperatorOrAuditor) -> list[CommandShown]:
+    work = await begin_read_work(request, caller)
+    required_bodies = collect_required_bodies(await load_edition_contents(work.store, work.now))
+    return await filter_available_commands(request, offer_form_body(required_bodies, await load_all_bodies(work)))
+
+
+@router.get(
+    "/bodies/{body}/commands",
+    name="of_one_body",
+    summary="What I may do with this body",
+    dependencies=[Depends(negotiate_language)],
+)
+async def list_body_commands(request: Request, body: UUID, caller: OperatorOrAuditor) -> list[CommandShown]:
+    work = await begin_read_work(request, caller)
+    return await filter_available_commands(
+        request, offer_seat_commands(await load_body(work, body), work.now.date(), caller.account)
+    )
+
+
+@router.get("/sittings/{sitting}/commands", name="of_sitting", summary="What I may do now in this sitting")
+async def list_sitting_commands(
+    request: Request, sitting: UUID, caller: AnyCaller, language: RequestLanguage
+) -> list[CommandShown]:
+    """About the sitting, and about the items at hand; what can be done about another one its application says."""
+    work = await begin_read_work(request, caller)
+    loaded_sitting = await work.load(Sitting, Sitting.create_id(sitting))
+    commands = await offer_sitting_commands(work, loaded_sitting, caller, language)
+    cases = await load_cases(
+        work, [item.application for item in loaded_sitting.current_items or loaded_sitting.active_items[:1]]
+    )
+    return await filter_available_commands(request, commands, *cases, zone=ZoneInfo(loaded_sitting.terms.zone))

@@ -1,0 +1,45 @@
+"""A body as it is read."""
+
+from datetime import date
+from uuid import UUID
+
+from pydantic import BaseModel, Field
+
+from services.commission.body.domain import Body, Composition, Seat
+from services.commission.body.titles import BodyTitles
+from shared.procedure.basics import Names
+
+
+class TenureShown(BaseModel):
+    account: UUID
+    name: str | None
+    seat: Seat
+    since: date
+    until: date | None = Field(description="First day without the seat")
+
+
+class BodyShown(BaseModel):
+    """A body; `today`: as composed on the present legal day (UTC)."""
+
+    id: UUID
+    kind: str = Field(examples=["competition-commission"])
+    provider: str = Field(examples=["karaganda-region"])
+    title: Names | None = Field(description="What the procedures call it")
+    provider_title: Names | None
+    seats: list[TenureShown]
+    today: Composition
+    version: int
+
+
+def build_body_response(body: Body, today: date, titles: BodyTitles | None) -> BodyShown:
+    names = {account: name.text for account, name in body.names.items()}
+    return BodyShown(
+        id=body.body,
+        kind=body.kind,
+        provider=body.provider,
+        title=titles.title if titles else None,
+        provider_title=titles.provider_title if titles else None,
+        seats=[TenureShown(name=names.get(t.account), **t.model_dump()) for t in body.tenures],
+        today=body.get_composition(today),
+        version=body.version,
+    )

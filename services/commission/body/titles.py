@@ -1,0 +1,24 @@
+"""The bodies that decide in some procedure, with what the procedures call them."""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from shared.procedure.act import Edition
+from shared.procedure.basics import Names
+from shared.procedure.display_names import get_display_names
+
+
+class BodyTitles(NamedTuple):
+    title: Names
+    provider_title: Names
+
+
+def collect_required_bodies(editions: Iterable[Edition]) -> dict[tuple[str, str], BodyTitles]:
+    """By kind and provider; as the newest edition has them."""
+    return {
+        (e.procedure.body.kind, e.procedure.provider.code): BodyTitles(
+            e.procedure.body.title, get_display_names(e).provider
+        )
+        for e in editions
+        if e.procedure.body
+    }

@@ -1,0 +1,63 @@
+"""What the operator may do about bodies: form those that procedures need, fill their seats, and end them."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
+from uuid import UUID
+
+from services.commission import api
+from services.commission.body import api as bodies
+from services.commission.body.domain import Body, Seat
+from services.commission.body.titles import BodyTitles
+from shared.identity.roles import Role
+from shared.texts.texts import load_display_names
+from shared.web.available_commands.offer import Offer
+
+ROLE_BY_SEAT = {
+    Seat.CHAIR: Role.CHAIR,
+    Seat.DEPUTY: Role.CHAIR,
+    Seat.SECRETARY: Role.SECRETARY,
+    Seat.MEMBER: Role.MEMBER,
+}
+"""In which role somebody acts who has the seat."""
+PEOPLE_URL = "/api/intake/v1/people?role={role}&provider={provider}"
+
+
+def offer_form_body(required: Mapping[tuple[str, str], BodyTitles], formed: Iterable[Body]) -> Iterator[Offer]:
+    """Those that nobody has formed yet."""
+    existing = {(body.kind, body.provider) for body in formed}
+    for (kind, provider), titles in required.items():
+        if (kind, provider) not in existing:
+            given = {"kind": kind, "provider": provider}
+            says = {"kind": titles.title, "provider": titles.provider_title}
+            yield Offer("form-body", bodies.form_body, {}, given, item=f"{provider}.{kind}", summary_values=says)
+
+
+def offer_seat_commands(body: Body, today: date, sample_account: UUID) -> Iterator[Offer]:
+    """`somebody`: with whom an appointment is tried."""
+    path_params, current_tenures = {"body": body.body}, [tenure for tenure in body.tenures if tenure.until is None]
+    for seat, role in ROLE_BY_SEAT.items():
+        if seat is Seat.MEMBER or not any(tenure.seat == seat for tenure in current_tenures):
+            yield Offer(
+                "appoint",
+                api.give_seat,
+                path_params,
+                preset_fields={"seat": seat, "name": None},
+                choices={"account": PEOPLE_URL.format(role=role, provider=body.provider)},
+                schema={"since": {"type": "string", "format": "date", "default": today.isoformat()}},
+                example={"account": str(sample_account)},
+                item=seat,
+                summary_values={"seat": load_display_names("seats")[seat]},
+            )
+    for tenure in current_tenures:
+        name = body.names.get(tenure.account)
+        earliest = max(today, tenure.since).isoformat()
+        yield Offer(
+            "relieve",
+            bodies.end_seat,
+            path_params,
+            preset_fields={"account": str(tenure.account), "seat": tenure.seat},
+            schema={"until": {"type": "string", "format": "date", "default": earliest}},
+            example={"until": earliest},
+            item=f"{tenure.seat}.{tenure.account}",
+            summary_values={"account": (name and name.text) or "–", "seat": load_display_names("seats")[tenure.seat]},
+        )

@@ -1,0 +1,66 @@
+"""One entitlement is stopped, or goes on. A ground that is for good is the person's, so it concerns all that they have."""
+
+from datetime import timedelta
+from uuid import UUID
+
+from services.commission.circumstance.handlers import resume_all_entitlements, stop_all_entitlements
+from services.commission.entitlement.commands import ResumePayments, StopPayments
+from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.earlier_grants import require_no_overlapping_grant
+from services.commission.entitlement.payee import get_payee
+from services.commission.entitlement.payment_handlers import open_entitlement_for_update
+from services.commission.entitlement.recipient import Circumstance, Recipient
+from services.commission.entitlement.refusals import BeforeApplying, NotArisenYet
+from services.commission.entitlement.updates import get_payee_mark, load_recipients
+from shared.case.case import Case
+from shared.case.refusals import UnknownGround
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext
+
+ONE_YEAR = timedelta(days=365)
+
+
+async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: StopPayments) -> str:
+    """Raises UnknownGround, NotArisenYet, BeforeApplying."""
+    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
+        if not (case.procedure.gives and case.procedure.gives.find_stop_ground(command.ground)):
+            raise UnknownGround
+        if command.since > case.calendar.local_date(work.now):
+            raise NotArisenYet
+        if command.since < case.calendar.local_date(case.registered.moments["receipt"]) - ONE_YEAR:
+            raise BeforeApplying
+        entitlement.stop(command.ground, command.since, acting.account, work.now, case.calendar.zone)
+    if recipient := await _load_recipient_if_permanent(work, case, entitlement, command.ground):
+        await stop_all_entitlements(work, recipient, Circumstance(command.ground, command.since, acting.account))
+    return str(key)
+
+
+async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: ResumePayments) -> str:
+    """Raises BudgetSpent where what the stop freed was given to others, MonthsGivenAnew where to the same person."""
+    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
+        reason, mistaken_stop = (
+            get_payee(case, entitlement).as_personal_data(command.reason),
+            entitlement.find_stop(command.ground),
+        )
+        entitlement.resume(mistaken_stop, reason, acting.account, work.now)
+    await require_no_overlapping_grant(work, case, entitlement)
+    if mistaken_stop and (recipient := await _load_recipient_if_permanent(work, case, entitlement, command.ground)):
+        recipient.retract_circumstance(mistaken_stop.ground, mistaken_stop.arose, acting.account, work.now)
+        work.save(recipient)
+        await resume_all_entitlements(
+            work, recipient, Circumstance(mistaken_stop.ground, mistaken_stop.arose, acting.account), command.reason
+        )
+    return str(key)
+
+
+async def _load_recipient_if_permanent(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, ground: str
+) -> Recipient | None:
+    """None where the ground may be about this entitlement alone."""
+    stop_ground, mark = (
+        case.procedure.gives and case.procedure.gives.find_stop_ground(ground),
+        get_payee_mark(case, entitlement),
+    )
+    if not (stop_ground and stop_ground.for_good and mark):
+        return None
+    return (await load_recipients(work, case.registered.provider, [mark]))[mark]

@@ -1,0 +1,34 @@
+"""What can be done with a contract: its commands, each for whoever may give it."""
+
+from collections.abc import Iterator
+
+from services.commission.access import PREFIX
+from services.commission.contract import api
+from services.commission.contract.domain import Contract
+from shared.identity.tokens import Caller
+from shared.procedure.kinds import APPLICANT, PARTY_ROLES
+from shared.web.available_commands.offer import Offer, forbid_backdating_for_applicant
+
+
+def offer_contract_commands(contract: Contract, caller: Caller) -> Iterator[Offer]:
+    path_params, digest = {"application": contract.terms.application}, {"digest": contract.digest}
+    time_fields = forbid_backdating_for_applicant(caller)
+    if contract.in_force or contract.end_state:
+        return
+    terms, paper = contract.terms, ("contract", f"{PREFIX}/contracts/{contract.terms.application}/paper")
+    for party in terms.parties:
+        if party not in contract.signatures and caller.has_role(PARTY_ROLES[party]):
+            given = {"party": party, **digest, **time_fields}
+            yield Offer(
+                "sign-contract",
+                api.sign,
+                path_params,
+                given,
+                step_kind="sign-contract",
+                summary_values=terms.summary,
+                documents_to_sign=[paper],
+            )
+    if APPLICANT not in contract.signatures:
+        yield Offer("record-signature", api.record_paper_signature, path_params, digest, step_kind="sign-contract")
+    yield Offer("decline-contract", api.decline, path_params, time_fields)
+    yield Offer("close-case", api.close, path_params)

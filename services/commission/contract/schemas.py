@@ -1,0 +1,45 @@
+"""A contract as it is read."""
+
+from typing import Literal
+from uuid import UUID
+
+from pydantic import BaseModel, Field
+
+from services.commission.contract.domain import Contract, Terms
+from shared.contracts.schema_names import published_as
+from shared.texts.languages import Language
+from shared.web.available_commands.schemas import Said, format_statements
+
+
+@published_as("services__commission__contract__shown__SignatureShown")
+class SignatureShown(BaseModel):
+    party: str
+    by: UUID
+    scan: str | None = Field(description="SHA-256 of the scan of a signature on paper")
+
+
+class ContractShown(BaseModel):
+    """A contract: what is signed is `text`, byte for byte; `terms` is the same as data."""
+
+    terms: Terms
+    text: str
+    digest: str
+    signatures: list[SignatureShown]
+    says: list[Said] = Field(description="What it says, for people")
+    missing: list[str] = Field(description="Parties that haven't signed", examples=[["applicant"]])
+    state: Literal["open", "in-force", "declined", "closed"]
+    version: int
+
+
+def build_contract_response(contract: Contract, language: Language) -> ContractShown:
+    signed = [SignatureShown(party=p, **s.model_dump()) for p, s in contract.signatures.items()]
+    return ContractShown(
+        terms=contract.terms,
+        text=contract.text,
+        digest=contract.digest,
+        signatures=signed,
+        says=format_statements("sign-contract", contract.terms.summary, language),
+        missing=[party for party in contract.terms.parties if party not in contract.signatures],
+        state=contract.end_state or ("in-force" if contract.in_force else "open"),
+        version=contract.version,
+    )

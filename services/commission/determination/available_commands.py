@@ -1,0 +1,175 @@
+"""What can be done where an official decides, alone or on what a body found."""
+
+from contextlib import suppress
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from services.commission.determination import api
+from services.commission.determination.handlers import DETERMINE_STEP, SEPARATE_RIGHT, get_benefit_proposed_by_body
+from services.commission.entitlement import api as entitlements
+from services.commission.entitlement.budget import Budget
+from services.commission.entitlement.calculation import (
+    calculate_benefit,
+    find_missed_application_deadline,
+    validate_proposal,
+)
+from services.commission.entitlement.earlier_grants import find_earlier_grants, get_benefit_start
+from services.commission.entitlement.handlers import get_budget_stream
+from services.commission.entitlement.renewal import RenewableRight, find_renewable_rights
+from services.commission.entitlement.updates import load_recipients
+from services.commission.people.granting import get_list_day
+from shared.case.benefit_texts import describe_benefit, describe_benefit_option, describe_proposal, get_benefit_unit
+from shared.case.case import Case
+from shared.case.figures import load_entered_figures
+from shared.case.payment_status import get_stop_ground_titles
+from shared.case.refusal_grounds import get_ground_titles
+from shared.contracts.commission import ApplicationDetermined, Proposed
+from shared.contracts.intake import ApplicationAdmitted
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.benefits import Gives
+from shared.procedure.figures import MissingFigure
+from shared.procedure.format import Procedure
+from shared.texts.languages import Language
+from shared.texts.texts import display_name
+from shared.web.available_commands.form import get_body_schema
+from shared.web.available_commands.offer import Offer
+
+DRY_RUN_VALUES = {"what": "-", "count": "1"}
+"""Nothing that is given: that one thing was given already, or all of it is beyond the budget, mustn't hide the others."""
+
+
+async def offer_determination_commands(work: UnitOfWork, case: Case, language: Language) -> list[Offer]:
+    """The first one, or one in its place. Where there is nothing to choose, what keeps it from being granted is told."""
+    correctable = case.get_latest_event(ApplicationDetermined) and not (case.progress.ended or case.procedure.people)
+    if not (correctable or any(open_step.step.kind == DETERMINE_STEP for open_step in case.progress.open_steps)):
+        return []
+    path_params, gives = {"application": case.application}, case.procedure.gives
+    day = get_list_day(case) if case.procedure.people else case.calendar.local_date(work.now)
+    says = await _build_decision_summary(work, case, gives, day, language) if gives else {}
+    form = _build_benefit_form(case.procedure, language)
+    form["preset_fields"] |= {"total": says.get("total")}
+    rights, grounds = await find_renewable_rights(work, case), {"ground": get_ground_titles(case, language)}
+    if correctable:
+        grant = Offer("grant-instead", api.grant_instead, path_params, summary_values=says, **form)
+        return [
+            _add_renewal_choice(grant, rights, language),
+            Offer("refuse-instead", api.refuse_instead, path_params, choices=grounds),
+        ]
+    grant = Offer(
+        "grant-service",
+        api.grant,
+        path_params,
+        step_kind=DETERMINE_STEP,
+        summary_values=says,
+        explain_any_refusal="example" not in form,
+        **form,
+    )
+    offers = [
+        _add_renewal_choice(grant, rights, language),
+        Offer("refuse-service", api.refuse, path_params, choices=grounds, step_kind=DETERMINE_STEP),
+    ]
+    if gives and gives.budget:
+        budget_params = {"provider": case.registered.provider, "year": day.year}
+        offers.append(Offer("set-budget", entitlements.set_budget, budget_params, example={"amount": "1" + "0" * 12}))
+    return offers
+
+
+def _add_renewal_choice(grant: Offer, rights: list[RenewableRight], language: Language) -> Offer:
+    """Asked only where there is something to renew."""
+    if not rights:
+        return replace(grant, preset_fields={**grant.preset_fields, "renews": None})
+    choices = {right.number: f"{right.number}: {right.title}" for right in rights}
+    choices[SEPARATE_RIGHT] = display_name("giving", SEPARATE_RIGHT, language)
+    return replace(
+        grant, choices={**grant.choices, "renews": choices}, schema={**grant.schema, **_build_required_fields("renews")}
+    )
+
+
+def _build_benefit_form(procedure: Procedure, language: Language) -> dict[str, Any]:
+    """Of what is given: the fields that nobody is asked for, those that have to be answered, and what is tried."""
+    gives = procedure.gives
+    given: dict[str, Any] = {} if gives and gives.in_kind else {"in_kind": None}
+    if gives is None or procedure.body or procedure.people:
+        return {"preset_fields": {"what": None, "count": None, **given}}
+    up_to = [what.up_to for what in gives.what]
+    if up_to == [False]:
+        return {
+            "preset_fields": {"what": gives.what[0].code, "count": None, **given},
+            "schema": _build_required_fields("what"),
+        }
+    return {
+        "preset_fields": given if any(up_to) else {"count": None, **given},
+        "choices": {"what": {what.code: describe_benefit_option(what)[language] for what in gives.what}},
+        "schema": _build_required_fields("what", "count") if all(up_to) else _build_required_fields("what"),
+        "example": DRY_RUN_VALUES,
+    }
+
+
+def _build_required_fields(*fields: str) -> dict[str, Any]:
+    """Other procedures go without them, so the route doesn't require them."""
+    return {name: get_body_schema(api.grant)["properties"][name] for name in fields}
+
+
+async def _build_decision_summary(
+    work: UnitOfWork, case: Case, gives: Gives, day: date, language: Language
+) -> dict[str, object]:
+    """What whoever decides has to know: what they confirm of a list or a body, what is recorded of the applicant, and the rest
+    of the budget. `day`: by which it is counted."""
+    stream = get_budget_stream(case, day.year)
+    budget = await work.find(Budget, stream) if stream else None
+    proposed_benefit = (
+        validate_proposal(gives, case.registered.what, None)
+        if case.procedure.people
+        else get_benefit_proposed_by_body(case)
+    )
+    summary = {
+        **(
+            await _describe_benefit_to_confirm(work, case, gives, proposed_benefit, day, language)
+            if proposed_benefit
+            else {}
+        ),
+        "recorded": await _describe_circumstances(work, case, language),
+        "left": budget and f"{budget.remaining:.2f}",
+    }
+    return {name: value for name, value in summary.items() if value}
+
+
+async def _describe_benefit_to_confirm(
+    work: UnitOfWork, case: Case, gives: Gives, proposed_benefit: Proposed, day: date, language: Language
+) -> dict[str, object]:
+    definition, admitted = gives.get_benefit(proposed_benefit.what), case.get_latest_event(ApplicationAdmitted)
+    people = admitted.people if admitted and case.procedure.people else None
+    summary: dict[str, object] = {
+        "what": describe_proposal(definition.title.by_language, get_benefit_unit(definition), proposed_benefit.count)[
+            language
+        ],
+        "for_day": people and day,
+        "recipients": people,
+        "apply_by": find_missed_application_deadline(case, gives, proposed_benefit),
+    }
+    with suppress(MissingFigure):
+        applied = get_benefit_start(case, await find_earlier_grants(work, case, definition))
+        benefit = calculate_benefit(
+            gives, proposed_benefit, applied, day, people, await load_entered_figures(work, case.edition.act.code)
+        )
+        if benefit.payments:
+            words = {name: text[language] for name, text in describe_benefit(case.procedure, benefit).items()}
+            each = words["sum"] if people or definition.every else None
+            summary |= {"each": each, "for_months": words.get("months"), "total": benefit.total}
+    return summary
+
+
+async def _describe_circumstances(work: UnitOfWork, case: Case, language: Language) -> tuple[str, ...]:
+    """The grounds to stop that the provider was told of the applicant, each with its day."""
+    if (mark := case.registered.applicant.mark) is None:
+        return ()
+    recipient, titles = (
+        (await load_recipients(work, case.registered.provider, [mark]))[mark],
+        get_stop_ground_titles(case, language),
+    )
+    return tuple(
+        f"{titles[circumstance.ground]} ({circumstance.since:%d.%m.%Y})"
+        for circumstance in recipient.circumstances
+        if circumstance.ground in titles
+    )

@@ -1,0 +1,143 @@
+"""What somebody may print of an application here, over HTTP."""
+
+from contextlib import suppress
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter, Depends, Request
+
+from services.commission.access import PREFIX, PROVIDER_ROLES, require_provider_official
+from services.commission.body.access import load_body
+from services.commission.contract.api import SIGNING_OFFICIAL_ROLES, build_contract_paper
+from services.commission.contract.domain import Contract, contract_stream_id
+from services.commission.contract.handlers import SIGN_CONTRACT_STEP
+from services.commission.determination.api import (
+    build_determination_paper,
+    is_visible_to_applicant,
+    require_involved_official,
+)
+from services.commission.determination.corrections import list_determinations
+from services.commission.result.access import load_result, require_result_access
+from services.commission.result.api import build_result_paper
+from services.commission.sitting.access import load_sitting_for_reader
+from services.commission.sitting.domain import Sitting
+from services.commission.sitting.protocol_api import build_sitting_paper
+from shared.case.loading import load_case
+from shared.case.representation import can_act_for_applicant
+from shared.contracts.commission import ApplicationDetermined, ProtocolDrawn
+from shared.contracts.people import ListPaid
+from shared.documents.issuing import require_latest_version
+from shared.documents.rendering import PdfDocument
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.refusal import Refused
+from shared.web.access import allow
+from shared.web.command_request import begin_read_work
+from shared.web.documents import PaperListed, build_document_link
+from shared.web.documents_by_code import DocumentFinder, NeverCompleted, NotCompleteYet, load_case_anonymously
+from shared.web.language import RequestLanguage
+
+router = APIRouter(prefix=PREFIX, tags=["papers"])
+
+
+@router.get("/applications/{application}/papers", name="printable", summary="What I may print of it here")
+async def list_printable_documents(
+    request: Request, application: UUID, caller: Annotated[Caller, Depends(allow(*Role))], language: RequestLanguage
+) -> list[PaperListed]:
+    work = await begin_read_work(request, caller)
+    case = await load_case(work, application)
+    is_applicant, documents = can_act_for_applicant(case, caller.account, work.now), list[PaperListed]()
+    if drawn := case.get_latest_event(ProtocolDrawn):
+        with suppress(Refused):
+            sitting, _ = await load_sitting_for_reader(work, drawn.sitting, caller)
+            if sitting.protocol:
+                at = f"{PREFIX}/sittings/{drawn.sitting}"
+                documents.append(build_document_link("protocol", f"{at}/protocol/paper", language))
+                documents.append(build_document_link("protocol-annex", f"{at}/items/{application}/paper", language))
+    contract_visible = (
+        case.progress.get_open_step(SIGN_CONTRACT_STEP)
+        or case.progress.get_completion(SIGN_CONTRACT_STEP)
+        or case.progress.ended
+    )
+    if (not is_applicant or contract_visible) and await work.find(Contract, contract_stream_id(application)):
+        with suppress(Refused):
+            if not is_applicant:
+                require_provider_official(caller, case.registered.provider, *SIGNING_OFFICIAL_ROLES)
+            documents.append(build_document_link("contract", f"{PREFIX}/contracts/{application}/paper", language))
+    if (determination := case.get_latest_event(ApplicationDetermined)) and (
+        not is_applicant or is_visible_to_applicant(case)
+    ):
+        with suppress(Refused):
+            if not is_applicant:
+                require_involved_official(case, caller)
+            kind = "refusal" if determination.ground else "decision"
+            documents.append(build_document_link(kind, f"{PREFIX}/determinations/{application}/paper", language))
+            if case.get_latest_event(ListPaid) and not is_applicant:
+                require_provider_official(caller, case.registered.provider, *PROVIDER_ROLES)
+                documents.append(
+                    build_document_link("pay-list", f"{PREFIX}/lists/{application}/pay-list.xlsx", language)
+                )
+    with suppress(Refused):
+        if not is_applicant:
+            await require_result_access(work, caller, case)
+        result = await load_result(work, application)
+        kinds = result.digests if result.channel or not is_applicant else ()
+        documents += [
+            build_document_link(kind, f"{PREFIX}/results/{application}/papers/{kind}", language) for kind in kinds
+        ]
+    return documents
+
+
+async def _contract_by_code(request: Request, work: UnitOfWork, _: int | None, application: str) -> PdfDocument:
+    case = await load_case_anonymously(request, work, application)
+    contract = await work.load(Contract, contract_stream_id(case.application))
+    if contract.end_state:
+        raise NeverCompleted
+    if not contract.in_force:
+        raise NotCompleteYet
+    return await build_contract_paper(request, work, contract)
+
+
+async def _protocol_by_code(
+    request: Request, work: UnitOfWork, drawing: int | None, sitting: str, application: str | None = None
+) -> PdfDocument:
+    loaded_sitting = await work.load(Sitting, Sitting.create_id(UUID(sitting)))
+    require_latest_version(drawing, [loaded_sitting.to_local_date(at) for at in loaded_sitting.protocol_drafted_at])
+    if not (loaded_sitting.protocol and loaded_sitting.protocol.is_final):
+        raise NotCompleteYet
+    application_id = (await load_case_anonymously(request, work, application)).application if application else None
+    return await build_sitting_paper(
+        request, work, loaded_sitting, await load_body(work, loaded_sitting.body), application_id
+    )
+
+
+async def _result_by_code(
+    request: Request, work: UnitOfWork, drawing: int | None, application: str, paper: str
+) -> PdfDocument:
+    case = await load_case_anonymously(request, work, application)
+    result = await load_result(work, case.application)
+    require_latest_version(drawing, [case.calendar.local_date(at) for at in result.prepared_at])
+    if not result.channel:
+        raise NotCompleteYet
+    return await build_result_paper(request, work, case, result, paper)
+
+
+async def _determination_by_code(
+    request: Request, work: UnitOfWork, drawing: int | None, application: str
+) -> PdfDocument:
+    case = await load_case_anonymously(request, work, application)
+    require_latest_version(
+        drawing, [case.calendar.local_date(determination.happened_at) for determination in list_determinations(case)]
+    )
+    if not is_visible_to_applicant(case):
+        raise NotCompleteYet
+    return await build_determination_paper(request, work, case)
+
+
+FINDERS_BY_KIND: dict[str, DocumentFinder] = {
+    "determination": _determination_by_code,
+    "contract": _contract_by_code,
+    "protocol": _protocol_by_code,
+    "result": _result_by_code,
+}

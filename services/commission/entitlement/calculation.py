@@ -1,0 +1,95 @@
+"""How much is given: so many times the figure of the day, to the tiyn, once or month by month; or for how long a right holds."""
+
+from datetime import date
+from decimal import Decimal
+
+from services.commission.entitlement.refusals import AmountMissing, AmountPrinted, MoreThanAllowed, UnknownHelp
+from shared.calendar.deadline import ONE_DAY, add_months, compute_deadline
+from shared.calendar.term import Term
+from shared.case.case import Case
+from shared.contracts.commission import Giving, Proposed
+from shared.procedure.benefits import EVENT_DATE_FIELD, MCI, PAYMENT_INTERVAL_MONTHS, Gives, What, parse_event_date
+from shared.procedure.figures import EnteredFigures, get_figure, round_to_tiyn
+
+
+def validate_proposal(gives: Gives, what: str | None, count: Decimal | None) -> Proposed:
+    """What somebody wants to be given, when the procedure can give it. Raises UnknownHelp, AmountMissing, MoreThanAllowed,
+    AmountPrinted."""
+    definition = gives.find_benefit(what)
+    if definition is None:
+        raise UnknownHelp
+    if definition.up_to and count is None:
+        raise AmountMissing(most=definition.max_amount)
+    if count is not None and count > definition.max_amount:
+        raise MoreThanAllowed(most=definition.max_amount, paragraph=definition.paragraph)
+    if not definition.up_to and count not in (None, definition.max_amount):
+        raise AmountPrinted(count=definition.max_amount, paragraph=definition.paragraph)
+    return Proposed(what=definition.code, count=f"{(definition.max_amount if count is None else count).normalize():f}")
+
+
+def calculate_benefit(
+    gives: Gives,
+    proposal: Proposed,
+    applied_on: date,
+    decided_on: date,
+    people: int | None = None,
+    entered: EnteredFigures | None = None,
+) -> Giving:
+    """What that is in tenge. Which year's figure counts no text says: it is that of the day of the decision, and of a list that
+    of the day for which it is. `people`: to how many it is given."""
+    definition, count = gives.get_benefit(proposal.what), Decimal(proposal.count)
+    if definition.valid:
+        return _build_right(proposal, decided_on, definition.valid, definition.renew)
+    index = get_figure(MCI, decided_on, entered) if definition.mci else None
+    payment_sum = round_to_tiyn(count * index.tenge if index else count)
+    payments = _count_payments(definition, applied_on, decided_on)
+    return Giving(
+        what=definition.code,
+        count=proposal.count,
+        figure=f"{index.tenge:.2f}" if index else None,
+        source=index.source.en if index else None,
+        sum=f"{payment_sum:.2f}",
+        payments=payments,
+        first=(applied_on if definition.every else decided_on).replace(day=1),
+        every=definition.every,
+        people=people,
+        total=f"{payment_sum * payments * (1 if people is None else people):.2f}",
+    )
+
+
+def _build_right(proposal: Proposed, first: date, valid: Term, renew: Term | None) -> Giving:
+    """It holds from that day on, and nothing is paid."""
+    last = _calculate_expiry(first, valid) - ONE_DAY
+    renewable_from = last - (renew.count - 1) * ONE_DAY if renew else None
+    return Giving(
+        **proposal.model_dump(), sum="0.00", total="0.00", payments=0, first=first, last=last, renew=renewable_from
+    )
+
+
+def _calculate_expiry(first: date, valid: Term) -> date:
+    """The first day on which it isn't valid: the same day of a later month, or where that has none the first of the next."""
+    if valid.days:
+        return first + valid.days * ONE_DAY
+    same = add_months(first, valid.count)
+    return same if same.day == first.day else same + ONE_DAY
+
+
+def find_missed_application_deadline(case: Case, gives: Gives, proposal: Proposed) -> date | None:
+    """The last day on which one had to apply after the event, where the applicant came later. They are registered all the same:
+    whoever decides sees it."""
+    happened = case.corrected_fields.get(
+        f"project.{EVENT_DATE_FIELD}", case.registered.project.other.get(EVENT_DATE_FIELD)
+    )
+    definition, event_day = gives.get_benefit(proposal.what), parse_event_date(happened or "", case.calendar.zone)
+    if definition.within is None or event_day is None:
+        return None
+    last = compute_deadline(event_day, definition.within, case.calendar).at
+    return case.calendar.local_date(last) if case.registered.moments["receipt"] > last else None
+
+
+def _count_payments(definition: What, applied: date, decided: date) -> int:
+    """From the month of the application: as many as the act says, or to the end of the budget's year."""
+    if not definition.every or definition.times:
+        return definition.times or 1
+    months = (decided.year - applied.year) * 12 + 12 - applied.month
+    return max(months // PAYMENT_INTERVAL_MONTHS[definition.every] + 1, 0)

@@ -1,0 +1,109 @@
+"""What the same people were given for the same thing, by this act or an earlier one of the provider: no month is given twice."""
+
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+from services.commission.entitlement.claim import Claim
+from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.entitlement.recipient import Recipient
+from services.commission.entitlement.refusals import MonthsGivenAnew
+from services.commission.entitlement.updates import load_recipients
+from shared.calendar.deadline import add_months
+from shared.case.benefit_texts import get_benefit_definition
+from shared.case.case import Case
+from shared.contracts.commission import ApplicationDetermined
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.benefits import What
+
+
+class EarlierGrant(NamedTuple):
+    """`number`: of its application; `year`: in which it was decided."""
+
+    number: str
+    year: int
+    covered_months: set[date]
+
+
+def list_beneficiary_marks(case: Case, definition: What) -> list[str]:
+    """Of the applicant, or of everybody in the household that it is given to."""
+    relatives = case.registered.household if definition.family else ()
+    return [mark for mark in (case.registered.applicant.mark, *(relative.mark for relative in relatives)) if mark]
+
+
+def get_claim_streams(case: Case, definition: What, year: int) -> dict[str, str]:
+    """Their streams by mark."""
+    return {
+        mark: Claim.create_id(case.registered.procedure, definition.code, year, mark)
+        for mark in list_beneficiary_marks(case, definition)
+    }
+
+
+async def register_with_beneficiaries(work: UnitOfWork, case: Case, definition: What) -> Recipient | None:
+    """Everybody whom it is for is written to, so that of two who give at once the second knows of the first. Returns the
+    applicant."""
+    recipients_by_mark, applicant_mark = (
+        await load_recipients(work, case.registered.provider, list_beneficiary_marks(case, definition)),
+        case.registered.applicant.mark,
+    )
+    for mark, recipient in recipients_by_mark.items():
+        (recipient.entitle if mark == applicant_mark else recipient.include_in_household)(case.application)
+        work.save(recipient)
+    return recipients_by_mark[applicant_mark] if applicant_mark else None
+
+
+async def find_earlier_grants(work: UnitOfWork, case: Case, definition: What) -> list[EarlierGrant]:
+    """By other applications than this one."""
+    recipients_by_mark = (
+        await load_recipients(work, case.registered.provider, list_beneficiary_marks(case, definition))
+    ).values()
+    application_ids = {
+        key
+        for recipient in recipients_by_mark
+        for key in recipient.applications | (recipient.households if definition.family else set())
+    }
+    application_ids |= await _find_recent_claimants(work, case, definition) if definition.every else set()
+    entitlements = [await load_entitlement_with_case(work, key) for key in sorted(application_ids - {case.application})]
+    return [
+        EarlierGrant(
+            earlier_case.registered.number,
+            earlier_case.calendar.local_date(decided.happened_at).year,
+            entitlement.covered_months,
+        )
+        for earlier_case, entitlement in entitlements
+        if (earlier_case.procedure.code, entitlement.gives.what) == (case.procedure.code, definition.code)
+        and not entitlement.annulled
+        and (decided := earlier_case.get_latest_event(ApplicationDetermined))
+    ]
+
+
+async def _find_recent_claimants(work: UnitOfWork, case: Case, definition: What) -> set[UUID]:
+    """By which applications. Of a relative, earlier releases kept nothing but the claim."""
+    application_year, current_year = (
+        case.calendar.local_date(at).year for at in (case.registered.moments["receipt"], work.now)
+    )
+    streams = [
+        stream
+        for year in range(application_year - 1, current_year + 1)
+        for stream in get_claim_streams(case, definition, year).values()
+    ]
+    await work.prefetch((), streams)
+    return {claim.application for stream in streams if (claim := await work.find(Claim, stream)) and claim.is_held}
+
+
+def get_benefit_start(case: Case, earlier_grants: list[EarlierGrant]) -> date:
+    """The day of applying, or the first month after those that are given already: one may apply while they still run."""
+    ends = [add_months(month, 1) for grant in earlier_grants for month in grant.covered_months]
+    return max([case.calendar.local_date(case.registered.moments["receipt"]), *ends])
+
+
+async def require_no_overlapping_grant(work: UnitOfWork, case: Case, resumed: Entitlement) -> None:
+    """What a stop freed may have been applied for again since. Raises MonthsGivenAnew."""
+    if not resumed.covered_months:
+        return
+    definition = get_benefit_definition(case.procedure, resumed.gives)
+    for other in await find_earlier_grants(work, case, definition):
+        if other.covered_months & resumed.covered_months:
+            raise MonthsGivenAnew(number=other.number)
+    await register_with_beneficiaries(work, case, definition)

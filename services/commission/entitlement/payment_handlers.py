@@ -1,0 +1,95 @@
+"""Commands on what was granted: paid, sent back by the bank, stopped, and given back where it was too much."""
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from uuid import UUID
+
+from services.commission.entitlement.commands import (
+    NameAccount,
+    RecordPayment,
+    RecordReturn,
+    RecordSentBack,
+    UndoReturn,
+)
+from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.payee import get_payee
+from services.commission.entitlement.refusals import NoBankAccount, NotToldYet
+from services.commission.entitlement.updates import reapply_circumstances, updating_entitlement
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.identity.roles import Role
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.refusal import NotFound
+from shared.tables import people
+from shared.web.commands import ActorContext
+
+
+async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: RecordPayment) -> str:
+    """Nothing is paid before the applicant was told. Raises NothingDue, NotToldYet."""
+    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
+        today = case.calendar.local_date(work.now)
+        if entitlement.get_due_months(today) and not (case.progress.ended or entitlement.share):
+            raise NotToldYet
+        entitlement.pay(today, acting.account, work.now)
+    return str(key)
+
+
+async def set_bank_account(work: UnitOfWork, acting: ActorContext, key: UUID, command: NameAccount) -> str:
+    """Raises NoBankAccount."""
+    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
+        try:
+            account = people.account(command.iban)
+        except (people.NoAccount, people.WrongAccount) as error:
+            raise NoBankAccount from error
+        if not account:
+            raise NoBankAccount
+        entitlement.set_bank_account(get_payee(case, entitlement).as_personal_data(account), acting.account, work.now)
+    return str(key)
+
+
+async def record_sent_back(work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordSentBack) -> str:
+    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
+        reason = get_payee(case, entitlement).as_personal_data(command.reason)
+        entitlement.send_back(command.month.replace(day=1), reason, acting.account, work.now)
+    await reapply_circumstances(work, case, entitlement)
+    return str(key)
+
+
+async def record_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordReturn) -> str:
+    async with open_entitlement_for_update(work, acting, key) as (_, entitlement):
+        entitlement.record_repayment(command.sum, acting.account, work.now)
+    return str(key)
+
+
+async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, command: UndoReturn) -> str:
+    """Raises BudgetSpent where what it freed was given to others."""
+    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
+        entitlement.undo_repayment(
+            get_payee(case, entitlement).as_personal_data(command.reason), acting.account, work.now
+        )
+    return str(key)
+
+
+def act_as_executor(work: UnitOfWork, acting: ActorContext, provider: str) -> None:
+    """Who pays no text says: any executor of the provider. Raises NotYourProvider."""
+    acting.caller.require_provider_role(Role.EXECUTOR, provider=provider)
+    acting.act_as(work, Role.EXECUTOR, provider=provider)
+
+
+async def load_entitlement_with_case(work: UnitOfWork, key: UUID) -> tuple[Case, Entitlement]:
+    """Raises NotFound."""
+    entitlement = await work.load(Entitlement, Entitlement.create_id(key))
+    return await load_case(work, entitlement.application), entitlement
+
+
+@asynccontextmanager
+async def open_entitlement_for_update(
+    work: UnitOfWork, acting: ActorContext, key: UUID
+) -> AsyncIterator[tuple[Case, Entitlement]]:
+    """To be changed. Raises NotYourProvider, and NotFound, also where its recipient was erased."""
+    case, entitlement = await load_entitlement_with_case(work, key)
+    act_as_executor(work, acting, case.registered.provider)
+    if get_payee(case, entitlement).erased:
+        raise NotFound
+    async with updating_entitlement(work, entitlement):
+        yield case, entitlement

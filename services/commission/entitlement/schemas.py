@@ -1,0 +1,17 @@
+"""A budget as those see it who give from it."""
+
+from pydantic import BaseModel, Field
+
+from services.commission.entitlement.budget import Budget
+
+
+class BudgetShown(BaseModel):
+    """In tenge. `reserved`: what is granted from it, paid or not."""
+
+    amount: str = Field(examples=["4000000.00"])
+    reserved: str
+    left: str
+
+
+def build_budget_response(budget: Budget) -> BudgetShown:
+    return BudgetShown(amount=f"{budget.amount:.2f}", reserved=f"{budget.reserved:.2f}", left=f"{budget.remaining:.2f}")

@@ -1,0 +1,47 @@
+"""What can be done about all that a provider pays."""
+
+from collections.abc import Iterator
+
+from services.commission.access import PREFIX
+from services.commission.circumstance import api as circumstances
+from services.commission.entitlement import api as entitlements
+from services.commission.entitlement.payer import Payer
+from services.commission.payment import api
+from services.commission.payment.commands import MAX_PAY_LIST_LINES
+from services.commission.payment.schemas import PayerShown
+from shared.texts.languages import Language
+from shared.web import table_uploads
+from shared.web.available_commands.offer import Offer
+
+
+def offer_payer_commands(payer: Payer, summary: PayerShown, language: Language) -> Iterator[Offer]:
+    path_params = {"provider": payer.code}
+    due = {"recipients": summary.counts["due"], "unbanked": summary.counts["unbanked"], "total": summary.due}
+    yield Offer(
+        "draw-pay-list",
+        api.create_pay_list,
+        path_params,
+        preset_fields={"most": MAX_PAY_LIST_LINES},
+        example={"most": 1},
+        summary_values=due,
+    )
+    if payer.stop_grounds:
+        grounds = {"ground": {code: getattr(title, language) for code, title in payer.stop_grounds.items()}}
+        table = {
+            "table": table_uploads.build_table_field_schema(
+                f"{PREFIX}/payments/{payer.code}/circumstances/template.xlsx"
+            )
+        }
+        yield Offer("tell-circumstance", circumstances.report_circumstance, path_params, choices=grounds)
+        yield Offer("send-registry", circumstances.import_registry, path_params, choices=grounds, schema=table)
+        yield Offer("lift-circumstance", circumstances.lift, path_params, choices=grounds)
+    for year in map(str, payer.budget_years):
+        large_budget, year_param = {"amount": "1" + "0" * 12}, {"year": year}
+        yield Offer(
+            "set-budget",
+            entitlements.set_budget,
+            path_params | year_param,
+            example=large_budget,
+            item=year,
+            summary_values={"budget_year": year},
+        )

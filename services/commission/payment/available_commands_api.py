@@ -1,0 +1,50 @@
+"""What the caller may do now about a provider's payments, and about one entitlement, over HTTP."""
+
+from fastapi import APIRouter, Request
+
+from services.commission.access import PREFIX, PROVIDER_ROLES, require_provider_official
+from services.commission.entitlement.api import EntitlementId, Reader
+from services.commission.entitlement.payer import load_payer
+from services.commission.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.payment.api import AWAIT_ENTITLEMENTS_PROJECTION
+from services.commission.payment.available_commands import offer_payer_commands
+from services.commission.payment.entitlement_available_commands import offer_entitlement_commands
+from services.commission.payment.schemas import build_payer_response
+from shared.web.available_commands import filter_available_commands
+from shared.web.available_commands.schemas import CommandShown
+from shared.web.command_request import begin_read_work
+from shared.web.language import RequestLanguage
+
+router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=AWAIT_ENTITLEMENTS_PROJECTION)
+
+
+@router.get(
+    "/payments/{provider}/commands", name="of_payments", summary="What I may do now about this provider's payments"
+)
+async def list_payment_commands(
+    provider: str, request: Request, caller: Reader, language: RequestLanguage
+) -> list[CommandShown]:
+    require_provider_official(caller, provider, *PROVIDER_ROLES)
+    work = await begin_read_work(request, caller)
+    payer = await load_payer(work, provider)
+    return await filter_available_commands(
+        request,
+        offer_payer_commands(payer, await build_payer_response(work, payer, language), language),
+        zone=payer.zone,
+    )
+
+
+@router.get(
+    "/entitlements/{entitlement}/commands", name="of_one_entitlement", summary="What I may do now with this entitlement"
+)
+async def list_entitlement_commands(
+    entitlement: EntitlementId, request: Request, caller: Reader, language: RequestLanguage
+) -> list[CommandShown]:
+    work = await begin_read_work(request, caller)
+    case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
+    require_provider_official(caller, case.registered.provider, *PROVIDER_ROLES)
+    return await filter_available_commands(
+        request,
+        offer_entitlement_commands(case, loaded_entitlement, case.calendar.local_date(work.now), language),
+        case,
+    )

@@ -1,0 +1,89 @@
+"""The entitlements that are still to be paid, or were stopped. It only says where to look: what is paid each says itself."""
+
+from collections.abc import Mapping
+from datetime import date, datetime
+from typing import Any, Literal
+from uuid import UUID
+
+from shared.case.payment_status import (
+    calculate_payment_status,
+    get_granted_benefit,
+    get_latest_share_changes,
+    is_granted_in_kind,
+)
+from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
+from shared.contracts.commission import ApplicationDetermined
+from shared.contracts.money import ShareChanged, Standing
+from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.store.event_store import EventRow, EventStore
+
+CREATE_TABLE_SQL = """create table {table}(
+  subject text not null, entitlement uuid not null, provider text not null, number text not null, sum numeric not null,
+  goods boolean not null, due date[] not null, owed numeric not null, stopped boolean not null, changed timestamptz not null,
+  primary key (subject, entitlement)
+);
+create index on {table}(provider)"""
+HAS_BANK_ACCOUNT_SQL = (
+    "select from events where stream = 'entitlement:' || entitlement"
+    " and (type = 'entitlement.account-named' or version = 1 and data::jsonb #>> '{share,of,account}' is not null)"
+)
+"""Whether one is known the log itself says: accounts that executors enter are in no public fact."""
+EntitlementCategory = Literal["due", "unbanked", "goods", "running", "stopped", "owing"]
+CATEGORY_FILTERS_SQL: Mapping[EntitlementCategory, str] = {
+    "due": "months > 0 and not goods",
+    "unbanked": f"months > 0 and not goods and not exists({HAS_BANK_ACCOUNT_SQL})",
+    "goods": "months > 0 and goods",
+    "running": "due <> '{}'",
+    "stopped": "stopped",
+    "owing": "owed > 0",
+}
+FROM_PROVIDER_SQL = "from views.entitlements, lateral (select count(*) as months from unnest(due) m where m <= $2) by_today where provider = $1"
+CATEGORY_COUNTS_SQL = ", ".join(
+    f"count(*) filter (where {where}) as {part}" for part, where in CATEGORY_FILTERS_SQL.items()
+)
+TOTALS_SQL = f"select {CATEGORY_COUNTS_SQL}, coalesce(sum(sum * months) filter (where not goods), 0) as sum, coalesce(sum(owed), 0) as owed {FROM_PROVIDER_SQL}"
+
+
+def is_relevant_event(row: EventRow) -> bool:
+    return row.type == ShareChanged.name() or is_case_event(row)
+
+
+def project_entitlements(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+    entries = [
+        {"entitlement": s.entitlement, "provider": s.provider, "number": s.number, "sum": s.sum, "goods": s.goods}
+        | _build_status_columns(s.standing, s.happened_at)
+        for s in get_latest_share_changes(rows).values()
+    ]
+    if any(row.type == ApplicationDetermined.name() for row in rows):
+        case = context.get_case("commission", subject, rows)
+        if (gives := get_granted_benefit(case)) and gives.payments:
+            identity = {"entitlement": subject, "provider": case.registered.provider, "number": case.registered.number}
+            status_columns = _build_status_columns(
+                calculate_payment_status(case, gives), max(event.at for event in case.events.values())
+            )
+            entries.append({**identity, "sum": gives.sum, "goods": is_granted_in_kind(case), **status_columns})
+    return [{"subject": subject, **entry} for entry in entries if entry["due"] or entry["stopped"]]
+
+
+def _build_status_columns(status: Standing, changed: datetime) -> dict[str, Any]:
+    return {"due": status.due, "owed": status.owed, "stopped": status.ground is not None, "changed": changed}
+
+
+ENTITLEMENTS_PROJECTION = Projection(
+    "entitlements", CREATE_TABLE_SQL, is_relevant_event, load_projection_context, project_entitlements
+)
+
+
+async def query_totals(store: EventStore, provider: str, today: date) -> dict[str, Any]:
+    """How many there are in each part, the `sum` that is due by today, and what is `owed`."""
+    [row] = await store.pool.fetch(TOTALS_SQL, provider, today)
+    return dict(row)
+
+
+async def query_entitlement_keys(
+    store: EventStore, provider: str, today: date, category: EntitlementCategory, limit: int, skip: int = 0
+) -> list[UUID]:
+    """By the numbers of their cases; of the stopped the newest first."""
+    order = "changed desc, number" if category == "stopped" else "number"
+    query = f"select entitlement {FROM_PROVIDER_SQL} and {CATEGORY_FILTERS_SQL[category]} order by {order}, entitlement limit $3 offset $4"
+    return [row["entitlement"] for row in await store.pool.fetch(query, provider, today, limit, skip)]

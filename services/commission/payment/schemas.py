@@ -1,0 +1,114 @@
+"""What a provider pays, as its officials see it."""
+
+from datetime import date
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from services.commission.entitlement.budget import Budget
+from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.payee import get_payee
+from services.commission.entitlement.payer import Payer
+from services.commission.entitlement.schemas import BudgetShown, build_budget_response
+from services.commission.payment import projections
+from services.commission.payment.handlers import load_pay_list_register
+from shared.case.benefit_texts import describe_benefit
+from shared.case.case import Case
+from shared.case.payment_status import calculate_debt, get_stop_ground_titles, is_granted_in_kind
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.languages import Language
+
+
+class PayerShown(BaseModel):
+    """`due`: by today, in tenge; `owed`: overpaid and not back yet; `counts`: how many entitlements each part has."""
+
+    provider: str
+    title: str
+    due: str = Field(examples=["636300.00"])
+    owed: str
+    counts: dict[projections.EntitlementCategory, int]
+
+
+class PayListShown(BaseModel):
+    number: int
+    people: int
+    sum: str
+    at: AwareDatetime
+
+
+class PaymentsShown(PayerShown):
+    """`budgets`: of this year and the next, as far as they are set; `pay_lists`: the newest first."""
+
+    budgets: dict[int, BudgetShown]
+    pay_lists: list[PayListShown]
+
+
+class EntitlementShown(BaseModel):
+    """Personal texts are empty once somebody was erased. `gives`: what and how much, in words; `goods`: it is given
+    in kind; `due`: by today, for these `months`; `next`: the first month that is still to be paid; `stopped`: why."""
+
+    id: UUID
+    provider: str
+    application: UUID
+    number: str = Field(description="Of the case")
+    name: str
+    iin: str
+    account: str
+    gives: dict[str, str]
+    goods: bool
+    due: str
+    months: list[date]
+    next: date | None
+    paid: list[date]
+    stopped: str | None
+    since: date | None
+    overpaid: str
+    returned: str
+    owed: str
+
+
+async def build_payer_response(work: UnitOfWork, payer: Payer, language: Language) -> PayerShown:
+    totals = await projections.query_totals(work.store, payer.code, payer.today)
+    return PayerShown(
+        provider=payer.code,
+        title=getattr(payer.title, language),
+        due=f"{totals['sum']:.2f}",
+        owed=f"{totals['owed']:.2f}",
+        counts={part: totals[part] for part in projections.CATEGORY_FILTERS_SQL},
+    )
+
+
+async def build_payments_response(work: UnitOfWork, payer: Payer, language: Language) -> PaymentsShown:
+    budgets = [await work.find(Budget, Budget.create_id(payer.code, year)) for year in payer.budget_years]
+    pay_lists = reversed((await load_pay_list_register(work, payer.code)).lists)
+    return PaymentsShown(
+        **dict(await build_payer_response(work, payer, language)),
+        budgets={budget.year: build_budget_response(budget) for budget in budgets if budget},
+        pay_lists=[
+            PayListShown(number=b.number, people=b.people, sum=b.sum, at=b.at.astimezone(payer.zone)) for b in pay_lists
+        ],
+    )
+
+
+def build_entitlement_response(
+    case: Case, entitlement: Entitlement, today: date, language: Language
+) -> EntitlementShown:
+    payee, status, months = get_payee(case, entitlement), entitlement.payment_status, entitlement.get_due_months(today)
+    return EntitlementShown(
+        id=entitlement.key,
+        provider=case.registered.provider,
+        application=case.application,
+        number=case.registered.number,
+        name=payee.name,
+        iin=payee.number,
+        account=payee.account,
+        gives={name: texts[language] for name, texts in describe_benefit(case.procedure, entitlement.gives).items()},
+        goods=is_granted_in_kind(case),
+        due=f"{entitlement.calculate_sum(months):.2f}",
+        months=list(months),
+        paid=sorted(entitlement.paid_months),
+        stopped=status.ground and get_stop_ground_titles(case, language)[status.ground],
+        since=status.since,
+        next=min(status.due, default=None),
+        **calculate_debt(entitlement.gives, status, entitlement.paid_months),
+    )

@@ -1,0 +1,180 @@
+"""The docket: a row for each case, with what people call it, what is open in it here, and whose signature it lacks.
+
+What waits for a sitting is found by it, and for whom a sitting or a contract waits.
+"""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Any
+from uuid import UUID
+
+from pydantic_core import from_json
+
+from services.commission.body.rules import SittingTerms, get_sitting_terms
+from shared.calendar.calendar import all_calendar_releases
+from shared.case.assignment import get_assigned_executor
+from shared.case.benefit_texts import describe_benefit_option, get_benefit_unit
+from shared.case.case import Case
+from shared.case.loading import build_case
+from shared.case.progress import OpenStep
+from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
+from shared.contracts.canonical import canonical
+from shared.contracts.commission import ApplicationScheduled
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller
+from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.store.event_store import EventRow, EventStore
+from shared.procedure.kinds import APPLICANT, PARTY_ROLES, STEP_KINDS
+
+SERVICE = "commission"
+CONVENE_STEP = "convene"
+SIGN_CONTRACT_STEP = "sign-contract"
+CREATE_TABLE_SQL = """create table {table}(
+  subject text primary key, person uuid not null, applicant uuid not null, provider text not null,
+  terms text not null, -- those with the same can stand on one agenda
+  holder uuid, -- whom the head named, where that one convenes
+  sitting uuid, open text[] not null, parties text[] not null, due timestamptz, shown json not null
+);
+create index on {table}(provider, due) where open <> '{{}}';
+create index on {table}(applicant) where parties <> '{{}}';
+create index on {table}(person)"""
+MAX_DOCKET_ROWS = 200
+BY_APPLICATION_SQL = "select * from views.docket where subject = any($1::text[])"
+AWAITING_SITTING_SQL = (
+    "select * from views.docket where provider = $1 and terms = $2 and open @> array['convene']"
+    " order by due nulls last, subject limit $3"
+)
+ON_AGENDA_SQL = (
+    "select * from views.docket where provider = any($1::text[]) and sitting is not null"
+    " and open && array['sit', 'decide', 'draw-protocol', 'sign-protocol', 'approve-protocol']"
+    " order by due nulls last, subject"
+)
+UNSIGNED_CONTRACTS_SQL = (
+    "select party, docket.* from views.docket, unnest($1::text[], $2::text[]) held(party, of)"
+    " where open @> array['sign-contract'] and party = any(parties) and provider = of"
+    " union all select 'applicant', docket.* from views.docket where applicant = $3 and parties @> array['applicant']"
+    " order by due nulls last, subject limit $4"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class DocketEntry:
+    """A case of the docket. `shown`: what it is called, and under `steps` what is open in it here, by kind."""
+
+    application: UUID
+    executor: UUID | None
+    sitting: UUID | None
+    summary: dict[str, Any]
+
+
+def project_docket_row(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+    case = build_case(SERVICE, subject, rows, context.keys, context.editions)
+    if not case.get_steps_of_kind(CONVENE_STEP):
+        return []
+    own_steps = [o for o in case.progress.open_steps if STEP_KINDS[o.step.kind].service == SERVICE]
+    steps = {o.step.kind: _describe_open_step(case, o) for o in own_steps}
+    return [
+        {
+            "subject": subject,
+            "person": case.person,
+            "applicant": case.registered.applicant.account,
+            "provider": case.registered.provider,
+            "terms": make_agenda_key(case.procedure.sitting_body.kind, get_sitting_terms(case)),
+            "holder": get_assigned_executor(case)
+            if case.get_current_step(CONVENE_STEP).role == Role.EXECUTOR
+            else None,
+            "sitting": get_scheduled_sitting(case),
+            "open": list(steps),
+            "parties": [party for o in own_steps if o.step.kind == SIGN_CONTRACT_STEP for party in o.missing_parts],
+            "due": min((deadline.at for o in own_steps if (deadline := case.calculate_deadline(o))), default=None),
+            "shown": _build_summary(case) | {"steps": steps},
+        }
+    ]
+
+
+def _build_summary(case: Case) -> dict[str, Any]:
+    """As those who decide on it call it, corrections included."""
+    project, corrected, gives = case.registered.project, case.corrected_fields, case.procedure.gives
+    return {
+        "number": case.registered.number,
+        "about": corrected.get("project.title") or project.title,
+        "amount": None if gives else case.amount,
+        "gives": {
+            w.code: {
+                "title": w.title.by_language,
+                "unit": get_benefit_unit(w),
+                "choice": describe_benefit_option(w),
+                "place": place,
+            }
+            for place, w in enumerate(gives.what if gives else ())
+        },
+        "procedure": {"code": case.registered.procedure, "title": case.procedure.title.by_language},
+        "body": case.procedure.sitting_body.title.by_language,
+    }
+
+
+def _describe_open_step(case: Case, open_step: OpenStep) -> dict[str, Any]:
+    deadline = case.calculate_deadline(open_step)
+    return {
+        "step": open_step.step.code,
+        "action": open_step.action.code,
+        "title": open_step.action.title.by_language,
+        "paragraph": open_step.action.paragraph,
+        "since": case.format_local_time(open_step.since) if open_step.since and deadline else None,
+        "due": case.format_local_time(deadline.at) if deadline else None,
+    }
+
+
+def get_scheduled_sitting(case: Case) -> UUID | None:
+    """On whose agenda it stands, or stood when it was decided."""
+    scheduled = case.get_latest_event(ApplicationScheduled)
+    if scheduled is None:
+        return None
+    return scheduled.sitting if case.progress.get_completion(case.get_current_step(CONVENE_STEP).code) else None
+
+
+def make_agenda_key(body: str, terms: SittingTerms) -> str:
+    """The same for all that can stand on one agenda."""
+    return canonical({"body": body, **terms.model_dump(mode="json")})
+
+
+DOCKET_PROJECTION = Projection(
+    "docket",
+    CREATE_TABLE_SQL,
+    is_case_event,
+    load_projection_context,
+    project_docket_row,
+    person_column="person",
+    fold_version=5,
+    inputs_version=all_calendar_releases,
+)
+
+
+async def query_docket_entries(store: EventStore, applications: Iterable[UUID]) -> dict[UUID, DocketEntry]:
+    """These, as far as they have come."""
+    rows = await store.pool.fetch(BY_APPLICATION_SQL, [str(a) for a in applications])
+    return {e.application: e for e in map(_parse_entry, rows)}
+
+
+async def query_awaiting_sitting(store: EventStore, provider: str, terms: str) -> list[DocketEntry]:
+    """What waits for a sitting and can stand on one agenda, the most urgent first."""
+    return [_parse_entry(row) for row in await store.pool.fetch(AWAITING_SITTING_SQL, provider, terms, MAX_DOCKET_ROWS)]
+
+
+async def query_on_agenda(store: EventStore, providers: Iterable[str]) -> list[DocketEntry]:
+    """What stands on an agenda, up to the approved protocol."""
+    return [_parse_entry(row) for row in await store.pool.fetch(ON_AGENDA_SQL, list(providers))]
+
+
+async def query_unsigned_contracts(store: EventStore, caller: Caller) -> list[tuple[str, DocketEntry]]:
+    """Contracts that lack the caller's signature, each with the party for whom they sign, the most urgent first."""
+    held = {
+        (p, g.provider) for g in caller.grants for p, role in PARTY_ROLES.items() if g.role == role and p != APPLICANT
+    }
+    parties, providers = [party for party, _ in held], [provider for _, provider in held]
+    rows = await store.pool.fetch(UNSIGNED_CONTRACTS_SQL, parties, providers, caller.account, MAX_DOCKET_ROWS)
+    return [(row["party"], _parse_entry(row)) for row in rows]
+
+
+def _parse_entry(row: EventRow) -> DocketEntry:
+    return DocketEntry(UUID(row["subject"]), row["holder"], row["sitting"], from_json(row["shown"]))

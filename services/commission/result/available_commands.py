@@ -1,0 +1,31 @@
+"""What can be done with the papers of a result."""
+
+from collections.abc import Iterator
+
+from services.commission.access import PREFIX
+from services.commission.result import api
+from services.commission.result.domain import Result
+from shared.case.case import Case
+from shared.web.available_commands.offer import Offer
+
+
+def offer_result_commands(case: Case, result: Result | None) -> Iterator[Offer]:
+    """By the step that is open."""
+    path_params, open_kinds = {"application": case.application}, {o.step.kind for o in case.progress.open_steps}
+    if "prepare-result" in open_kinds:
+        signed_later = {"signature": None} if case.get_steps_of_kind("sign-result") else {}
+        yield Offer("prepare-result", api.prepare, path_params, signed_later, step_kind="prepare-result")
+    if result and "sign-result" in open_kinds:
+        papers = [(kind, f"{PREFIX}/results/{case.application}/papers/{kind}") for kind in result.digests]
+        yield Offer(
+            "sign-result",
+            api.sign,
+            path_params,
+            {"papers": dict(result.digests)},
+            step_kind="sign-result",
+            documents_to_sign=papers,
+        )
+    if "register-result" in open_kinds:
+        yield Offer("register-result", api.register, path_params, step_kind="register-result")
+    if "issue" in open_kinds:
+        yield Offer("issue-result", api.issue, path_params, step_kind="issue")

@@ -1,0 +1,115 @@
+"""The papers of a result, to print: each as its decision has it."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime
+from typing import Any
+
+from services.commission.contract.documents import build_contract_document
+from services.commission.result.domain import Result
+from services.commission.result.signed_texts import COVER_LETTER, ResultTerms, build_signed_texts
+from shared.case.case import Case
+from shared.documents.issuing import DocumentIssuer, StoredDocument, document_location
+from shared.documents.published import ActDocumentSettings, load_document_settings
+from shared.documents.rendering import PdfDocument
+from shared.documents.requisites import find_requisites
+from shared.documents.values import (
+    applicant_values,
+    bilingual,
+    build_signature_line,
+    format_amount_in_words,
+    format_case_date,
+    format_document_date,
+)
+from shared.identity.roles import Role
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.display_names import get_display_names, participant_title
+from shared.procedure.kinds import APPLICANT
+from shared.refusal import NotFound
+
+PROVIDER_PARTY = "provider"
+
+
+async def store_result_documents(
+    work: UnitOfWork,
+    press: DocumentIssuer,
+    case: Case,
+    terms: ResultTerms,
+    reasons: str | None,
+    at: datetime,
+    drawing: int,
+) -> dict[str, StoredDocument]:
+    """The papers that are to be signed, by kind."""
+    act_documents, stored = await load_document_settings(work, case.edition.act.code), {}
+    for kind in terms.papers:
+        paper = _build_document(case, act_documents, kind, terms, reasons, at, press.specimens)
+        place = document_location("result", case.application, kind, version=drawing)
+        stored[kind] = await press.store(work, case.person, paper, place)
+    return stored
+
+
+def build_result_document(
+    case: Case, act_documents: ActDocumentSettings, result: Result, kind: str, signed_by: str | None, specimen: bool
+) -> PdfDocument:
+    """`signed_by`: by name, once somebody has. Raises NotFound for a paper that this result hasn't."""
+    if kind not in result.digests:
+        raise NotFound
+    terms, number = result.terms, result.numbers.get(kind)
+    role = _describe_signer(case, act_documents, signed_by)["role"]
+    signed = [build_signature_line(case, signed_by, role, result.signed_at)] if result.signed_at else []
+    reasons = result.reasons.text
+    paper = _build_document(
+        case, act_documents, kind, terms, reasons, result.prepared_at[-1], specimen, number, signed_by, signed
+    )
+    return replace(paper, signed_text=build_signed_texts(terms, reasons)[kind])
+
+
+def _build_document(
+    case: Case,
+    act_documents: ActDocumentSettings,
+    kind: str,
+    terms: ResultTerms,
+    reasons: str | None,
+    at: datetime,
+    specimen: bool,
+    number: str | None = None,
+    signed_by: str | None = None,
+    signed: Sequence[dict[str, Any]] = (),
+) -> PdfDocument:
+    if kind == "contract":
+        parties = {PROVIDER_PARTY: signed_by, APPLICANT: None}
+        return build_contract_document(
+            case, act_documents, parties, terms.amount, terms.protocol_number, at, signed, specimen, number
+        )
+    values: dict[str, Any] = {
+        "number": number,
+        "application": case.registered.number,
+        "day": format_case_date(case, at),
+        "applicant": applicant_values(case),
+        "received": format_document_date(case, case.registered.moments["receipt"]),
+        "service": bilingual(get_display_names(case.edition).service),
+        "protocol": terms.protocol_number,
+        "project": terms.title,
+        "sum": format_amount_in_words(terms.amount),
+        "decision": terms.outcome,
+        "ground": None,
+        "reasons": reasons,
+        "encloses": [paper for paper in terms.papers if paper != COVER_LETTER],
+        "signers": [_describe_signer(case, act_documents, signed_by)],
+        "signed": signed,
+    }
+    return PdfDocument(kind, case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
+
+
+def _describe_signer(case: Case, act_documents: ActDocumentSettings, signed_by: str | None) -> dict[str, Any]:
+    """Whom the procedure has sign the result; where nobody does, who prepares it."""
+    steps = case.get_steps_of_kind("sign-result") or case.get_steps_of_kind("prepare-result")
+    head = (
+        find_requisites(case.edition, PROVIDER_PARTY, act_documents.requisites).signatory
+        if steps[0].role == Role.HEAD
+        else None
+    )
+    return {
+        "name": signed_by or head,
+        "role": bilingual(participant_title(case.edition, steps[0].role)),
+    }

@@ -1,0 +1,54 @@
+"""A result as it is read."""
+
+from typing import Literal
+from uuid import UUID
+
+from pydantic import BaseModel, Field
+
+from services.commission.result.domain import Result
+from services.commission.result.signed_texts import build_signed_texts, hash_texts
+from shared.contracts.schema_names import published_as
+
+
+@published_as("services__commission__result__shown__PaperShown")
+class PaperShown(BaseModel):
+    """A paper: what is signed is `text`, byte for byte, as long as it is `intact`; it isn't once the personal words in
+    it were erased."""
+
+    paper: str = Field(examples=["extract"])
+    number: str | None = Field(description="In the register of outgoing papers", examples=["KRG-1/2019"])
+    digest: str
+    text: str
+    intact: bool
+
+
+class ResultShown(BaseModel):
+    application: UUID
+    outcome: Literal["granted", "refused"] = Field(examples=["granted"])
+    papers: list[PaperShown]
+    signed_by: UUID | None
+    channel: str | None = Field(description="How it was issued; absent until then")
+    version: int
+
+
+def build_result_response(result: Result) -> ResultShown:
+    signed_texts = build_signed_texts(result.terms, result.reasons.text)
+    current_digests = hash_texts(signed_texts)
+    papers = [
+        PaperShown(
+            paper=paper,
+            number=result.numbers.get(paper),
+            digest=digest,
+            text=signed_texts[paper],
+            intact=current_digests[paper] == digest,
+        )
+        for paper, digest in result.digests.items()
+    ]
+    return ResultShown(
+        application=result.terms.application,
+        outcome=result.terms.outcome,
+        papers=papers,
+        signed_by=result.signed_by,
+        channel=result.channel,
+        version=result.version,
+    )

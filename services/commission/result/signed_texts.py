@@ -1,0 +1,71 @@
+"""The papers of a result: which there are, and what each says, byte for byte.
+
+What was signed must come out the same for ever: a form that has been used is never changed.
+"""
+
+from collections.abc import Mapping
+from typing import Literal
+from uuid import UUID
+
+from pydantic import BaseModel, ConfigDict
+
+from shared.contracts.canonical import canonical, digest_of
+from shared.contracts.common import Digest
+
+COVER_LETTER = "cover-letter"
+REFUSAL = "refusal"
+
+
+class ResultTerms(BaseModel):
+    """What the papers tell of the decision. `papers`: their codes; `amount` in tenge; protocol, edition and the papers' files by
+    digests."""
+
+    model_config = ConfigDict(frozen=True)
+
+    application: UUID
+    number: str
+    papers: tuple[str, ...]
+    outcome: Literal["granted", "refused"]
+    body: str
+    protocol_number: str
+    protocol_digest: Digest
+    title: str
+    amount: str
+    edition: Digest
+    form: int = 1
+    files: dict[str, Digest] = {}
+
+
+def select_result_documents(document_codes: tuple[str, ...], outcome: str) -> tuple[str, ...]:
+    """Which papers are prepared of those that the procedure gives: a reasoned refusal stands for what isn't granted."""
+    if outcome == "granted":
+        return document_codes
+    return tuple(dict.fromkeys(paper if paper == COVER_LETTER else REFUSAL for paper in document_codes))
+
+
+def build_signed_texts(terms: ResultTerms, reasons: str | None) -> dict[str, str]:
+    """Canonical JSON of each paper; the cover letter names the others by their digests. Since the second form the texts name the
+    papers' files, and the reasons stand there alone."""
+    texts_by_document = {
+        paper: canonical(_build_content(terms, paper, reasons)) for paper in terms.papers if paper != COVER_LETTER
+    }
+    if COVER_LETTER in terms.papers:
+        texts_by_document[COVER_LETTER] = canonical(
+            {**_build_header(terms, COVER_LETTER), "encloses": hash_texts(texts_by_document)}
+        )
+    return texts_by_document
+
+
+def hash_texts(texts_by_document: Mapping[str, str]) -> dict[str, str]:
+    """SHA-256 of each text."""
+    return {paper: digest_of(text) for paper, text in texts_by_document.items()}
+
+
+def _build_content(terms: ResultTerms, paper: str, reasons: str | None) -> dict[str, object]:
+    decision = terms.model_dump(mode="json", exclude={"application", "number", "papers", "form", "files"})
+    return {**_build_header(terms, paper), **decision, **({"reasons": reasons} if terms.form == 1 else {})}
+
+
+def _build_header(terms: ResultTerms, paper: str) -> dict[str, object]:
+    head: dict[str, object] = {"paper": paper, "application": str(terms.application), "number": terms.number}
+    return head if terms.form == 1 else {**head, "file": terms.files[paper]}

@@ -1,0 +1,105 @@
+"""How agendas are arranged: the commands of whoever convenes, with the cases, bodies and sittings that there are to choose."""
+
+from collections.abc import Iterable
+from uuid import UUID
+
+from services.commission.body.access import find_body_streams
+from services.commission.body.domain import Body
+from services.commission.body.rules import get_sitting_terms
+from services.commission.projections import CONVENE_STEP, make_agenda_key, query_awaiting_sitting
+from services.commission.sitting import api
+from services.commission.sitting.access import load_sittings
+from services.commission.sitting.domain import Sitting
+from services.commission.sitting.projections import query_sittings
+from services.commission.sitting.state import AgendaItem
+from shared.calendar.reason import format_day
+from shared.case.assignment import may_act
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.languages import Language
+from shared.web.available_commands.offer import Offer
+
+DRY_RUN_START_TIME = "2098-01-01T10:00:00+05:00"
+MAX_TARGET_SITTINGS = 20
+"""How many of a body's sittings are looked at for one to which an application can be moved."""
+Choices = dict[str, str]
+
+
+async def offer_convene_command(work: UnitOfWork, case: Case, caller: Caller, language: Language) -> list[Offer]:
+    """A sitting over this case, and what else waits for one."""
+    step = next(iter(case.get_steps_of_kind(CONVENE_STEP)), None)
+    provider, body = case.registered.provider, case.procedure.body
+    if (
+        step is None
+        or body is None
+        or not case.progress.get_open_step(step.code)
+        or not caller.has_role(step.role, provider=provider)
+    ):
+        return []
+    streams = await find_body_streams(work, kind=body.kind, provider=provider)
+    bodies = {stream.removeprefix("body:"): getattr(body.title, language) for stream in streams}
+    this_case = {case.subject: f"{case.registered.project.title}, {case.registered.number}"}
+    agenda = this_case | await _list_waiting_cases(
+        work, caller, provider, make_agenda_key(body.kind, get_sitting_terms(case))
+    )
+    given, choices = ({"body": next(iter(bodies))}, {}) if len(bodies) == 1 else ({}, {"body": bodies})
+    example = {"starts_at": DRY_RUN_START_TIME, "agenda": [case.subject]}
+    schema = {"agenda": {"type": "array", "minItems": 1, "default": [case.subject]}}
+    offer = Offer(
+        "convene", api.convene, {}, given, {**choices, "agenda": agenda}, CONVENE_STEP, example, schema=schema
+    )
+    return [offer] if bodies else []
+
+
+async def offer_agenda_commands(
+    work: UnitOfWork, sitting: Sitting, body: Body, caller: Caller, items: Iterable[AgendaItem], language: Language
+) -> list[Offer]:
+    """Another date or another agenda. `items`: those that are asked about."""
+    if not caller.has_role(sitting.terms.convener, provider=body.provider):
+        return []
+    path_params, offers = {"sitting": sitting.sitting}, []
+    if sitting.roll is None:
+        moment = {"starts_at": {"type": "string", "format": "date-time"}}
+        offers.append(
+            Offer(
+                "postpone-sitting", api.postpone, path_params, schema=moment, example={"starts_at": DRY_RUN_START_TIME}
+            )
+        )
+        offers.append(Offer("cancel-sitting", api.cancel, path_params))
+        if waiting := await _list_waiting_cases(work, caller, body.provider, make_agenda_key(body.kind, sitting.terms)):
+            offers.append(Offer("add-item", api.add_item, path_params, choices={"application": waiting}))
+    for item in [item for item in items if item.vote_count is None]:
+        item_params, item_id = {**path_params, "application": item.application}, str(item.application)
+        if others := await _list_other_sittings(work, sitting, language):
+            offers.append(Offer("move-item", api.move, item_params, choices={"sitting": others}, item=item_id))
+        offers.append(Offer("take-off-item", api.take_off, item_params, item=item_id))
+    return offers
+
+
+async def _list_waiting_cases(work: UnitOfWork, caller: Caller, provider: str, terms: str) -> Choices:
+    """What waits for a sitting by these terms and is this caller's to put on an agenda."""
+    cases = await query_awaiting_sitting(work.store, provider, terms)
+    allowed_by_executor: dict[UUID | None, bool] = {None: True}
+    for entry in cases:
+        if entry.executor not in allowed_by_executor:
+            case = await load_case(work, entry.application)
+            allowed_by_executor[entry.executor] = await may_act(work, caller.account, case, Role.EXECUTOR, work.now)
+    return {
+        str(e.application): f"{e.summary['about']}, {e.summary['number']}"
+        for e in cases
+        if allowed_by_executor[e.executor]
+    }
+
+
+async def _list_other_sittings(work: UnitOfWork, sitting: Sitting, language: Language) -> Choices:
+    """The body's other sittings that haven't begun."""
+    rows = await query_sittings(work.store.pool, body=sitting.body, after=None, limit=MAX_TARGET_SITTINGS)
+    return {
+        str(other.sitting): f"{format_day(at.date(), language)}, {at:%H:%M}, {other.place}"
+        for other in await load_sittings(work, [UUID(r["subject"]) for r in rows])
+        if other.sitting != sitting.sitting and not (other.end_reason or other.roll)
+        for at in [sitting.terms.to_local_time(other.starts_at)]
+    }

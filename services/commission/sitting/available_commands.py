@@ -1,0 +1,152 @@
+"""What can be done at a sitting and with its protocol: the commands, with what there is to choose."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from uuid import UUID
+
+from services.commission.access import PREFIX
+from services.commission.sitting import api, protocol_api
+from services.commission.sitting.domain import Sitting
+from services.commission.sitting.state import AgendaItem
+from services.commission.sitting.voting import Choice
+from shared.web.available_commands.offer import Offer
+
+STRING_LIST_SCHEMA = {"type": "array", "items": {"type": "string"}}
+TEXT_SCHEMA = {"type": "string", "maxLength": 8000}
+NamesById = Mapping[UUID, str]
+
+
+def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account: UUID) -> Iterator[Offer]:
+    """What somebody with a seat in the body does."""
+    composition = sitting.roll.composition if sitting.roll else sitting.composition
+    for item in items if account in composition.members else ():
+        yield from _offer_voting_commands(sitting, item, account)
+    if protocol := sitting.protocol:
+        path_params, digest = {"sitting": sitting.sitting}, {"digest": protocol.digest}
+        answer, papers = protocol.answers.get(account), list(iter_protocol_documents(sitting))
+        if account in protocol.signers and not (answer and answer.signed):
+            step = None if answer else "sign-protocol"  # whom the secretary recorded as not signing may sign after all
+            yield Offer(
+                "sign-protocol", protocol_api.sign, path_params, digest, step_kind=step, documents_to_sign=papers
+            )
+        if account == protocol.approver:
+            yield Offer(
+                "approve-protocol",
+                protocol_api.approve,
+                path_params,
+                digest,
+                step_kind="approve-protocol",
+                documents_to_sign=papers,
+            )
+
+
+def iter_protocol_documents(sitting: Sitting) -> Iterator[tuple[str, str]]:
+    """The protocol as it is signed: with the annex of each application."""
+    at = f"{PREFIX}/sittings/{sitting.sitting}"
+    yield "protocol", f"{at}/protocol/paper"
+    for item in sitting.active_items:
+        yield "protocol-annex", f"{at}/items/{item.application}/paper"
+
+
+def offer_secretary_commands(
+    sitting: Sitting,
+    items: Iterable[AgendaItem],
+    names: NamesById,
+    titles: NamesById,
+    benefit_choices: Mapping[UUID, Mapping[str, str]],
+) -> Iterator[Offer]:
+    """What whoever keeps the body's sittings does. `names`: of its members; `titles`: of all that is on the agenda; `helps`: what
+    can be given, where that is decided on."""
+    path_params = {"sitting": sitting.sitting}
+    composition = sitting.roll.composition if sitting.roll else sitting.composition
+    members = {str(m): names[m] for m in composition.members}
+    if sitting.roll is None:
+        present = {"present": members}
+        yield Offer(
+            "call-roll",
+            api.record_roll_call,
+            path_params,
+            choices=present,
+            step_kind="sit",
+            example={"present": list(members)},
+        )
+        return
+    for item in items:
+        yield from _offer_hearing_commands(sitting, item, names, benefit_choices.get(item.application, {}))
+    if sitting.protocol is None:
+        yield Offer("draw-protocol", protocol_api.draw_up_protocol, path_params, step_kind="draw-protocol")
+    elif unanswered := {str(m): names[m] for m in sitting.protocol.pending_signers}:
+        yield Offer(
+            "record-not-signed", protocol_api.record_missing_signature, path_params, choices={"member": unanswered}
+        )
+    decided = {
+        str(i.application): {"title": titles[i.application], **TEXT_SCHEMA}
+        for i in sitting.active_items
+        if i.vote_count
+    }
+    reasons = {"reasons": {"type": "object", "properties": decided}} if decided else {}
+    yield Offer(
+        "correct-roll-call", protocol_api.correct_roll_call, path_params, choices={"present": members}, schema=reasons
+    )
+
+
+def _offer_voting_commands(sitting: Sitting, item: AgendaItem, account: UUID) -> Iterator[Offer]:
+    path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
+    if item.vote_count is None and account not in item.votes:
+        if sitting.roll:
+            yield Offer("vote", api.vote, path_params, step_kind="decide", item=item_id)
+        yield Offer("recuse", api.record_recusal, {**path_params, "member": account}, item=item_id)
+
+
+def _offer_hearing_commands(
+    sitting: Sitting, item: AgendaItem, names: NamesById, benefit_choices: Mapping[str, str]
+) -> Iterator[Offer]:
+    path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
+    if item.note is None:
+        yield Offer("discuss", api.record_discussion, path_params, step_kind="sit", item=item_id)
+    elif item.vote_count is None:
+        if benefit_choices and not item.votes:
+            yield Offer(
+                "propose-help",
+                api.record_proposal,
+                path_params,
+                choices={"what": benefit_choices},
+                step_kind="decide",
+                item=item_id,
+            )
+        silent = {str(m): names[m] for m in sitting.list_voters(item) if m not in item.votes}
+        ask_for_silent = bool(silent) and sitting.terms.rules.abstention
+        yield Offer(
+            "close-vote",
+            api.close_vote,
+            path_params,
+            preset_fields={"conclusion": item.conclusion} | ({} if ask_for_silent else {"silent": []}),
+            choices={"silent": silent} if ask_for_silent else {},
+            step_kind=None if ask_for_silent else "decide",  # it can be closed, but the next step is to vote
+            example={"silent": list(silent)} if ask_for_silent else {},
+            item=item_id,
+            schema={"silent": {**STRING_LIST_SCHEMA, "minItems": len(silent)}} if ask_for_silent else {},
+            summary_values={
+                c: voted for c in Choice if (voted := tuple(names[m] for m, v in item.votes.items() if v == c))
+            },
+        )
+
+
+def offer_item_corrections(sitting: Sitting, item: AgendaItem, names: NamesById) -> Iterator[Offer]:
+    """Of what was written down about one item: the secretary's."""
+    path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
+    if item.note:
+        yield Offer("correct-note", protocol_api.correct_discussion, path_params, item=item_id)
+    if item.votes:
+        voters = {str(m): names[m] for m in sitting.list_voters(item)}
+        member, choice = next(iter(item.votes.items()))
+        example = {"member": str(member), "choice": Choice.AGAINST if choice == Choice.FOR else Choice.FOR}
+        yield Offer(
+            "correct-vote",
+            protocol_api.correct_vote,
+            path_params,
+            choices={"member": voters},
+            example=example,
+            item=item_id,
+        )
+    if item.vote_count:
+        yield Offer("correct-reasons", protocol_api.correct_reasons, path_params, item=item_id)

@@ -1,0 +1,49 @@
+"""Commands of the secretary that put right what was recorded, until the protocol is approved."""
+
+from uuid import UUID
+
+from services.commission.sitting.access import load_sitting_as_secretary, require_benefit_proposal
+from services.commission.sitting.commands import CorrectNote, CorrectReasons, CorrectRollCall, CorrectVote
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext
+
+
+async def correct_roll_call(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: CorrectRollCall) -> str:
+    sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
+    reasons = {
+        application: sitting.as_personal_data(application, text) for application, text in command.reasons.items()
+    }
+    sitting.correct_roll_call(command.present, command.reason, work.now, reasons)
+    work.save(sitting)
+    return str(sitting_id)
+
+
+async def correct_note(
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: CorrectNote
+) -> str:
+    sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
+    sitting.correct_note(application, sitting.as_personal_data(application, command.note), command.reason, work.now)
+    work.save(sitting)
+    return str(sitting_id)
+
+
+async def correct_vote(
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: CorrectVote
+) -> str:
+    sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
+    await require_benefit_proposal(work, sitting, application)
+    reasons = sitting.as_personal_data(application, command.reasons) if command.reasons else None
+    sitting.correct_vote(application, command.member, command.choice, command.reason, work.now, reasons)
+    work.save(sitting)
+    return str(sitting_id)
+
+
+async def correct_reasons(
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: CorrectReasons
+) -> str:
+    sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
+    sitting.correct_reasons(
+        application, sitting.as_personal_data(application, command.reasons), command.reason, work.now
+    )
+    work.save(sitting)
+    return str(sitting_id)

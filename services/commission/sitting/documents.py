@@ -1,0 +1,144 @@
+"""The protocol of a sitting on paper, and for each application the annex that concerns it alone."""
+
+from collections.abc import Sequence
+from typing import Any
+from uuid import UUID
+
+from services.commission.body.domain import Body, Seat
+from services.commission.sitting.access import load_cases
+from services.commission.sitting.domain import Sitting
+from services.commission.sitting.protocol_text import PROTOCOL_FILE_KEY
+from services.commission.sitting.state import AgendaItem, Protocol, SignerAnswer
+from shared.case.benefit_texts import describe_proposal, get_benefit_definition, get_benefit_unit
+from shared.case.case import Case
+from shared.contracts.commission import Proposed
+from shared.documents.issuing import DocumentIssuer, document_location
+from shared.documents.rendering import PdfDocument
+from shared.documents.values import (
+    SigningMethod,
+    applicant_values,
+    bilingual,
+    build_signature_line,
+    format_amount_in_words,
+    format_case_datetime,
+)
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.vault import derive_provider_key_id
+
+
+async def store_protocol_documents(
+    work: UnitOfWork, press: DocumentIssuer, sitting: Sitting, draft: Protocol, body: Body
+) -> dict[str, str]:
+    """The papers of a protocol that is to be signed: their digests, of the annexes by application. Each annex is its applicant's
+    own, so that whoever is erased takes no other paper along."""
+    cases, drawing = await load_cases(work, sitting.items.keys()), len(sitting.protocol_drafted_at) + 1
+    paper, place = (
+        build_protocol_document(sitting, draft, body, cases, press.specimens),
+        document_location(PROTOCOL_FILE_KEY, sitting.sitting, version=drawing),
+    )
+    files = {PROTOCOL_FILE_KEY: (await press.store(work, derive_provider_key_id(body.provider), paper, place)).digest}
+    active_ids = {item.application for item in sitting.active_items}
+    for case in cases:
+        if case.application in active_ids:
+            paper = build_annex_document(sitting, draft, body, case, press.specimens)
+            place = document_location(PROTOCOL_FILE_KEY, sitting.sitting, case.application, version=drawing)
+            files[str(case.application)] = (await press.store(work, case.person, paper, place)).digest
+    return files
+
+
+def build_protocol_document(
+    sitting: Sitting, draft: Protocol, body: Body, cases: Sequence[Case], specimen: bool
+) -> PdfDocument:
+    """`drawn`: as it is to be signed, or was; `cases`: those on its agenda."""
+    roll, first = sitting.roll_call, cases[0]
+    numbers = {case.application: case.registered.number for case in cases}
+    values = {
+        "number": draft.number,
+        "title": bilingual(first.procedure.sitting_body.title),
+        "place": sitting.place,
+        "begun": format_case_datetime(first, roll.at),
+        "members": [
+            {**_describe_participant(sitting, body, m), "present": m in roll.present} for m in roll.composition.members
+        ],
+        "presided": _get_member_name(body, sitting.get_presiding_member()),
+        "secretary": _get_member_name(body, roll.composition.secretary),
+        "items": [{"number": numbers[item.application], **_describe_decision(item)} for item in sitting.active_items],
+        "taken_off": [
+            numbers[i.application] for i in sitting.items.values() if i.removal_reason and i.application in numbers
+        ],
+        "signers": [_describe_participant(sitting, body, signer) for signer in draft.signers],
+        "approver": _describe_participant(sitting, body, draft.approver) if draft.approver else None,
+        "signed": _build_signature_blocks(sitting, draft, body, first),
+    }
+    return PdfDocument("protocol", first.edition, sitting.to_local_date(roll.at), values, specimen)
+
+
+def build_annex_document(sitting: Sitting, draft: Protocol, body: Body, case: Case, specimen: bool) -> PdfDocument:
+    """What was said and decided about one application."""
+    item, project = sitting.get_item(case.application), case.registered.project
+    values = {
+        "number": draft.number,
+        "place_in_agenda": str([i.application for i in sitting.active_items].index(case.application) + 1),
+        "application": case.registered.number,
+        "applicant": applicant_values(case),
+        "project": case.corrected_fields.get("project.title") or project.title,
+        "sum": None if item.proposed else format_amount_in_words(case.amount),
+        "proposed": item.proposed and _describe_proposed_benefit(case, item.proposed),
+        "note": item.note and item.note.text,
+        "votes": [
+            *({"name": _get_member_name(body, m), "choice": choice.value} for m, choice in item.votes.items()),
+            *({"name": _get_member_name(body, m), "choice": "recused"} for m in item.recused),
+        ],
+        "reasons": item.reasons and item.reasons.text,
+        **_describe_decision(item),
+    }
+    return PdfDocument("protocol-annex", case.edition, sitting.to_local_date(sitting.roll_call.at), values, specimen)
+
+
+def _describe_proposed_benefit(case: Case, proposed_benefit: Proposed) -> dict[str, str]:
+    definition = get_benefit_definition(case.procedure, proposed_benefit)
+    texts = describe_proposal(definition.title.by_language, get_benefit_unit(definition), proposed_benefit.count)
+    return {"kk": texts["kk"], "ru": texts["ru"]}
+
+
+def _build_signature_blocks(sitting: Sitting, draft: Protocol, body: Body, case: Case) -> list[dict[str, Any]]:
+    """In the order in which they answered; the approval is the last."""
+    answers = dict(draft.answers)
+    if draft.approver and draft.approved_at:
+        answers[draft.approver] = SignerAnswer(True, draft.approved_at)
+    seated = [_describe_participant(sitting, body, account) for account in answers]
+    return [
+        build_signature_line(
+            case,
+            signer["name"],
+            signer["seat"],
+            answer.at,
+            _get_signing_method(answer),
+            answer.dissent.text if answer.dissent else None,
+            account,
+        )
+        for (account, answer), signer in zip(answers.items(), seated, strict=True)
+    ]
+
+
+def _get_signing_method(answer: SignerAnswer) -> SigningMethod:
+    if not answer.signed:
+        return "refused"
+    return "dissent" if answer.dissent else "account"
+
+
+def _describe_decision(item: AgendaItem) -> dict[str, Any]:
+    count = item.vote_count
+    assert count  # no protocol is drawn before every vote is closed
+    return {"decision": count.outcome, "count": [count.in_favour, count.against, count.abstained]}
+
+
+def _describe_participant(sitting: Sitting, body: Body, account: UUID) -> dict[str, str]:
+    composition = sitting.roll_call.composition
+    seats = {composition.secretary: Seat.SECRETARY, composition.deputy: Seat.DEPUTY, composition.chair: Seat.CHAIR}
+    return {"name": _get_member_name(body, account), "seat": seats.get(account, Seat.MEMBER)}
+
+
+def _get_member_name(body: Body, account: UUID | None) -> str:
+    name = body.names.get(account) if account else None
+    return (name and name.text) or "–"

@@ -1,0 +1,96 @@
+"""The protocol's text: generated from the facts of the sitting, one digest over its canonical JSON.
+
+What was signed must come out the same for ever: a form that has been used is never changed; another one gets its own
+number in `FORMS`, by which the fact of the drawing names it.
+"""
+
+from collections.abc import Callable
+from typing import Any
+from uuid import UUID
+
+from services.commission.sitting.meeting import Meeting
+from services.commission.sitting.state import AgendaItem, Protocol
+from shared.contracts.canonical import canonical
+from shared.contracts.common import instant
+from shared.contracts.personal import Personal
+
+
+def build_protocol_text(meeting: Meeting, protocol: Protocol) -> str:
+    """Canonical JSON of what is signed; accounts stand for names."""
+    return canonical(PROTOCOL_FORMATS[protocol.form](meeting, protocol))
+
+
+def build_protocol_content(meeting: Meeting, protocol: Protocol) -> dict[str, Any]:
+    """What the protocol says, with the reasons for granting or not (000 §5.5), whether they stand in its text or in annexes."""
+    return PROTOCOL_FORMATS[min(protocol.form, 2)](meeting, protocol)
+
+
+def _build_format_1(meeting: Meeting, protocol: Protocol) -> dict[str, Any]:
+    roll = meeting.roll_call
+    return {
+        "number": protocol.number,
+        "sitting": str(meeting.sitting),
+        "body": str(meeting.body),
+        "starts_at": instant(meeting.starts_at),
+        "place": meeting.place,
+        "roll_called_at": instant(roll.at),
+        "members": [str(m) for m in roll.composition.members],
+        "present": [str(m) for m in roll.present],
+        "presided_by": _serialize_account(meeting.get_presiding_member()),
+        "secretary": _serialize_account(roll.composition.secretary),
+        "decided": [_serialize_decision(meeting, item) for item in meeting.active_items],
+        "taken_off": [str(i.application) for i in meeting.items.values() if i.removal_reason],
+    }
+
+
+def _serialize_decision(meeting: Meeting, item: AgendaItem) -> dict[str, Any]:
+    voters = meeting.list_voters(item)
+    return {
+        "application": str(item.application),
+        "discussed_at": instant(item.discussed_at) if item.discussed_at else None,
+        "note": _get_text(item.note),
+        "recused": {str(m): _get_text(reason) for m, reason in item.recused.items()},
+        "votes": {str(m): choice.value for m, choice in item.votes.items() if m in voters},
+        "count": item.vote_count.model_dump(mode="json") if item.vote_count else None,
+        "presided_by": _serialize_account(meeting.get_presiding_member(item)),
+        "reasons": _get_text(item.reasons),
+        "decided_at": instant(item.decided_at) if item.decided_at else None,
+    }
+
+
+def _serialize_account(account: UUID | None) -> str | None:
+    return str(account) if account else None
+
+
+def _get_text(value: Personal | None) -> str | None:
+    return value.text if value else None
+
+
+def _build_format_2(meeting: Meeting, protocol: Protocol) -> dict[str, Any]:
+    """With each decision the conclusion of the expertise that lay before the body."""
+    decided = [{**_serialize_decision(meeting, item), "conclusion": item.conclusion} for item in meeting.active_items]
+    return {**_build_format_1(meeting, protocol), "decided": decided}
+
+
+def _build_format_3(meeting: Meeting, protocol: Protocol) -> dict[str, Any]:
+    """Names the papers by their digests in place of what was said about anybody, so that it stays whole when they are erased."""
+    format_2 = _build_format_2(meeting, protocol)
+    decided = [
+        _strip_personal_texts(decision, protocol.files[decision["application"]]) for decision in format_2["decided"]
+    ]
+    return {**format_2, "decided": decided, "file": protocol.files[PROTOCOL_FILE_KEY]}
+
+
+def _strip_personal_texts(decision: dict[str, Any], annex: str) -> dict[str, Any]:
+    remaining = {name: value for name, value in decision.items() if name not in ("note", "reasons")}
+    return {**remaining, "recused": sorted(decision["recused"]), "annex": annex}
+
+
+PROTOCOL_FILE_KEY = "protocol"
+"""The protocol's own paper among those that it has."""
+PROTOCOL_FORMATS: dict[int, Callable[[Meeting, Protocol], dict[str, Any]]] = {
+    1: _build_format_1,
+    2: _build_format_2,
+    3: _build_format_3,
+}
+LATEST_PROTOCOL_FORMAT = max(PROTOCOL_FORMATS)

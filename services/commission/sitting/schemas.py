@@ -1,0 +1,277 @@
+"""A sitting, its convocation and its protocol as those see them who take part."""
+
+from collections.abc import Mapping
+from typing import Any
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from services.commission.body.domain import Body, Composition
+from services.commission.projections import DocketEntry
+from services.commission.sitting.conclusions import list_conclusion_versions
+from services.commission.sitting.domain import Sitting
+from services.commission.sitting.protocol_text import build_protocol_content, build_protocol_text
+from services.commission.sitting.state import AgendaItem
+from services.commission.sitting.voting import Choice, Count
+from shared.case.benefit_texts import describe_proposal
+from shared.case.case import Case
+from shared.contracts.canonical import digest_of
+from shared.contracts.expertise import ExpertiseCorrected
+from shared.contracts.personal import Personal
+from shared.texts.languages import Language
+from shared.texts.texts import display_name
+from shared.web.codes import ItemState, SittingState
+
+PersonalText = str | None
+"""Personal text; none when the person was erased."""
+
+
+class Convocation(BaseModel):
+    """What a member was sent, and the evidence that it was delivered and read."""
+
+    sitting: UUID
+    body: UUID
+    starts_at: AwareDatetime
+    place: str
+    agenda: list[UUID]
+    state: SittingState
+    delivered: bool
+    read: bool
+
+
+class SittingListed(BaseModel):
+    """One line of the list; `state` as in SittingShown."""
+
+    id: UUID
+    body: UUID
+    starts_at: AwareDatetime
+    place: str
+    agenda: list[UUID]
+    state: SittingState = Field(examples=["scheduled"])
+
+
+class ItemShown(BaseModel):
+    """An application on the agenda; `off` says why it isn't on it any more. The vote is open: whoever may read the sitting
+    sees who has voted how as it goes."""
+
+    application: UUID
+    number: str | None = Field(examples=["KRG/2019/000001"])
+    title: str | None = Field(description="What the project is called", examples=["Наубайхана"])
+    amount: str | None = Field(description="What is asked for, in tenge", examples=["3000000.00"])
+    state: ItemState = Field(description="ahead, voting, granted, refused, or as `off`")
+    state_name: str = Field(examples=["Дауыс беру жүріп жатыр"])
+    voters: list[UUID] = Field(description="Who may vote on it: present, and not recused")
+    off: str | None
+    recused: dict[UUID, PersonalText]
+    note: PersonalText
+    proposed: str | None = Field(
+        description="What is to be given, where the procedure gives something", examples=["60 АЕК"]
+    )
+    discussed_at: AwareDatetime | None
+    votes: dict[UUID, Choice]
+    count: Count | None
+    reasons: PersonalText
+    decided_at: AwareDatetime | None
+
+
+class SittingShown(BaseModel):
+    """One sitting. `version` is what If-Match takes. `state`: scheduled, begun, recorded (a protocol stands), approved
+    (or signed, where nobody approves), or why it is over: cancelled, postponed, no-quorum."""
+
+    id: UUID
+    body: UUID
+    number: str = Field(examples=["3/2019"])
+    starts_at: AwareDatetime
+    place: str
+    state: SittingState
+    composition: Composition
+    delivered: list[UUID]
+    read: list[UUID]
+    present: list[UUID] | None
+    quorum: bool | None
+    state_name: str = Field(examples=["Өтіп жатыр"])
+    title: str | None = Field(description="What the body is called", examples=["Конкурстық комиссия"])
+    names: dict[UUID, PersonalText] = Field(
+        description="What all those are called who are named here by their accounts"
+    )
+    items: list[ItemShown]
+    version: int
+
+
+class AnswerShown(BaseModel):
+    """A signer's answer; neither signed nor a reason: none yet."""
+
+    member: UUID
+    name: PersonalText
+    signed: bool
+    dissent: PersonalText
+    reason: PersonalText
+
+
+class ProtocolShown(BaseModel):
+    """A protocol: what is signed is `text`, byte for byte; `content` is the same as data. `intact`: whether this still
+    is the text that the digest was taken of; it isn't once the personal words in it were erased."""
+
+    sitting: UUID
+    number: str
+    digest: str
+    text: str
+    intact: bool
+    content: dict[str, Any]
+    signers: list[AnswerShown]
+    approver: UUID | None
+    approved: bool
+    version: int
+
+
+class ConclusionShown(BaseModel):
+    """A version of the conclusion. `seen`: it lay there when the item was put on the agenda, or discussed if it is;
+    `later`: it came after that."""
+
+    number: int
+    digest: str
+    recommended: bool
+    points: dict[str, int]
+    words: str | None = Field(description="Absent once they were erased")
+    reason: str | None = Field(description="Why there is a later version")
+    seen: bool
+    later: bool
+
+
+def build_sitting_response(
+    sitting: Sitting, body: Body, cases: Mapping[UUID, DocketEntry], language: Language
+) -> SittingShown:
+    """`cases`: what the docket has of the applications on its agenda."""
+    roll, title = sitting.roll, next((case.summary["body"] for case in cases.values()), None)
+    return SittingShown(
+        id=sitting.sitting,
+        body=sitting.body,
+        number=body.sittings[sitting.sitting].number,
+        starts_at=sitting.terms.to_local_time(sitting.starts_at),
+        place=sitting.place,
+        state=get_sitting_state(sitting),
+        composition=roll.composition if roll else sitting.composition,
+        delivered=sorted(sitting.delivered_to),
+        read=sorted(sitting.read_by),
+        present=list(roll.present) if roll else None,
+        quorum=roll.quorum if roll else None,
+        state_name=display_name("sitting-states", get_sitting_state(sitting), language),
+        title=title and title[language],
+        names={account: name.text for account, name in body.names.items()},
+        items=[
+            _build_item_response(sitting, item, cases.get(item.application), language)
+            for item in sitting.items.values()
+        ],
+        version=sitting.version,
+    )
+
+
+def build_sitting_list_entry(sitting: Sitting) -> SittingListed:
+    return SittingListed(
+        id=sitting.sitting,
+        body=sitting.body,
+        starts_at=sitting.terms.to_local_time(sitting.starts_at),
+        place=sitting.place,
+        agenda=[item.application for item in sitting.active_items],
+        state=get_sitting_state(sitting),
+    )
+
+
+def build_convocation_response(sitting: Sitting, member: UUID) -> Convocation:
+    return Convocation(
+        sitting=sitting.sitting,
+        body=sitting.body,
+        starts_at=sitting.terms.to_local_time(sitting.starts_at),
+        place=sitting.place,
+        agenda=[item.application for item in sitting.active_items],
+        state=get_sitting_state(sitting),
+        delivered=member in sitting.delivered_to,
+        read=member in sitting.read_by,
+    )
+
+
+def build_protocol_response(sitting: Sitting, body: Body) -> ProtocolShown:
+    """Raises NoProtocol."""
+    protocol = sitting.drafted_protocol
+    signed_text = build_protocol_text(sitting, protocol)
+    return ProtocolShown(
+        sitting=sitting.sitting,
+        number=protocol.number,
+        digest=protocol.digest,
+        text=signed_text,
+        intact=digest_of(signed_text) == protocol.digest,
+        content=build_protocol_content(sitting, protocol),
+        signers=[_build_answer_response(sitting, body, member) for member in protocol.signers],
+        approver=protocol.approver,
+        approved=protocol.approved,
+        version=sitting.version,
+    )
+
+
+def build_conclusion_responses(case: Case, item: AgendaItem) -> list[ConclusionShown]:
+    filed = list_conclusion_versions(case)
+    seen_index = next((index for index, version in enumerate(filed) if version.digest == item.conclusion), None)
+    return [
+        ConclusionShown(
+            number=index + 1,
+            digest=version.digest,
+            recommended=version.recommended,
+            points=version.points,
+            words=version.recommendations.text,
+            reason=version.reason if isinstance(version, ExpertiseCorrected) else None,
+            seen=index == seen_index,
+            later=seen_index is not None and index > seen_index,
+        )
+        for index, version in enumerate(filed)
+    ]
+
+
+def get_sitting_state(sitting: Sitting) -> str:
+    if sitting.end_reason:
+        return sitting.end_reason
+    if sitting.protocol:
+        final = "approved" if sitting.protocol.approved else "signed"
+        return final if sitting.protocol.is_final else "recorded"
+    return "begun" if sitting.roll else "scheduled"
+
+
+def _build_item_response(sitting: Sitting, item: AgendaItem, case: DocketEntry | None, language: Language) -> ItemShown:
+    summary: dict[str, Any] = case.summary if case else {}
+    proposed_benefit = item.proposed
+    definition = summary["gives"][proposed_benefit.what] if proposed_benefit and summary else None
+    state = item.removal_reason or (item.vote_count.outcome if item.vote_count else "voting" if item.note else "ahead")
+    return ItemShown(
+        application=item.application,
+        number=summary.get("number"),
+        title=summary.get("about"),
+        amount=summary.get("amount"),
+        state=state,
+        state_name=display_name("item-states", state, language),
+        voters=sitting.list_voters(item) if sitting.roll else [],
+        off=item.removal_reason,
+        recused={member: _get_text(reason) for member, reason in item.recused.items()},
+        note=_get_text(item.note),
+        proposed=describe_proposal(definition["title"], definition["unit"], proposed_benefit.count)[language]
+        if proposed_benefit and definition
+        else None,
+        discussed_at=item.discussed_at,
+        votes=item.votes,
+        count=item.vote_count,
+        reasons=_get_text(item.reasons),
+        decided_at=item.decided_at,
+    )
+
+
+def _build_answer_response(sitting: Sitting, body: Body, member: UUID) -> AnswerShown:
+    answer = sitting.drafted_protocol.answers.get(member)
+    return AnswerShown(
+        member=member,
+        name=_get_text(body.names.get(member)),
+        signed=bool(answer and answer.signed),
+        dissent=_get_text(answer.dissent) if answer else None,
+        reason=_get_text(answer.reason) if answer else None,
+    )
+
+
+def _get_text(value: Personal | None) -> PersonalText:
+    return value.text if value else None

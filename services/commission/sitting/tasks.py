@@ -1,0 +1,56 @@
+"""Whose turn it is at a sitting, and to do what."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import datetime
+from uuid import UUID
+
+from services.commission.sitting.domain import Sitting
+from shared.identity.roles import Role
+
+
+@dataclass(frozen=True, slots=True)
+class SittingTask:
+    """What somebody has to do about these applications. `kind`: the step that it is, or is part of; `part`: which part of
+    it; `command`: none where one has only to come; `at`: when, where it is fixed."""
+
+    kind: str
+    role: Role
+    applications: tuple[UUID, ...]
+    part: str | None = None
+    command: str | None = None
+    at: datetime | None = None
+
+
+def iter_pending_tasks(sitting: Sitting, account: UUID, is_secretary: bool) -> Iterator[SittingTask]:
+    """What waits for this account at the sitting now. `secretary`: whether it keeps the body's sittings."""
+    applications, own_part = tuple(item.application for item in sitting.active_items), str(account)
+    if not applications:
+        return
+    if sitting.roll is None:
+        if is_secretary:
+            yield SittingTask("sit", Role.SECRETARY, applications, at=sitting.starts_at)
+        elif sitting.is_invited(account):
+            yield SittingTask("sit", Role.MEMBER, applications, own_part, at=sitting.starts_at)
+    elif sitting.protocol is None:
+        for item in sitting.active_items:
+            if sitting.is_awaiting_vote(item, account):
+                yield SittingTask("decide", Role.MEMBER, (item.application,), own_part, "vote")
+        if is_secretary:
+            yield _get_secretary_task(sitting)
+    elif account in sitting.protocol.pending_signers:
+        yield SittingTask("sign-protocol", Role.MEMBER, applications, own_part, "sign-protocol")
+    elif sitting.protocol.awaits_approval and account == sitting.protocol.approver:
+        yield SittingTask("approve-protocol", Role.CHAIR, applications, command="approve-protocol")
+
+
+def _get_secretary_task(sitting: Sitting) -> SittingTask:
+    """To hear what wasn't discussed, to close the votes, to draw the protocol."""
+    undecided = [item for item in sitting.active_items if item.vote_count is None]
+    if undiscussed := [item for item in undecided if item.note is None]:
+        kind, command, items = "sit", "discuss", undiscussed
+    elif undecided:
+        kind, command, items = "decide", "close-vote", undecided
+    else:
+        kind, command, items = "draw-protocol", "draw-protocol", sitting.active_items
+    return SittingTask(kind, Role.SECRETARY, tuple(item.application for item in items), command=command)

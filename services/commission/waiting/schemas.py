@@ -1,0 +1,79 @@
+"""What waits for somebody, in the words of the queues."""
+
+from datetime import datetime
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from services.commission.access import PREFIX
+from services.commission.projections import DocketEntry
+from services.commission.sitting.domain import Sitting
+from services.commission.sitting.tasks import SittingTask
+from shared.texts.commands import command_text
+from shared.texts.languages import Language
+from shared.texts.texts import display_name
+from shared.web.codes import RoleCode
+
+
+class Procedure(BaseModel):
+    code: str
+    title: str
+
+
+class Waiting(BaseModel):
+    """Something that waits for the caller, in the words of the queues' entries (notification's `queues/{role}`). It stands
+    for each of its `applications`: a queue's entry of one of them with the same `kind` and `part` is the same work."""
+
+    application: UUID = Field(description="The most urgent of `applications`: `number` and `about` are its")
+    applications: list[UUID]
+    number: str = Field(examples=["KRG/2019/000001"])
+    about: str | None = Field(description="What the project is called", examples=["Наубайхана"])
+    procedure: Procedure
+    action: str
+    title: str = Field(description="What there is to do", examples=["Дауыс беру"])
+    step: str
+    kind: str
+    part: str | None = Field(description="The party or the account whose turn it is")
+    role: RoleCode
+    role_name: str
+    paragraph: str | None
+    since: AwareDatetime | None
+    due: AwareDatetime | None = Field(
+        description="When a sitting begins that the caller is to come to; else the term's end"
+    )
+    overdue: bool
+    sitting: UUID | None
+    place: str | None = Field(description="Of the sitting", examples=["3-кабинет"])
+    href: str = Field(description="Address of the sitting or the contract")
+
+
+def build_task_response(
+    task: SittingTask, entries: list[DocketEntry], now: datetime, language: Language, sitting: Sitting | None = None
+) -> Waiting:
+    """`about`: the cases that it is about, the most urgent first."""
+    first = entries[0].summary
+    step = first["steps"].get(task.kind) or next(iter(first["steps"].values()))  # the docket may be a moment behind
+    due = datetime.fromisoformat(step["due"]) if step["due"] else None
+    if sitting and task.at:
+        due = sitting.terms.to_local_time(task.at)
+    return Waiting(
+        application=entries[0].application,
+        applications=[e.application for e in entries],
+        number=first["number"],
+        about=first["about"],
+        procedure=Procedure(code=first["procedure"]["code"], title=first["procedure"]["title"][language]),
+        action=step["action"],
+        title=command_text(task.command, language).title if task.command else step["title"][language],
+        step=step["step"],
+        kind=task.kind,
+        part=task.part,
+        role=task.role,
+        role_name=display_name("roles", task.role, language),
+        paragraph=step["paragraph"],
+        since=step["since"],
+        due=due,
+        overdue=due is not None and due < now,
+        sitting=sitting.sitting if sitting else None,
+        place=sitting.place if sitting else None,
+        href=f"{PREFIX}/sittings/{sitting.sitting}" if sitting else f"{PREFIX}/contracts/{entries[0].application}",
+    )

@@ -1,0 +1,53 @@
+"""What can be done in an expertise: its commands, with what there is to choose."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from services.expertise import api
+from services.expertise.domain import Examination
+from shared.case.case import Case
+from shared.identity.tokens import Caller
+from shared.texts.languages import Language
+from shared.web.available_commands.offer import Offer
+
+
+def offer_examination_commands(
+    case: Case, examination: Examination, caller: Caller, language: Language
+) -> Iterator[Offer]:
+    path_params, sample_account = {"application": case.application}, str(caller.account)
+    people_url = f"/api/intake/v1/people?role=institute-expert&provider={case.registered.provider}"
+    if not examination.experts:
+        choices, example = (
+            {"experts": people_url, "lead": people_url},
+            {"experts": [sample_account], "lead": sample_account},
+        )
+        yield Offer(
+            "name-experts", api.assign_experts, path_params, choices=choices, example=example, step_kind="examine"
+        )
+    for expert in [e for e in examination.experts if e in examination.conflicts]:
+        choices = {"by": people_url}
+        yield Offer(
+            "replace-expert",
+            api.replace,
+            {**path_params, "expert": expert},
+            choices=choices,
+            example={"by": sample_account},
+        )
+    findings, highest = _build_points_form(case, language)
+    step = None if caller.account in examination.opinions else "examine"  # given already, it may be changed
+    yield Offer("opine", api.give_opinion, path_params, schema=findings, example=highest, step_kind=step)
+    yield Offer("conclude", api.conclude, path_params, schema=findings, example=highest, step_kind="examine")
+    if examination.conclusions:
+        yield Offer("correct-conclusion", api.correct, path_params, schema=findings, example=highest)
+    yield Offer("declare-conflict", api.declare_conflict, path_params)
+
+
+def _build_points_form(case: Case, language: Language) -> tuple[dict[str, Any], dict[str, Any]]:
+    """What is asked of an expert by the procedure's criteria, and an answer."""
+    criteria = case.procedure.expertise.criteria if case.procedure.expertise else ()
+    points = {
+        c.code: {"type": "integer", "minimum": 0, "maximum": c.most, "title": getattr(c.title, language)}
+        for c in criteria
+    }
+    schema = {"type": "object", "required": list(points), "properties": points}
+    return {"points": schema}, {"points": {c.code: c.most for c in criteria}}

@@ -1,0 +1,44 @@
+"""What the caller may do now in an expertise, over HTTP."""
+
+from contextlib import suppress
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter, Depends, Request
+
+from services.expertise.access import PREFIX
+from services.expertise.available_commands import offer_examination_commands
+from services.expertise.handlers import load_examination
+from services.expertise.refusals import NotUnderExpertise
+from services.expertise.report.available_commands import offer_report_commands
+from shared.case.loading import load_case
+from shared.case.refusals import NoSuchStep
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller
+from shared.web.access import allow
+from shared.web.available_commands import filter_available_commands
+from shared.web.available_commands.schemas import CommandShown
+from shared.web.available_commands.time_limits import list_time_limit_commands
+from shared.web.command_execution import get_node
+from shared.web.language import RequestLanguage
+from shared.web.read_your_writes import ReadYourWrites
+
+router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
+
+
+@router.get(
+    "/applications/{application}/commands",
+    name="of_application",
+    summary="What I may do now in the expertise of this application",
+)
+async def list_application_commands(
+    request: Request, application: UUID, caller: Annotated[Caller, Depends(allow(*Role))], language: RequestLanguage
+) -> list[CommandShown]:
+    work = await get_node(request).begin_work()
+    case = await load_case(work, application)
+    offers = [*offer_report_commands(case, caller, language)]
+    with suppress(NoSuchStep, NotUnderExpertise):
+        offers += offer_examination_commands(case, await load_examination(work, case), caller, language)
+    if offers or case.has_custody:
+        offers += list_time_limit_commands(case, language)
+    return await filter_available_commands(request, offers, case)

@@ -1,0 +1,104 @@
+"""What somebody may print of an application here, over HTTP: the reports on it."""
+
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter, Depends, Request, Response
+
+from services.expertise.access import PREFIX
+from services.expertise.report.documents import build_report_document, get_report_kind
+from services.expertise.report.domain import Report
+from shared.calendar.reason import format_day
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.case.officials import load_official_name
+from shared.case.read_access import READER_ROLES, require_read_access
+from shared.case.reports import ReportHistory, collect_reports
+from shared.case.representation import can_act_for_applicant
+from shared.documents.issuing import document_location, require_latest_version
+from shared.documents.rendering import PdfDocument
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.refusal import NotFound
+from shared.web.access import allow
+from shared.web.command_request import begin_read_work, log_data_access
+from shared.web.documents import (
+    PDF_ROUTE_OPTIONS,
+    PaperListed,
+    build_document_link,
+    is_demo_installation,
+    issue_and_serve_pdf,
+)
+from shared.web.documents_by_code import DocumentFinder, load_case_anonymously
+from shared.web.language import RequestLanguage
+
+Reader = Annotated[Caller, Depends(allow(*READER_ROLES))]
+
+router = APIRouter(prefix=PREFIX + "/applications/{application}", tags=["papers"])
+
+
+@router.get("/papers", name="printable", summary="What I may print of it here")
+async def list_printable_documents(
+    request: Request, application: UUID, caller: Reader, language: RequestLanguage
+) -> list[PaperListed]:
+    _, case = await _load_for_reader(request, application, caller)
+    base_url = f"{PREFIX}/applications/{application}/reports"
+    latest_reports = {step: history.latest for step, history in collect_reports(case).items()}
+    return [
+        build_document_link(
+            get_report_kind(version.income),
+            f"{base_url}/{step}/paper",
+            language,
+            format_day(case.calendar.local_date(version.happened_at), language),
+        )
+        for step, version in latest_reports.items()
+    ]
+
+
+@router.get("/reports/{step}/paper", name="paper", summary="What was reported, to print", **PDF_ROUTE_OPTIONS)
+async def download_report(request: Request, application: UUID, step: str, caller: Reader) -> Response:
+    work, case = await _load_for_reader(request, application, caller)
+    if not can_act_for_applicant(case, caller.account, work.now):
+        await log_data_access(request, caller, [application])
+    place = document_location("report", application, step, version=len(_get_report_history(case, step).versions))
+    return await issue_and_serve_pdf(request, await _build_report_paper(request, work, case, step), place)
+
+
+async def _load_for_reader(request: Request, application: UUID, caller: Caller) -> tuple[UnitOfWork, Case]:
+    """Raises UnknownApplication, NotYourProvider."""
+    work = await begin_read_work(request, caller)
+    case = await load_case(work, application)
+    await require_read_access(work.store, case, caller, work.now)
+    return work, case
+
+
+def _get_report_history(case: Case, step: str) -> ReportHistory:
+    """Raises NotFound."""
+    if (history := collect_reports(case).get(step)) is None:
+        raise NotFound
+    return history
+
+
+async def _build_report_paper(request: Request, work: UnitOfWork, case: Case, step: str) -> PdfDocument:
+    """For whoever may read it. Raises NotFound."""
+    version = _get_report_history(case, step).latest
+    filed = await work.load(Report, Report.create_id(case.application, step))
+    official = await load_official_name(work, filed.by)
+    _, step_definition = case.procedure.steps[step]
+    results = filed.outcome, version.findings.text, version.income
+    return build_report_document(
+        case, step_definition, *results, official, version.happened_at, is_demo_installation(request)
+    )
+
+
+async def _find_report_by_code(
+    request: Request, work: UnitOfWork, drawing: int | None, application: str, step: str
+) -> PdfDocument:
+    case = await load_case_anonymously(request, work, application)
+    require_latest_version(
+        drawing, [case.calendar.local_date(version.happened_at) for version in _get_report_history(case, step).versions]
+    )
+    return await _build_report_paper(request, work, case, step)
+
+
+FINDERS_BY_KIND: dict[str, DocumentFinder] = {"report": _find_report_by_code}

@@ -1,0 +1,72 @@
+"""What can be done where an official has to report, or to pass papers on."""
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from services.expertise.report import api
+from services.expertise.report.handlers import (
+    COMPUTE_INCOME_STEP,
+    INQUIRE_STEP,
+    PASS_ON_STEP,
+    REPORT_STEP,
+    list_household_names,
+)
+from shared.case.case import Case
+from shared.case.progress import OpenStep, StepCompletion
+from shared.identity.tokens import Caller
+from shared.texts.languages import Language
+from shared.web.available_commands.offer import Offer
+
+
+def offer_report_commands(case: Case, caller: Caller, language: Language) -> Iterator[Offer]:
+    """One of a kind, whatever number of steps the caller may do: which, is chosen."""
+    path_params = {"application": case.application}
+    if step_titles := _get_open_steps(case, caller, REPORT_STEP, language):
+        yield Offer(
+            "file-report", api.file_report, path_params, *_build_step_choice(step_titles), step_kind=REPORT_STEP
+        )
+    if step_titles := _get_open_steps(case, caller, PASS_ON_STEP, language):
+        yield Offer("pass-on", api.pass_on, path_params, *_build_step_choice(step_titles), step_kind=PASS_ON_STEP)
+    if _get_open_steps(case, caller, INQUIRE_STEP, language):
+        yield Offer("inquire", api.inquire, path_params, step_kind=INQUIRE_STEP)
+    if _get_open_steps(case, caller, COMPUTE_INCOME_STEP, language):
+        yield Offer(
+            "compute-income",
+            api.compute_income,
+            path_params,
+            step_kind=COMPUTE_INCOME_STEP,
+            **_build_incomes_form(case),
+        )
+    if filed := _filter_caller_steps(case, caller, REPORT_STEP, language, case.progress.done):
+        yield Offer("correct-report", api.correct_report, path_params, *_build_step_choice(filed))
+    if _filter_caller_steps(case, caller, COMPUTE_INCOME_STEP, language, case.progress.done):
+        yield Offer("correct-income", api.correct_income, path_params, **_build_incomes_form(case))
+
+
+def _build_incomes_form(case: Case) -> dict[str, Any]:
+    """A field for each member of the household."""
+    members = {str(position): name.text or "–" for position, name in enumerate(list_household_names(case))}
+    fields = {position: {"type": "string", "format": "money", "title": name} for position, name in members.items()}
+    schema = {"incomes": {"type": "object", "required": list(members), "properties": fields}}
+    says = {"months": case.procedure.means.months} if case.procedure.means else {}
+    return {"schema": schema, "example": {"incomes": dict.fromkeys(members, "0")}, "summary_values": says}
+
+
+def _get_open_steps(case: Case, caller: Caller, kind: str, language: Language) -> dict[str, str]:
+    return _filter_caller_steps(case, caller, kind, language, case.progress.open_steps)
+
+
+def _filter_caller_steps(
+    case: Case, caller: Caller, kind: str, language: Language, among: Iterable[OpenStep | StepCompletion]
+) -> dict[str, str]:
+    """The caller's steps of this kind, by code."""
+    return {
+        o.step.code: getattr(o.action.title, language)
+        for o in among
+        if o.step.kind == kind and caller.has_role(o.step.role, provider=case.get_step_office(o.step))
+    }
+
+
+def _build_step_choice(step_titles: dict[str, str]) -> tuple[dict[str, str], dict[str, dict[str, str]]]:
+    """What is given, and what is chosen: nobody is asked about a single one."""
+    return ({}, {"step": step_titles}) if len(step_titles) > 1 else ({"step": next(iter(step_titles))}, {})

@@ -1,0 +1,96 @@
+"""A report is put right by those who could file it, until the application is decided. No text says so: a mistyped income
+would else cost somebody their assistance.
+
+Why it reopens nothing: docs/decisions/0014-pin-the-expert-conclusion.md
+"""
+
+from uuid import UUID
+
+from services.expertise.report.commands import CorrectIncome, CorrectReport
+from services.expertise.report.documents import build_report_document
+from services.expertise.report.domain import Finding, Report
+from services.expertise.report.handlers import COMPUTE_INCOME_STEP, REPORT_STEP, assess_household_income
+from services.expertise.report.refusals import DecidedOnIt, NothingReported, OutcomeSetTheWay
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.case.officials import load_official_name
+from shared.case.refusals import NoSuchStep
+from shared.case.reports import ReportHistory, collect_reports
+from shared.contracts.expertise import Income
+from shared.contracts.personal import Personal
+from shared.documents.issuing import DocumentIssuer, document_location
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.format import Procedure, Step
+from shared.web.commands import ActorContext, BackdatableCommand
+
+
+async def correct_report(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectReport, press: DocumentIssuer
+) -> str:
+    case = await load_case(work, application)
+    step = next((step for step in case.get_steps_of_kind(REPORT_STEP) if step.code == command.step), None)
+    if step is None:
+        raise NoSuchStep
+    await _get_correctable_report(work, acting, case, step, command)
+    return await _file_correction(work, acting, case, step, command, command.outcome, None, press)
+
+
+async def correct_income(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectIncome, press: DocumentIssuer
+) -> str:
+    """Against the same threshold as at first, also in a new year."""
+    case = await load_case(work, application)
+    step = case.get_current_step(COMPUTE_INCOME_STEP)
+    first = (await _get_correctable_report(work, acting, case, step, command)).versions[0]
+    outcome, income = await assess_household_income(work, case, command, first.happened_at)
+    return await _file_correction(work, acting, case, step, command, outcome, income, press)
+
+
+async def _get_correctable_report(
+    work: UnitOfWork, acting: ActorContext, case: Case, step: Step, command: BackdatableCommand
+) -> ReportHistory:
+    """What the caller may still correct. Raises NotYourProvider, CaseEnded, NothingReported, DecidedOnIt."""
+    acting.caller.require_provider_role(step.role, provider=case.get_step_office(step))
+    case.require_not_ended()
+    if (history := collect_reports(case).get(step.code)) is None:
+        raise NothingReported
+    if any(
+        case.progress.get_completion(s.code)
+        for s in case.get_steps_of_kind("determine") or case.get_steps_of_kind("decide")
+    ):
+        raise DecidedOnIt
+    case.check_legal_time(at := command.resolve_time(work), work.now, step.code)
+    case.require_not_before(history.latest.happened_at, at, case.get_step_action(step.code))
+    await acting.act_for_step(work, case, step, at)
+    return history
+
+
+async def _file_correction(
+    work: UnitOfWork,
+    acting: ActorContext,
+    case: Case,
+    step: Step,
+    command: CorrectReport | CorrectIncome,
+    outcome: Finding,
+    income: Income | None,
+    press: DocumentIssuer,
+) -> str:
+    """Raises OutcomeSetTheWay."""
+    history, at = collect_reports(case)[step.code], command.resolve_time(work)
+    if outcome != history.outcome and _outcome_affects_steps(case.procedure, step):
+        raise OutcomeSetTheWay
+    official = await load_official_name(work, acting.account)
+    paper = build_report_document(case, step, outcome, command.findings, income, official, at, press.specimens)
+    place = document_location("report", case.application, step.code, version=len(history.versions) + 1)
+    await press.store_and_sign(work, case, paper, place, command.signature)
+    findings, reason = (Personal(person=case.person, text=text) for text in (command.findings, command.reason))
+    filed = await work.load(Report, Report.create_id(case.application, step.code))
+    filed.correct(outcome, findings, income, reason, acting.account, at)
+    work.save(filed)
+    return case.subject
+
+
+def _outcome_affects_steps(procedure: Procedure, step: Step) -> bool:
+    awaited = [after for _, _, other in procedure.located_steps for after in (*other.after, *other.only)]
+    awaited += [after for end in procedure.ends for after in end.after]
+    return any(after.step == step.code and after.outcome for after in awaited)

@@ -1,0 +1,72 @@
+"""What an official found who looked into a case, to print: a report, or the household's income with its reckoning."""
+
+from datetime import datetime
+from typing import Any
+
+from shared.case.case import Case
+from shared.case.officials import UNKNOWN_NAME
+from shared.contracts.expertise import Income
+from shared.documents.rendering import PdfDocument
+from shared.documents.values import (
+    applicant_values,
+    bilingual,
+    build_signature_line,
+    format_case_date,
+    format_document_date,
+)
+from shared.procedure.display_names import get_display_names, participant_title
+from shared.procedure.figures import load_figures, translate_figure_source
+from shared.procedure.format import Step
+from shared.texts.amounts import format_money
+
+
+def get_report_kind(income: Income | None) -> str:
+    return "income" if income else "report"
+
+
+def build_report_document(
+    case: Case,
+    step: Step,
+    outcome: str,
+    findings: str | None,
+    income: Income | None,
+    official: str | None,
+    at: datetime,
+    specimen: bool,
+) -> PdfDocument:
+    """`official`: who found it, `at` this instant."""
+    role = bilingual(participant_title(case.edition, case.get_step_performer(step)))
+    values = {
+        "number": case.registered.number,
+        "application": case.registered.number,
+        "day": format_case_date(case, at),
+        "about": bilingual(case.get_step_action(step.code).title),
+        "applicant": applicant_values(case),
+        "unit": bilingual(unit) if (unit := case.edition.act.units.get(case.registered.unit or "")) else None,
+        "household": [relative.name.text or UNKNOWN_NAME for relative in case.registered.household],
+        "received": format_document_date(case, case.registered.moments["receipt"]),
+        "service": bilingual(get_display_names(case.edition).service),
+        "project": case.registered.project.title,
+        "outcome": outcome,
+        "findings": findings,
+        "income": income and _format_income_details(income),
+        "signers": [{"name": official, "role": role}],
+        "signed": [build_signature_line(case, official, role, at)],
+        **({"provider": role} if case.get_step_performer(step) != step.role else {}),
+    }
+    return PdfDocument(get_report_kind(income), case.edition, case.calendar.local_date(at), values, specimen)
+
+
+def _format_income_details(income: Income) -> dict[str, Any]:
+    """Sums in figures."""
+    figure_definition = load_figures().get(income.of)
+    return {
+        "members": income.members,
+        "months": income.months,
+        "per_head": format_money(income.per_head.text or "0"),
+        "at_most": format_money(income.at_most),
+        "percent": income.percent,
+        "figure": format_money(income.figure),
+        "of": bilingual(figure_definition.title) if figure_definition else None,
+        "source": bilingual(translate_figure_source(income.of, income.source)),
+    }

@@ -1,0 +1,78 @@
+"""Log-in by certificate: its holder signs a text that only this installation gives, and that is good once.
+
+Nothing is kept of a text until it comes back signed: whoever only asks for some leaves nothing here.
+"""
+
+import hmac
+import json
+from datetime import UTC, datetime, timedelta
+from typing import Any
+from uuid import uuid4
+
+from services.intake.account import accounts
+from services.intake.account.commands import LogInByCertificate
+from services.intake.account.refusals import ChallengeOver
+from shared.address import get_public_address
+from shared.contracts.canonical import canonical
+from shared.contracts.common import instant
+from shared.eds.certificates import CertificateHolder
+from shared.eds.command_signer import require_certificate_matches_account
+from shared.eds.notary import SignatureVerifier
+from shared.identity.digests import compute_holder_digest, keyed_digest
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+CHALLENGE_LIFETIME = timedelta(minutes=2)
+CONSUME_CHALLENGE_SQL = "insert into challenges(once) values($1) on conflict do nothing returning once"
+DELETE_OLD_CHALLENGES_SQL = "delete from challenges where at < now() - 2 * $1::interval"
+
+
+def create_challenge(secret: bytes) -> str:
+    """`seal`: only we could have made it."""
+    payload = {"address": get_public_address() or "", "log-in": str(uuid4()), "at": instant(datetime.now(UTC))}
+    return canonical({**payload, "seal": _compute_mac(secret, payload)})
+
+
+async def verify_signed_challenge(
+    work: UnitOfWork, notary: SignatureVerifier, secret: bytes, command: LogInByCertificate
+) -> tuple[str, str]:
+    """The IIN or BIN whose holder signed, and their name. Raises ChallengeOver, and whatever is wrong with the signature."""
+    nonce = _read_nonce(secret, command.text)
+    signed = await notary.verify(command.text, command.signature, work.now)
+    holder = signed.holder
+    number = command.number or await _default_login_number(work, secret, holder)
+    require_certificate_matches_account(holder, secret, compute_holder_digest(secret, number))
+    await notary.collect_evidence(signed, work.now)
+    await work.store.pool.execute(DELETE_OLD_CHALLENGES_SQL, CHALLENGE_LIFETIME)
+    if not await work.store.pool.fetchval(CONSUME_CHALLENGE_SQL, nonce):
+        raise ChallengeOver
+    return number, _display_name(holder, number)
+
+
+async def _default_login_number(work: UnitOfWork, secret: bytes, holder: CertificateHolder) -> str:
+    """Whoever decides for an organisation comes as that, but for our own officials."""
+    account = await accounts.find_by_number(work, secret, holder.iin) if holder.iin else None
+    organisation = holder.bin if holder.signs_for_organisation and not (account and account.offices) else None
+    return organisation or holder.iin or ""
+
+
+def _display_name(holder: CertificateHolder, number: str) -> str:
+    """Certificates write people in capitals."""
+    return holder.organisation or holder.name if number == holder.bin else holder.name.title()
+
+
+def _read_nonce(secret: bytes, text: str) -> str:
+    """Raises ChallengeOver."""
+    try:
+        payload: dict[str, Any] = json.loads(text)
+        mac, nonce, issued_at = payload.pop("seal"), str(payload["log-in"]), datetime.fromisoformat(payload["at"])
+    except (ValueError, KeyError, TypeError, AttributeError) as error:
+        raise ChallengeOver from error
+    if not hmac.compare_digest(str(mac).encode(), _compute_mac(secret, payload).encode()):
+        raise ChallengeOver
+    if datetime.now(UTC) > issued_at + CHALLENGE_LIFETIME:
+        raise ChallengeOver
+    return nonce
+
+
+def _compute_mac(secret: bytes, payload: dict[str, Any]) -> str:
+    return keyed_digest(secret, "challenge", canonical(payload))

@@ -1,0 +1,112 @@
+"""What somebody has begun to apply for: kept beside the log, sealed under their key, until it is filed or forgotten.
+
+A draft has the id that its application will have: once there is that one, the draft is over.
+"""
+
+from datetime import datetime, timedelta
+from typing import Any, NamedTuple
+from uuid import UUID, uuid4
+
+from shared.kernel.postgres.pool import DbPool
+from shared.kernel.store.event_store import Conflict
+from shared.kernel.store.vault import KeyRing
+
+DRAFT_RETENTION = timedelta(days=60)
+"""After the last change; assumed."""
+IS_FILED_SQL = "exists(select from events where stream = 'application:' || drafts.id)"
+DELETE_EXPIRED_DRAFTS_SQL = "delete from drafts where saved < now() - $1::interval"
+DELETE_FILED_DRAFTS_SQL = f"delete from drafts where account = $1 and {IS_FILED_SQL}"
+INSERT_DRAFT_SQL = """insert into drafts(id, account, procedure, sealed) values($1, $2, $3, $4)
+  on conflict (account, procedure) do update set procedure = excluded.procedure returning id"""
+UPDATE_DRAFT_SQL = """update drafts set sealed = $3, handed_in = $4, saved = now()
+  where id = $1 and account = $2 and saved = $5 returning id"""
+SELECT_DRAFTS_SQL = "select id, account, procedure, sealed, saved from drafts"
+DRAFT_BY_ID_SQL = f"{SELECT_DRAFTS_SQL} where id = $1 and not {IS_FILED_SQL}"
+DRAFTS_BY_ACCOUNT_SQL = f"{SELECT_DRAFTS_SQL} where account = $1 and not {IS_FILED_SQL} order by saved desc"
+SUBMITTED_DRAFTS_SQL = f"select id, account from drafts where handed_in and not {IS_FILED_SQL} order by saved"
+DELETE_DRAFT_SQL = "delete from drafts where id = $1 and account = $2"
+DELETE_ACCOUNT_DRAFTS_SQL = (
+    "with scans as (delete from draft_scans where account = $1) delete from drafts where account = $1"
+)
+TRACK_SCAN_SQL = (
+    "insert into draft_scans(account, digest) values($1, $2) on conflict (account, digest) do update set seen = now()"
+)
+UNTRACK_SCAN_SQL = "delete from draft_scans where account = $1 and digest = $2"
+
+
+class StoredDraft(NamedTuple):
+    """`content`: None where its holder's key is gone."""
+
+    id: UUID
+    account: UUID
+    procedure: str
+    content: bytes | None
+    saved: datetime
+
+
+async def get_or_create(pool: DbPool, keys: KeyRing, account: UUID, procedure: str, content: bytes) -> UUID:
+    """A new one, or the one that there is for this procedure. Those that were filed go."""
+    await pool.execute(DELETE_FILED_DRAFTS_SQL, account)
+    draft_id: UUID = await pool.fetchval(
+        INSERT_DRAFT_SQL, uuid4(), account, procedure, keys.encrypt_bytes(account, content)
+    )
+    return draft_id
+
+
+async def save(
+    pool: DbPool,
+    keys: KeyRing,
+    draft: UUID,
+    account: UUID,
+    content: bytes,
+    *,
+    expected_saved_at: datetime,
+    handed_in: bool,
+) -> None:
+    """`read`: when what is changed was saved. Raises Conflict where another device was faster."""
+    if not await pool.fetchval(
+        UPDATE_DRAFT_SQL, draft, account, keys.encrypt_bytes(account, content), handed_in, expected_saved_at
+    ):
+        raise Conflict
+
+
+async def find(pool: DbPool, keys: KeyRing, draft: UUID) -> StoredDraft | None:
+    row = await pool.fetchrow(DRAFT_BY_ID_SQL, draft)
+    return _decrypt_row(keys, row) if row else None
+
+
+async def list_for_account(pool: DbPool, keys: KeyRing, account: UUID) -> list[StoredDraft]:
+    """The last changed first."""
+    return [_decrypt_row(keys, row) for row in await pool.fetch(DRAFTS_BY_ACCOUNT_SQL, account)]
+
+
+async def list_submitted(pool: DbPool) -> list[tuple[UUID, UUID]]:
+    """Drafts that wait, each with its account."""
+    return [(row["id"], row["account"]) for row in await pool.fetch(SUBMITTED_DRAFTS_SQL)]
+
+
+async def track_scan(pool: DbPool, account: UUID, digest: str) -> None:
+    """So that it is deleted unless it is filed."""
+    await pool.execute(TRACK_SCAN_SQL, account, digest)
+
+
+async def untrack_scan(pool: DbPool, account: UUID, digest: str) -> None:
+    """It stays, whatever becomes of the draft that it came for."""
+    await pool.execute(UNTRACK_SCAN_SQL, account, digest)
+
+
+async def discard(pool: DbPool, draft: UUID, account: UUID) -> None:
+    await pool.execute(DELETE_DRAFT_SQL, draft, account)
+
+
+async def delete_expired(pool: DbPool) -> None:
+    await pool.execute(DELETE_EXPIRED_DRAFTS_SQL, DRAFT_RETENTION)
+
+
+async def delete_for_account(pool: DbPool, account: UUID) -> None:
+    await pool.execute(DELETE_ACCOUNT_DRAFTS_SQL, account)
+
+
+def _decrypt_row(keys: KeyRing, row: Any) -> StoredDraft:
+    content = keys.decrypt_bytes(row["account"], row["sealed"])
+    return StoredDraft(row["id"], row["account"], row["procedure"], content, row["saved"])

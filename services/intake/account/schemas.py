@@ -1,0 +1,94 @@
+"""What is read of accounts and sessions."""
+
+from collections.abc import Iterable
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from services.intake.account.domain import Account
+from shared.identity.roles import Grant
+from shared.texts.languages import Language
+
+
+class AccountShown(BaseModel):
+    """An account; `name` is none for one that was erased or never named. `email`: where letters to an official go.
+    `claimed`: the cabinet was opened. `number`: told to its holder alone."""
+
+    account: UUID
+    number: str | None = Field(None, description="IIN or BIN", examples=["900101300017"])
+    name: str | None
+    language: Language
+    email: str | None
+    grants: tuple[Grant, ...]
+    has_password: bool = Field(description="Without one they log in by certificate alone")
+    claimed: bool
+    erased: bool
+
+
+class Session(BaseModel):
+    """A token for the Authorization header; `expires_at` is system time."""
+
+    token: str = Field(examples=["eyJhbGciOiJFZERTQSJ9…"])
+    expires_at: AwareDatetime
+    account: UUID
+    renewal: str = Field(
+        description="Secret. Gives the next token, once, at `/sessions/renewals`",
+        examples=["0f8fad5b-d9cb-469f-a165-70867728950e.0.pYvN3…"],
+    )
+
+
+class ChallengeShown(BaseModel):
+    """What whoever logs in by certificate signs."""
+
+    text: str = Field(description="Good once, for two minutes", examples=['{"at":"2026-03-02T09:00:00Z","log-in":"…"}'])
+
+
+class SessionShown(BaseModel):
+    """One of the caller's sessions, by system time."""
+
+    id: UUID
+    since: AwareDatetime = Field(description="When the log-in was")
+    used: AwareDatetime = Field(description="When it last gave a token")
+    device: str = Field(description="Where from, in the caller's language", examples=["Android phone, Chrome"])
+    current: bool = Field(description="Whether this request was made in it")
+
+
+class InstallationShown(BaseModel):
+    """Whether somebody runs this installation by now."""
+
+    operated: bool = Field(description="There was an operator: the code that was printed at its start is good no more")
+    staffed: bool = Field(description="Somebody was given an office here")
+
+
+class PasswordCodeShown(BaseModel):
+    """A one-time code, to be told to the account's holder and nobody else."""
+
+    code: str = Field(examples=["7K3QD-M0XRT-9AB"])
+    days: int = Field(description="How long it is good, once; the next one ends it", examples=[7])
+
+
+class Option(BaseModel):
+    """One of a list to choose from, as in a JSON Schema."""
+
+    const: str = Field(description="The account", examples=["0f8fad5b-d9cb-469f-a165-70867728950e"])
+    title: str = Field(examples=["Ерлан Сағатов"])
+
+
+def build_account_response(account: Account, *, is_own: bool = False) -> AccountShown:
+    return AccountShown(
+        account=account.account,
+        number=account.number.text if is_own else None,
+        name=account.name.text if account.name else None,
+        language=account.language,
+        email=account.email.text if account.email else None,
+        grants=account.token_grants,
+        has_password=account.credential is not None,
+        claimed=account.claimed,
+        erased=account.erased,
+    )
+
+
+def build_account_options(accounts: Iterable[Account]) -> list[Option]:
+    """Those that have a name, by name."""
+    named = [(a.name.text, a) for a in accounts if a.name and a.name.text]
+    return [Option(const=str(a.account), title=name) for name, a in sorted(named, key=lambda pair: pair[0])]

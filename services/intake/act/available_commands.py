@@ -1,0 +1,82 @@
+"""What an operator can do with a procedure."""
+
+from collections.abc import Iterable, Iterator
+from datetime import datetime, timedelta
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from services.intake.act import api
+from services.intake.act.figures import find_missing_figure_date, list_figure_codes
+from shared.procedure.act import Act, Edition
+from shared.procedure.display_names import get_display_names
+from shared.procedure.figures import EnteredFigures, figure_title
+from shared.texts.languages import Language
+from shared.web.available_commands.form import get_body_schema
+from shared.web.available_commands.offer import Offer
+
+OPTIONAL_FIELD_DEFAULTS: dict[str, Any] = {"also": [], "units": None, "offices": {}}
+
+
+def list_available_commands(
+    edition: Edition, sibling_editions: Iterable[Edition], entered: EnteredFigures, now: datetime, language: Language
+) -> Iterator[Offer]:
+    """`edition`: the last one of the procedure; `beside`: the others of its act."""
+    act, _, procedure = edition.code.partition("/")
+    path_params, example = (
+        {"act": act, "procedure": procedure},
+        {"code": act},
+    )  # it is there, so nothing is written to try it
+    local_now = now.astimezone(ZoneInfo(edition.act.zone)).replace(tzinfo=None)
+    if calls := edition.procedure.calls:
+        upcoming_calls = {
+            c.code: f"{c.opens:%d.%m.%Y} – {c.closes:%d.%m.%Y}" for c in calls.announced if c.closes > local_now
+        }
+        yield Offer(
+            "announce-call",
+            api.announce_call,
+            path_params,
+            preset_fields={} if upcoming_calls else {"instead": None},
+            choices={"instead": upcoming_calls},
+            example={"opens": now.isoformat(), "closes": (now + timedelta(days=1)).isoformat()},
+        )
+    for code in list_figure_codes([edition]):
+        since = find_missing_figure_date(edition.act, code, local_now.date(), entered) or local_now.date()
+        schema = {"since": {"type": "string", "format": "date", "default": since.isoformat()}}
+        text_params = {"figure": figure_title(code)}
+        yield Offer(
+            "set-figure",
+            api.set_figure,
+            {"act": act},
+            {"figure": code},
+            item=code,
+            schema=schema,
+            summary_values=text_params,
+        )
+    others = {other.procedure.code: getattr(get_display_names(other).short, language) for other in sibling_editions}
+    schemas = _optional_field_schemas(edition.act, bool(others), language)
+    preset = {name: default for name, default in OPTIONAL_FIELD_DEFAULTS.items() if name not in schemas}
+    yield Offer(
+        "take-over-act",
+        api.publish_regional_copy,
+        path_params,
+        preset,
+        {"also": others},
+        example=example,
+        schema=schemas,
+    )
+
+
+def _optional_field_schemas(act: Act, has_others: bool, language: Language) -> dict[str, Any]:
+    """What only some acts have."""
+    fields = get_body_schema(api.publish_regional_copy)["properties"]
+    offices = {
+        code: fields["name"] | {"title": getattr(office.title, language)}
+        for code, office in act.offices.items()
+        if not office.per_unit
+    }
+    schemas = {
+        "also": has_others and fields["also"],
+        "units": act.units and fields["units"],
+        "offices": offices and {"type": "object", "properties": offices, "required": [*offices]},
+    }
+    return {name: schema for name, schema in schemas.items() if schema}

@@ -1,0 +1,178 @@
+"""An act as it came, read in a process of its own: its data and templates may do without end what they never should.
+
+What can't run is all that is wrong with it; what lint says beside that is still to be decided, and hinders nothing.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any, NamedTuple
+
+from services.intake.act.archive import ACT_FILE_NAME, unpack_act
+from services.intake.act.refusals import ActTakesTooMuch, WrongAct
+from services.intake.act.remark import Remark
+from services.intake.lint.notes import collect_open_questions
+from services.intake.lint.report import load_procedure_texts
+from shared.documents.published import REQUISITES_ADAPTER
+from shared.documents.requisites import ACT_REQUISITES_FILE, read_act_requisites
+from shared.documents.templates import ACT_TEMPLATES_DIR
+from shared.kernel.runtime.limited_subprocess import (
+    ResourceLimitExceeded,
+    ResourceLimits,
+    SendMessage,
+    run_in_subprocess,
+)
+from shared.procedure import wording
+from shared.procedure.editions import (
+    FileFault,
+    InvalidRegulation,
+    PublishedEdition,
+    check_no_conflicts,
+    load_wording,
+    parse_edition,
+    procedure_files,
+    to_published_edition,
+)
+from shared.texts import strict_yaml
+from shared.texts.languages import LANGUAGES
+from shared.texts.sentences import message_in_language, translate
+
+PARSING_LIMITS = ResourceLimits(1 << 30, 10)
+"""The largest act at hand takes a second, with templates of its own two."""
+
+
+class LocatedEdition(NamedTuple):
+    """A procedure as it will run; `file`, `line`: where it says how its provider's numbers begin."""
+
+    published: PublishedEdition
+    file: str
+    line: int
+
+
+@dataclass
+class ParsedAct:
+    """`line`, `offices_line`: where act.yaml says its code, and its offices; `templates`: by their place; `requisites`: by
+    provider, as JSON; `undecided`: what lint says."""
+
+    line: int = 1
+    offices_line: int = 1
+    editions: list[LocatedEdition] = field(default_factory=list)
+    templates: dict[str, str] = field(default_factory=dict)
+    requisites: dict[str, str] = field(default_factory=dict)
+    undecided: list[Remark] = field(default_factory=list)
+
+    @property
+    def code(self) -> str:
+        return self.editions[0].published.edition.act.code
+
+
+async def parse_act(archive: bytes) -> ParsedAct:
+    """Raises WrongAct with all that is wrong in its files, ActTakesTooMuch, and what is wrong with the archive."""
+    parsed, errors = ParsedAct(), list[Remark]()
+
+    async def on_message(message: list[Any]) -> None:
+        match message:
+            case ["wrong", remark]:
+                errors.append(Remark(**remark))
+            case ["undecided", remark]:
+                parsed.undecided.append(Remark(**remark))
+            case ["edition", text, file, line]:
+                parsed.editions.append(LocatedEdition(parse_edition(text), file, line))
+            case ["act", line, offices_line, templates, requisites]:
+                parsed.line, parsed.offices_line = line, offices_line
+                parsed.templates, parsed.requisites = templates, requisites
+
+    with TemporaryDirectory(prefix="reglament-act-") as folder:
+        archive_path, act = Path(folder) / "act.zip", Path(folder) / "act"
+        archive_path.write_bytes(archive)
+        unpack_act(archive_path, act)
+        try:
+            await run_in_subprocess(partial(_parse_in_subprocess, act), on_message, PARSING_LIMITS)
+        except ResourceLimitExceeded:
+            raise ActTakesTooMuch from None
+    if errors:
+        refused = WrongAct(problems=len(errors))
+        refused.other_refusals = [remark.as_refusal for remark in errors]
+        raise refused
+    return parsed
+
+
+# -- in that process
+
+
+def _parse_in_subprocess(act: Path, send: SendMessage) -> None:
+    def fault_to_dict(fault: FileFault) -> dict[str, object]:
+        location_prefix = f"{fault.key_path}: " if fault.key_path else ""
+        says = {language: location_prefix + message_in_language(language, fault.message) for language in LANGUAGES}
+        file = ACT_FILE_NAME if fault.path == act else str(fault.path.relative_to(act))
+        return {"file": file, "line": fault.line, "says": says}
+
+    try:
+        procedure_texts = load_procedure_texts(act)
+        if not procedure_texts:
+            message = translate("there is no procedure beside act.yaml; add its file")
+            raise InvalidRegulation([FileFault(act / ACT_FILE_NAME, None, "", message)])
+        check_no_conflicts((act, text.edition) for text in procedure_texts)
+        if misplaced := list(_find_misplaced_files(act, {text.procedure.code for text in procedure_texts})):
+            raise InvalidRegulation(misplaced)
+    except InvalidRegulation as error:
+        for fault in error.errors:
+            send("wrong", fault_to_dict(fault))
+        return
+    for note in collect_open_questions(act, procedure_texts):
+        send("undecided", fault_to_dict(note))
+    act_wording = load_wording(act)
+    for path, text in zip(procedure_files(act), procedure_texts, strict=True):
+        procedure_wording = wording.select_wording(act_wording, text.procedure)
+        edition = (
+            text.edition.model_copy(update={"words": procedure_wording})
+            if procedure_wording.model_fields_set
+            else text.edition
+        )
+        send("edition", to_published_edition(edition).text, path.name, _find_line(path, "provider", "number_prefix"))
+    templates = {
+        str(path.relative_to(act)): path.read_text(encoding="utf-8")
+        for path in (act / ACT_TEMPLATES_DIR).rglob("*.typ")
+    }
+    requisites_by_provider = read_act_requisites(act).providers.items()
+    requisites = {
+        code: REQUISITES_ADAPTER.dump_json(parties, exclude_none=True).decode()
+        for code, parties in requisites_by_provider
+    }
+    send(
+        "act",
+        _find_line(act / ACT_FILE_NAME, "code"),
+        _find_line(act / ACT_FILE_NAME, "offices") or 1,
+        templates,
+        requisites,
+    )
+
+
+def _find_line(path: Path, *loc: str) -> int | None:
+    return strict_yaml.find_line(path.read_text(encoding="utf-8-sig"), loc)
+
+
+def _find_misplaced_files(act: Path, procedures: set[str]) -> Iterator[FileFault]:
+    """Files in a place where nobody looks for them: whoever wrote one would take it for published."""
+    for path in sorted(path for path in act.rglob("*") if path.is_file()):
+        relative_path = path.relative_to(act)
+        is_template = path.suffix == ".typ" and relative_path.parent in (
+            ACT_TEMPLATES_DIR,
+            *(ACT_TEMPLATES_DIR / code for code in procedures),
+        )
+        is_known_file = (relative_path.parent == Path() and path.suffix == ".yaml") or str(relative_path) in (
+            ACT_FILE_NAME,
+            wording.WORDING_FILE,
+            ACT_REQUISITES_FILE,
+        )
+        if relative_path.parent == Path() and path.suffix not in (".yaml", ".typ"):
+            yield FileFault(path, None, "", translate("the file name must end in .yaml; rename it"))
+        elif not (is_template or is_known_file or relative_path.parts[0] == "cases"):
+            message = (
+                "files here are not read; wording belongs in {words}, requisites in {requisites}, templates in papers/"
+            )
+            yield FileFault(
+                path, None, "", translate(message, words=wording.WORDING_FILE, requisites=ACT_REQUISITES_FILE)
+            )

@@ -1,0 +1,190 @@
+"""A region's own act, written from one that there is. Who provides the service, its numbers, dates, zone and places are its own;
+all else is kept, and marked wherever it has to be compared with the region's text."""
+
+# ruff: noqa: ARG002 (PyYAML asks its dumper more than this one looks at)
+
+import json
+import re
+import shutil
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from datetime import date, timedelta
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from services.intake.act.archive import ACT_FILE_NAME
+from services.intake.act.commands import TakeOver
+from services.intake.act.units import parse_settlements
+from services.intake.lint.notes import COPIED_MARKER
+from shared.calendar.calendar import get_calendar
+from shared.documents.templates import ACT_TEMPLATES_DIR
+from shared.procedure import wording
+from shared.procedure.editions import load_wording, procedure_files, read_file
+from shared.procedure.figures import load_figures
+from shared.procedure.format import Procedure
+from shared.refusal import NotFound
+from shared.texts import strict_yaml
+from shared.texts.languages import LANGUAGES
+from shared.texts.sentences import message_in_language, translate
+
+# Characters of a line, and of what is written on one, in braces.
+MAX_LINE_LENGTH = 130
+MAX_INLINE_LENGTH = 115
+UNMARKED_ACT_KEYS = ("code", "number", "adopted", "registered", "in_force", "zone", "calendar", "unnamed_part")
+UNMARKED_PROCEDURE_KEYS = ("code", "provider", "demonstration")
+"""What needn't be compared: it was asked, or is the house's."""
+REGISTER_OUTCOME_PREFIX = "register."
+TOP_LEVEL_KEY_PATTERN = re.compile(r"(\w+):")
+ACTION_LINE_PREFIX = "  - code: "
+
+
+class _Dumper(yaml.SafeDumper):
+    """As people write these files: on one line what is short, lists indented, nothing by reference."""
+
+    def represent_mapping(self, tag: str, mapping: Any, flow_style: bool | None = None) -> yaml.MappingNode:
+        return super().represent_mapping(tag, mapping, _is_short(mapping))
+
+    def represent_sequence(self, tag: str, sequence: Any, flow_style: bool | None = None) -> yaml.SequenceNode:
+        return super().represent_sequence(tag, sequence, _is_short(sequence))
+
+    def increase_indent(self, flow: bool = False, indentless: bool = False) -> None:
+        super().increase_indent(flow, False)
+
+    def ignore_aliases(self, data: Any) -> bool:
+        return True
+
+
+def _is_short(value: Any) -> bool:
+    return len(json.dumps(value, ensure_ascii=False, default=str)) < MAX_INLINE_LENGTH
+
+
+def write_regional_copy(source: Path, procedure: str, command: TakeOver, target: Path) -> None:
+    """`source`: the folder of the act that has this procedure. Raises NotFound, InvalidRegulation."""
+    procedures_by_code = {
+        parsed.code: (path, parsed) for path in procedure_files(source) for parsed in [read_file(path, Procedure)]
+    }
+    codes = list(dict.fromkeys([procedure, *command.also]))
+    if not procedures_by_code.keys() >= set(codes):
+        raise NotFound
+    act, copied = _load_yaml(source / ACT_FILE_NAME), [procedures_by_code[code][1] for code in codes]
+    offices = {
+        c: _regional_code(c, copied[0], command) for c, o in act.get("offices", {}).items() if not o.get("per_unit")
+    }
+    _write_marked_yaml(
+        target / ACT_FILE_NAME,
+        _adapt_act(act, copied, command, offices),
+        (*UNMARKED_ACT_KEYS, "units") if command.units else UNMARKED_ACT_KEYS,
+    )
+    for code in codes:
+        data = _replace_office_codes(offices, _load_yaml(procedures_by_code[code][0]))
+        _write_marked_yaml(
+            target / f"{code}.yaml", _adapt_procedure(data, act["calendar"], command), UNMARKED_PROCEDURE_KEYS
+        )
+    words = wording.select_wording(load_wording(source), *copied)
+    if wording_data := words.model_dump(mode="json", exclude_unset=True, exclude={"providers"}):
+        _write_marked_yaml(target / wording.WORDING_FILE, wording_data, ())
+    for folder in (ACT_TEMPLATES_DIR, *(ACT_TEMPLATES_DIR / code for code in codes)):
+        for template in (source / folder).glob("*.typ"):
+            (target / folder).mkdir(parents=True, exist_ok=True)
+            shutil.copy(template, target / folder)
+
+
+def _regional_code(code: str, copied: Procedure, command: TakeOver) -> str:
+    """Roles are held by the codes of offices and settlements, so another provider's begin with its own: else two districts would
+    have one akimat, which decides the cases of both."""
+    source_provider = copied.provider.code
+    return (
+        code
+        if source_provider == command.provider
+        else f"{command.provider}-{code.removeprefix(f'{source_provider}-')}"
+    )
+
+
+def _load_yaml(path: Path) -> Any:
+    return strict_yaml.load(path.read_text("utf-8-sig"))
+
+
+def _adapt_act(
+    act: dict[str, Any], copied: Sequence[Procedure], command: TakeOver, offices: Mapping[str, str]
+) -> dict[str, Any]:
+    """`offices`: the new codes of the single ones."""
+    title = translate("Act no. {number}, {day}", number=command.number, day=command.adopted)
+    new_codes = {code: offices.get(code, code) for code in act.get("offices", {})} | {
+        copied[0].provider.code: command.provider
+    }
+    units = {
+        f"{command.provider}-{code}": names.model_dump()
+        for code, names in parse_settlements(command.units or "").items()
+    }
+    source_units = {_regional_code(code, copied[0], command): names for code, names in act.get("units", {}).items()}
+    office_titles = {code: {"title": names.model_dump()} for code, names in command.offices.items() if code in offices}
+    overrides = {
+        "code": command.code,
+        "title": {language: message_in_language(language, title) for language in LANGUAGES},
+        "number": command.number,
+        "adopted": command.adopted,
+        "registered": {"day": command.registered, "number": command.registered_as},
+        "in_force": {"since": command.since},
+        "zone": command.zone,
+        "sections": [s for s in act.get("sections", ()) if s["procedure"] in {procedure.code for procedure in copied}],
+        "working_time": {
+            new_codes[code]: hours for code, hours in act.get("working_time", {}).items() if code in new_codes
+        },
+        "offices": {
+            new_codes[code]: office | office_titles.get(code, {}) for code, office in act.get("offices", {}).items()
+        },
+        "units": source_units and (units or source_units),
+    }
+    return {name: value for name, value in (act | overrides).items() if name != "repealed_by" and value}
+
+
+def _replace_office_codes(offices: Mapping[str, str], data: Any, key: str = "") -> Any:
+    """A procedure's data with the new codes of offices: where one acts, and where a way depends on its having registered."""
+    if isinstance(data, dict):
+        return {name: _replace_office_codes(offices, value, name) for name, value in data.items()}
+    if isinstance(data, list):
+        return [_replace_office_codes(offices, value, key) for value in data]
+    if isinstance(data, str) and data.startswith(REGISTER_OUTCOME_PREFIX):
+        return REGISTER_OUTCOME_PREFIX + _replace_office_codes(
+            offices, data.removeprefix(REGISTER_OUTCOME_PREFIX), "office"
+        )
+    return offices.get(data, data) if key in ("office", "actor") else data
+
+
+def _adapt_procedure(procedure: dict[str, Any], calendar_name: str, command: TakeOver) -> dict[str, Any]:
+    """Calls are announced by and by, and the region's own figures entered."""
+    procedure["provider"] |= {
+        "code": command.provider,
+        "title": command.name.model_dump(),
+        "number_prefix": command.prefix,
+    }
+    if "calls" in procedure:
+        procedure["calls"]["announced"] = []
+    if limit := procedure.get("means", {}).get("at_most"):
+        limit["of"] = load_figures()[limit["of"]].elsewhere or limit["of"]
+    first_working_day = next(
+        day for day in _iter_days(command.since) if get_calendar(command.zone, calendar_name).is_working_day(day)
+    )
+    return procedure | {"demonstration": {"starts_on": first_working_day}}
+
+
+def _iter_days(since: date) -> Iterator[date]:
+    while True:
+        yield since
+        since += timedelta(days=1)
+
+
+def _write_marked_yaml(path: Path, data: Mapping[str, Any], unmarked_keys: Collection[str]) -> None:
+    """`own`: what isn't marked. Of actions each is marked by itself."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    text = yaml.dump(dict(data), Dumper=_Dumper, allow_unicode=True, sort_keys=False, width=MAX_LINE_LENGTH)
+    section, lines = "", list[str]()
+    for line in text.splitlines():
+        key_match = TOP_LEVEL_KEY_PATTERN.match(line)
+        section = key_match[1] if key_match else section
+        if key_match and line.endswith(":") and lines:
+            lines.append("")
+        marked = (key_match and section != "actions") or (section == "actions" and line.startswith(ACTION_LINE_PREFIX))
+        lines.append(f"{line} {COPIED_MARKER}" if marked and section not in unmarked_keys else line)
+    path.write_text("\n".join(lines) + "\n", encoding="utf-8")

@@ -1,0 +1,95 @@
+"""What is read of acts."""
+
+from collections.abc import Iterable, Sequence
+from datetime import date
+
+from pydantic import BaseModel, Field
+
+from services.intake.act.figures import find_figure, find_missing_figure_date
+from services.intake.act.parsing import ParsedAct
+from services.intake.act.remark import Remark
+from services.intake.edition.schemas import ProcedureLine
+from shared.procedure.act import Act
+from shared.procedure.basics import Names
+from shared.procedure.figures import EnteredFigures, figure_title
+from shared.texts.languages import Language
+from shared.web.command_execution import Accepted
+from shared.web.field_errors import list_refused_fields
+from shared.web.problem import FieldProblem
+
+
+class ActChecked(BaseModel):
+    """An act that can run."""
+
+    act: str = Field(examples=["example-2031"])
+    procedures: list[str] = Field(examples=[["support"]])
+    undecided: list[FieldProblem] = Field(description="What `reglament lint` says of it beside; it hinders nothing")
+
+
+class ActAccepted(Accepted, ActChecked):
+    """An act that was published."""
+
+
+class FigureShown(BaseModel):
+    """A sum by which an act counts, as it is today."""
+
+    code: str = Field(examples=["mci"])
+    title: Names
+    tenge: str | None = Field(examples=["4325.00"])
+    source: Names | None
+    ahead: dict[date, str] = Field(description="What was entered for days to come, in tenge")
+    lacking_from: date | None = Field(description="Nothing can be counted by it from this day on, until it is entered")
+
+
+class ActShown(BaseModel):
+    """An act with its procedures, each in the edition of today."""
+
+    code: str = Field(examples=["example-2031"])
+    title: Names
+    number: str = Field(examples=["12/3"])
+    adopted: date
+    procedures: list[ProcedureLine]
+    figures: list[FigureShown]
+    archive: bool = Field(description="Whether it was published in an archive, which can be had back")
+    undecided: list[FieldProblem] = Field(description="What `reglament lint` said of that")
+
+
+def build_check_response(act: ParsedAct, language: Language) -> ActChecked:
+    procedures = [located.published.edition.procedure.code for located in act.editions]
+    return ActChecked(act=act.code, procedures=procedures, undecided=_to_field_problems(act.undecided, language))
+
+
+def build_act_response(
+    act: Act,
+    procedures: list[ProcedureLine],
+    figures: list[FigureShown],
+    undecided: Sequence[Remark] | None,
+    language: Language,
+) -> ActShown:
+    """`undecided`: None for an act that came in no archive."""
+    return ActShown(
+        code=act.code,
+        title=act.title,
+        number=act.number,
+        adopted=act.adopted,
+        procedures=procedures,
+        figures=figures,
+        archive=undecided is not None,
+        undecided=_to_field_problems(undecided or (), language),
+    )
+
+
+def build_figure_response(act: Act, code: str, today: date, entered: EnteredFigures) -> FigureShown:
+    current = find_figure(code, today, entered)
+    return FigureShown(
+        code=code,
+        title=figure_title(code),
+        tenge=f"{current.tenge:.2f}" if current else None,
+        source=current.source if current else None,
+        ahead={day: f"{entry.tenge:.2f}" for day, entry in entered.get(code, {}).items() if day > today},
+        lacking_from=find_missing_figure_date(act, code, today, entered),
+    )
+
+
+def _to_field_problems(undecided: Iterable[Remark], language: Language) -> list[FieldProblem]:
+    return [problem for remark in undecided for problem in list_refused_fields(remark.as_refusal, language)]

@@ -1,0 +1,218 @@
+"""What can be done with an application here, and with a procedure: its commands, with what there is to choose."""
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from services.intake.access import PREFIX
+from services.intake.application import api
+from services.intake.application.counter import has_settlement_offices, list_counters, list_grant_scopes
+from services.intake.application.household import needs_household
+from services.intake.people.available_commands import list_people_commands
+from shared.case import corrections
+from shared.case.case import Case
+from shared.case.refusal_grounds import get_ground_titles
+from shared.case.representation import get_representative
+from shared.case.total_deadline import APPLICANT_STEP_KIND
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller
+from shared.procedure.act import Edition
+from shared.procedure.display_names import form_field_title, get_display_names, participant_title
+from shared.procedure.wording import Word
+from shared.texts.commands import choice_titles, load_command_texts
+from shared.texts.languages import Language
+from shared.web.available_commands.offer import Offer, forbid_backdating_for_applicant
+from shared.web.available_commands.time_limits import list_time_limit_commands
+
+POWER_OF_ATTORNEY = "power-of-attorney"
+EXAMPLE_REPRESENTATIVE = {
+    "representative": {"name": "–", "number": "010101000001", "power_of_attorney": POWER_OF_ATTORNEY},
+    "documents": [{"code": POWER_OF_ATTORNEY, "sheets": 1}],
+}
+"""Somebody else than the applicant; the number is nobody's."""
+HOUSEHOLD_SCHEMA = {"type": "array", "format": "people", "items": {"type": "object"}}
+"""How it is asked who lives with the applicant."""
+
+
+def list_available_commands(case: Case, caller: Caller, language: Language) -> Iterator[Offer]:
+    path_params, procedure, package = (
+        {"application": case.application},
+        case.procedure,
+        corrections.get_current_package(case),
+    )
+    titles = {code: getattr(word.title, language) for code, word in get_display_names(case.edition).documents.items()}
+    grounds = get_ground_titles(case, language)
+    yield Offer("admit", api.admit, path_params, step_kind="check")
+    yield Offer("refuse", api.refuse, path_params, choices={"ground": grounds}, step_kind="check")
+    if procedure.corrections:
+        handed_in = {d.code: titles[d.code] for d in package}
+        yield Offer("ask-for-corrections", api.ask_for_corrections, path_params, choices={"documents": handed_in})
+    yield from _document_submission_commands(case, caller, language)
+    executors = f"{PREFIX}/people?role=executor&provider={case.registered.provider}"
+    example = {"executor": str(caller.account)}
+    yield Offer(
+        "name-executor",
+        api.name_executor,
+        path_params,
+        choices={"executor": executors},
+        example=example,
+        step_kind="assign",
+    )
+    paper_only = [d.code for d in package if d.digest is None]
+    scans = (
+        {"scans": {**build_documents_schema(case.edition, language, paper_only, paper_only, case), "type": "object"}}
+        if paper_only
+        else {}
+    )
+    yield Offer("send-materials", api.send_materials, path_params, schema=scans, step_kind="send")
+    yield Offer("withdraw", api.ask_to_withdraw, path_params, forbid_backdating_for_applicant(caller))
+    representative_preset = {} if case.registered.representative else {"representative_name": None}
+    project = {"project": {**build_project_schema(case.edition, language), "required": []}}
+    yield Offer(
+        "correct-registration", api.correct, path_params, representative_preset, schema=project, example={"name": "–"}
+    )
+    representative = get_representative(case)
+    code_preset = {} if representative and representative.until else {"representative": False}
+    yield Offer("give-code", api.give_code, path_params, code_preset)
+    if POWER_OF_ATTORNEY in [document.code for document in procedure.documents]:
+        power_of_attorney_schema = {
+            "documents": build_documents_schema(case.edition, language, [POWER_OF_ATTORNEY], [], case)
+        }
+        preset = {"power_of_attorney": POWER_OF_ATTORNEY}
+        yield Offer(
+            "name-representative",
+            api.name_representative,
+            path_params,
+            preset,
+            schema=power_of_attorney_schema,
+            example=EXAMPLE_REPRESENTATIVE,
+        )
+    yield from list_people_commands(case, language)
+    yield from list_time_limit_commands(case, language)
+
+
+def _document_submission_commands(case: Case, caller: Caller, language: Language) -> Iterator[Offer]:
+    """What they are asked to hand in: documents put right, or what the procedure wants on the way."""
+    path_params, preset = {"application": case.application}, forbid_backdating_for_applicant(caller)
+
+    def form_options(codes: Iterable[str]) -> dict[str, Any]:
+        schema = build_documents_schema(case.edition, language, codes, codes, case) | (
+            {"paper": False} if preset else {}
+        )
+        return {
+            "schema": {"documents": schema},
+            "example": {"documents": [{"code": code, "sheets": 1} for code in codes]},
+        }
+
+    if pending := corrections.find_unanswered_correction_request(case):
+        yield Offer("correct-package", api.correct_package, path_params, preset, **form_options(pending[1].documents))
+    if any(opened.step.kind == APPLICANT_STEP_KIND for opened in case.progress.open_steps):
+        required_codes = case.get_current_step(APPLICANT_STEP_KIND).documents
+        yield Offer(
+            "bring-documents",
+            api.submit_requested_documents,
+            path_params,
+            preset,
+            step_kind=APPLICANT_STEP_KIND,
+            **form_options(required_codes),
+        )
+        yield Offer("record-missed", api.record_missed, path_params, step_kind=APPLICANT_STEP_KIND)
+
+
+def build_register_command(edition: Edition, caller: Caller, now: str, language: Language) -> Offer:
+    procedure = edition.procedure
+    codes, compared = [d.code for d in procedure.documents], bool(procedure.originals)
+    required = [d.code for d in procedure.documents if d.required]
+    (unit, counter), household = _settlement_and_counter_choices(edition, caller, language), needs_household(procedure)
+    benefits = procedure.gives.what if procedure.people and procedure.gives else ()
+    benefit_titles = {benefit.code: getattr(benefit.title, language) for benefit in benefits}
+    return Offer(
+        "register",
+        api.register,
+        {},
+        preset_fields={
+            "procedure": edition.code,
+            "power_of_attorney": POWER_OF_ATTORNEY,
+            **{
+                name: None
+                for name, asked in (("unit", unit), ("counter", counter), ("what", benefit_titles))
+                if not asked
+            },
+            **({} if household else {"household": []}),
+        },
+        choices={
+            "kind": choice_titles(procedure.applicants, language),
+            "unit": unit,
+            "counter": counter,
+            "what": benefit_titles,
+        },
+        schema={
+            "receipt": {"type": "string", "format": "date-time", "default": now},
+            "project": build_project_schema(edition, language),
+            "documents": {**build_documents_schema(edition, language, codes, required), "compared": compared},
+            **({"unit": {"type": "string"}} if unit else {}),
+            **({"what": {"type": "string"}} if benefit_titles else {}),
+            **({"household": HOUSEHOLD_SCHEMA} if household else {}),
+        },
+        example={
+            "documents": [{"code": code, "sheets": 1, "compared": compared} for code in required],
+            "receipt": now,
+            **({"unit": next(iter(unit))} if unit else {}),
+            **({"what": next(iter(benefit_titles))} if benefit_titles else {}),
+        },
+        step_kind="register",
+    )
+
+
+def _settlement_and_counter_choices(
+    edition: Edition, caller: Caller, language: Language
+) -> tuple[dict[str, str], dict[str, str]]:
+    """Settlements to choose from, and counters where the caller acts at several."""
+
+    def is_clerk_at(counter: str, unit: str | None = None) -> bool:
+        return any(
+            caller.has_role(Role.CHANCELLERY, provider=scope) for scope in list_grant_scopes(edition, counter, unit)
+        )
+
+    counters = [code for code in list_counters(edition) if is_clerk_at(code)]
+    units = {
+        unit: title
+        for unit, title in settlement_titles(edition, language).items()
+        if any(is_clerk_at(counter, unit) for counter in counters)
+    }
+    titles = {code: getattr(participant_title(edition, code), language) for code in counters}
+    return units, titles if len(titles) > 1 else {}
+
+
+def settlement_titles(edition: Edition, language: Language) -> dict[str, str]:
+    """By name; none where it doesn't matter in which the applicant lives."""
+    units = edition.act.units if has_settlement_offices(edition) else {}
+    return {code: getattr(title, language) for code, title in units.items()}
+
+
+def build_project_schema(edition: Edition, language: Language) -> dict[str, Any]:
+    """The procedure's form, with the words that the act has for it."""
+    form, words = edition.procedure.form.project, get_display_names(edition).fields
+    properties = {
+        name: {
+            **field_schema,
+            **_title_and_hint(words.get(name) or Word(title=form_field_title(edition, name)), language),
+        }
+        for name, field_schema in form["properties"].items()
+    }
+    heading = {} if "amount" in properties else {"title": getattr(load_command_texts().fields["about"].title, language)}
+    return {**form, **heading, "properties": properties}
+
+
+def build_documents_schema(
+    edition: Edition, language: Language, codes: Iterable[str], required: Iterable[str], case: Case | None = None
+) -> dict[str, Any]:
+    """Documents by name, each as a scan or a count of sheets. `upload`: where a scan is sent first."""
+    words = get_display_names(edition).documents
+    options = [{"const": code, **_title_and_hint(words[code], language), "needed": code in required} for code in codes]
+    upload = f"{PREFIX}/applications/{case.subject}/documents" if case else f"{PREFIX}/documents"
+    return {"type": "array", "format": "documents", "items": {"oneOf": options}, "upload": upload}
+
+
+def _title_and_hint(word: Word, language: Language) -> dict[str, str]:
+    hint = {"description": getattr(word.hint, language)} if word.hint else {}
+    return {"title": getattr(word.title, language), **hint}

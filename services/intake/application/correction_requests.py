@@ -1,0 +1,85 @@
+"""Corrections asked of the applicant: asked by an official, answered in the cabinet or at the counter."""
+
+from collections.abc import Collection
+from uuid import UUID
+
+from services.intake.application import submission
+from services.intake.application.commands import AskForCorrections, CorrectPackage, DocumentGiven
+from services.intake.application.domain import Application
+from services.intake.application.handlers import (
+    authorize_applicant_request,
+    authorize_official,
+    load_current_case,
+    require_running_case,
+    save_application,
+)
+from services.intake.application.refusals import AnswerTooLate, AskedTooOften, NothingAsked
+from services.intake.application.registration import DocumentFiled
+from shared.calendar.deadline import compute_deadline
+from shared.case import corrections
+from shared.case.case import Case
+from shared.case.refusals import NotProvidedFor
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store import documents
+from shared.procedure.time_limit_changes import Corrections
+from shared.refusal import raise_together
+from shared.web.commands import ActorContext
+
+
+async def ask_for_corrections(
+    work: UnitOfWork, acting: ActorContext, application_id: UUID, command: AskForCorrections
+) -> str:
+    """Raises NotProvidedFor, AskedTooOften, UnknownDocuments, and what the step refuses with."""
+    case, caller = await load_current_case(work, acting, application_id), acting.caller
+    at, rules = command.at or work.now, _require_correction_rules(case)
+    caller.require_provider_role(rules.role, provider=case.registered.provider)
+    case.require_open_step(rules.during, None, at, work.now)
+    if len(corrections.list_correction_requests(case)) >= rules.times:
+        raise AskedTooOften(times=rules.times, paragraph=rules.paragraph)
+    raise_together(submission.check_unknown_documents(command.documents, case.edition))
+    application = await work.load(Application, Application.create_id(case.application))
+    await authorize_official(work, caller, case, rules.role, at)
+    until = compute_deadline(at, rules.term, case.calendar).at
+    application.ask_for_corrections(command.documents, command.reasons, at, until)
+    return save_application(work, application)
+
+
+async def correct_package(work: UnitOfWork, acting: ActorContext, application_id: UUID, command: CorrectPackage) -> str:
+    """Raises NothingAsked, AnswerTooLate, and what a package refuses with."""
+    case, caller = await load_current_case(work, acting, application_id), acting.caller
+    channel, at = authorize_applicant_request(work, caller, case, command.at)
+    require_running_case(case, at, work.now)
+    pending, rules = corrections.find_unanswered_correction_request(case), _require_correction_rules(case)
+    if pending is None:
+        raise NothingAsked
+    request, request_event = pending
+    case.require_not_before(request.at, at, case.get_step_action(rules.during))
+    if at > request_event.until:
+        raise AnswerTooLate(until=case.format_local_time(request_event.until), paragraph=rules.paragraph)
+    filed = await validate_submitted_documents(work, case, request_event.documents, command.documents)
+    application = await work.load(Application, Application.create_id(case.application))
+    application.correct_package(request.id, filed, channel, at)
+    return save_application(work, application)
+
+
+async def validate_submitted_documents(
+    work: UnitOfWork, case: Case, required_codes: Collection[str], submitted: Collection[DocumentGiven]
+) -> tuple[DocumentFiled, ...]:
+    """The documents that were asked for, with what is kept of their scans. Raises what a package refuses with."""
+    stored_scans = await documents.find_stored_documents(
+        work.store.pool, case.person, [d.digest for d in submitted if d.digest]
+    )
+    codes = [d.code for d in submitted]
+    raise_together(
+        (
+            *submission.check_unknown_documents(codes, case.edition),
+            *submission.check_missing_documents(required_codes, codes, case.edition),
+        )
+    )
+    return submission.build_filed_documents(submitted, stored_scans, case.edition)
+
+
+def _require_correction_rules(case: Case) -> Corrections:
+    if case.procedure.corrections is None:
+        raise NotProvidedFor(what="corrections")
+    return case.procedure.corrections

@@ -1,0 +1,121 @@
+"""What intake has on paper: the application from home, and the receipt for a package."""
+
+from dataclasses import replace
+from datetime import datetime
+from typing import Any
+
+from services.intake.application.domain import SignedApplication
+from services.intake.application.receipt import ReceiptCode
+from services.intake.application.registration import APPLICATION_FORM, ProjectFiled
+from services.intake.application.submission import PAPER_CHANNEL
+from shared.case.case import Case
+from shared.case.total_deadline import get_current_total_deadline
+from shared.contracts.intake import Document
+from shared.documents.rendering import PdfDocument
+from shared.documents.values import (
+    applicant_values,
+    bilingual,
+    build_signature_line,
+    format_amount_in_words,
+    format_case_datetime,
+    format_local_date,
+)
+from shared.identity.roles import Role
+from shared.procedure.display_names import form_field_title, get_display_names, participant_title
+
+
+def build_receipt(case: Case, clerk: str | None, code: ReceiptCode | None, specimen: bool) -> PdfDocument:
+    """`code`: opens the cabinet once; None when there is nothing left for it to open. From home no clerk registers."""
+    registered, register = case.registered, case.get_current_step("register")
+    at_the_counter = registered.channel == PAPER_CHANNEL
+    values = {
+        "number": registered.number,
+        "service": bilingual(get_display_names(case.edition).service),
+        "applicant": applicant_values(case),
+        "received": format_case_datetime(case, registered.moments["receipt"]),
+        "registered": format_case_datetime(case, registered.happened_at),
+        "documents": [_document_row(case, document) for document in registered.documents],
+        "terms": _deadline_rows(case),
+        "cabinet": code and code.code,
+        "cabinet_for": code and code.holder,
+        "clerk": {"name": clerk, "role": bilingual(participant_title(case.edition, register.role))}
+        if at_the_counter
+        else None,
+    }
+    return PdfDocument("receipt", case.edition, _local_date(case, registered.happened_at), values, specimen)
+
+
+def build_application_form(case: Case, specimen: bool) -> PdfDocument:
+    """What the applicant signs at home, before it has a number. Drawn again for the same case it is the same to the byte."""
+    registered, titles = case.registered, get_display_names(case.edition).documents
+    answers = ProjectFiled.model_validate(registered.project).as_form()
+    if registered.household:
+        answers["household"] = ", ".join(
+            f"{member.name.text} ({member.number.text})" for member in registered.household
+        )
+    unit = case.edition.act.units.get(registered.unit or "")
+    settlement_answer = (
+        [{"title": bilingual(form_field_title(case.edition, "unit")), "text": bilingual(unit)}] if unit else []
+    )
+    representative = registered.representative
+    values = {
+        "number": None,
+        "application": case.subject,
+        "service": bilingual(get_display_names(case.edition).service),
+        "procedure": bilingual(get_display_names(case.edition).short),
+        "applicant": {**applicant_values(case), "phone": registered.applicant.phone.text},
+        "representative": representative
+        and {
+            "name": representative.name.text,
+            "until": representative.until and format_local_date(representative.until),
+            "signs": representative.signs,
+        },
+        "answers": [*settlement_answer, *(_answer_row(case, field, text) for field, text in answers.items())],
+        "documents": [bilingual(titles[d.code].title) for d in registered.documents if d.code != APPLICATION_FORM],
+    }
+    return PdfDocument("application", case.edition, _local_date(case, registered.happened_at), values, specimen)
+
+
+def build_signed_application_form(case: Case, signed_application: SignedApplication, specimen: bool) -> PdfDocument:
+    """The same once it is filed, with the signature."""
+    document, at = build_application_form(case, specimen), case.registered.moments["receipt"]
+    name, role = applicant_values(case)["name"], bilingual(participant_title(case.edition, Role.APPLICANT))
+    values = {**document.values, "signed": [build_signature_line(case, name, role, at)]}
+    return replace(document, values=values, signed_text=signed_application.text)
+
+
+def _answer_row(case: Case, field: str, text: str) -> dict[str, Any]:
+    return {
+        "title": bilingual(form_field_title(case.edition, field)),
+        "text": format_amount_in_words(text) if field == "amount" else {"kk": text, "ru": text},
+    }
+
+
+def _document_row(case: Case, document: Document) -> dict[str, Any]:
+    titles = get_display_names(case.edition).documents
+    return {"title": bilingual(titles[document.code].title), "sheets": document.sheets, "compared": document.compared}
+
+
+def _deadline_rows(case: Case) -> list[dict[str, Any]]:
+    """When the registration was due, and when the whole service is."""
+    registered, total = case.registered, case.procedure.total
+    deadlines: list[tuple[Any, datetime | None, str | None]] = []
+    if registered.step:
+        deadlines.append(
+            (
+                bilingual(case.get_step_action(registered.step.step).title),
+                registered.step.due,
+                registered.step.paragraph,
+            )
+        )
+    if total:
+        deadlines.append((None, get_current_total_deadline(case)[0], total.paragraph))
+    return [
+        {"what": title, "due": format_case_datetime(case, due), "paragraph": paragraph or "–"}
+        for title, due, paragraph in deadlines
+        if due
+    ]
+
+
+def _local_date(case: Case, at: datetime) -> Any:
+    return at.astimezone(case.calendar.zone).date()

@@ -1,0 +1,160 @@
+"""Papers of applications over HTTP: which there are, each to print, and whether one that somebody was handed is genuine."""
+
+from uuid import UUID
+
+from fastapi import APIRouter, Depends, Request, Response, UploadFile
+
+from services.intake.access import PREFIX
+from services.intake.account import accounts
+from services.intake.account.login import get_installation_secret
+from services.intake.application import documents
+from services.intake.application.domain import Application
+from services.intake.application.queries_api import (
+    CaseReader,
+    find_last_actor,
+    find_receipt_code,
+    is_counter_clerk,
+    load_case_for_reader,
+    read_case,
+)
+from services.intake.application.receipt import ReceiptCode
+from services.intake.application.submission import PORTAL_CHANNEL
+from shared.case.case import Case
+from shared.case.read_access import require_read_access
+from shared.contracts.intake import ApplicationRefused, ApplicationRegistered
+from shared.documents.decisions import build_refusal
+from shared.documents.issuing import document_location
+from shared.documents.rendering import PdfDocument
+from shared.documents.seal import public_key
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.refusal import NotFound
+from shared.web.access import allow_anyone
+from shared.web.command_execution import get_node
+from shared.web.documents import (
+    PDF_ROUTE_OPTIONS,
+    PaperChecked,
+    PaperKey,
+    PaperListed,
+    build_document_link,
+    is_demo_installation,
+    issue_and_serve_pdf,
+    verify_document,
+)
+from shared.web.documents_by_code import DocumentFinder, load_case_anonymously
+from shared.web.idempotency import no_key_needed
+from shared.web.language import RequestLanguage
+
+router = APIRouter(prefix=f"{PREFIX}/applications", tags=["applications"])
+verification_router = APIRouter(prefix=f"{PREFIX}/papers", tags=["papers"])
+
+
+@verification_router.get(
+    "/key", summary="The key by which this installation's papers are told", dependencies=[Depends(allow_anyone)]
+)
+async def show_key(request: Request) -> PaperKey:
+    return PaperKey(key=public_key(get_installation_secret(request)))
+
+
+@verification_router.post(
+    "/checks",
+    summary="Whether a paper was issued here and is as it was",
+    dependencies=[Depends(allow_anyone), Depends(no_key_needed)],
+)
+async def check_paper(request: Request, file: UploadFile) -> PaperChecked:
+    """For whoever was handed one; nothing of it is kept."""
+    return verify_document(await file.read(), get_installation_secret(request))
+
+
+@router.get("/{application}/papers", name="printable", summary="What I may print of it here")
+async def list_printable_documents(
+    request: Request, application: UUID, caller: CaseReader, language: RequestLanguage
+) -> list[PaperListed]:
+    case, base_url = await read_case(request, application), f"{PREFIX}/applications/{application}"
+    await require_read_access(get_node(request).store, case, caller, await get_node(request).clock.now())
+    from_home = case.registered.channel == PORTAL_CHANNEL
+    refused = case.get_latest_event(ApplicationRefused) is not None
+    kinds = [*(["application"] if from_home else []), "receipt", *(["refusal"] if refused else [])]
+    return [build_document_link(kind, f"{base_url}/{kind}/paper", language) for kind in kinds]
+
+
+@router.get(
+    "/{application}/application/paper",
+    name="application_paper",
+    summary="The application from home, as it was signed",
+    **PDF_ROUTE_OPTIONS,
+)
+async def download_application(request: Request, application: UUID, caller: CaseReader) -> Response:
+    case = await load_case_for_reader(request, application, caller)
+    return await issue_and_serve_pdf(
+        request, await _load_application_form(request, case), document_location("application", application)
+    )
+
+
+@router.get("/{application}/receipt/paper", name="receipt_paper", summary="The receipt to print", **PDF_ROUTE_OPTIONS)
+async def download_receipt(request: Request, application: UUID, caller: CaseReader) -> Response:
+    """With the code for the cabinet at the counter alone."""
+    case = await load_case_for_reader(request, application, caller)
+    document = await _load_receipt(
+        request, case, await find_receipt_code(request, case) if is_counter_clerk(caller, case) else None
+    )
+    return await issue_and_serve_pdf(request, document, document_location("receipt", application))
+
+
+@router.get(
+    "/{application}/refusal/paper",
+    name="refusal_paper",
+    summary="The reasoned refusal after the check, to print",
+    **PDF_ROUTE_OPTIONS,
+)
+async def download_refusal(request: Request, application: UUID, caller: CaseReader) -> Response:
+    case = await load_case_for_reader(request, application, caller)
+    return await issue_and_serve_pdf(
+        request, await _load_refusal(request, case), document_location("refusal", application)
+    )
+
+
+async def _load_application_form(request: Request, case: Case) -> PdfDocument:
+    """Raises NotFound for one that was filed at the counter."""
+    work = await get_node(request).begin_work()
+    signed_application = (await work.load(Application, Application.create_id(case.application))).signed
+    if signed_application is None:
+        raise NotFound
+    return documents.build_signed_application_form(case, signed_application, is_demo_installation(request))
+
+
+async def _load_receipt(request: Request, case: Case, code: ReceiptCode | None) -> PdfDocument:
+    work = await get_node(request).begin_work()
+    clerk = await accounts.find_name(work, await find_last_actor(request, case.application, ApplicationRegistered))
+    return documents.build_receipt(case, clerk, code, is_demo_installation(request))
+
+
+async def _load_refusal(request: Request, case: Case) -> PdfDocument:
+    """Raises NotFound."""
+    if (refused := case.get_latest_event(ApplicationRefused)) is None:
+        raise NotFound
+    work = await get_node(request).begin_work()
+    official = await accounts.find_name(work, await find_last_actor(request, case.application, ApplicationRefused))
+    reasons = refused.reasons.text
+    return build_refusal(
+        case, "check", refused.ground, reasons, official, refused.happened_at, is_demo_installation(request)
+    )
+
+
+async def _application_by_code(request: Request, work: UnitOfWork, _: int | None, application: str) -> PdfDocument:
+    return await _load_application_form(request, await load_case_anonymously(request, work, application))
+
+
+async def _receipt_by_code(request: Request, work: UnitOfWork, _: int | None, application: str) -> PdfDocument:
+    """Without what opens the cabinet."""
+    return await _load_receipt(request, await load_case_anonymously(request, work, application), None)
+
+
+async def _refusal_by_code(request: Request, work: UnitOfWork, _: int | None, application: str) -> PdfDocument:
+    return await _load_refusal(request, await load_case_anonymously(request, work, application))
+
+
+DOCUMENT_FINDERS: dict[str, DocumentFinder] = {
+    "application": _application_by_code,
+    "receipt": _receipt_by_code,
+    "refusal": _refusal_by_code,
+}

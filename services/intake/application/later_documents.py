@@ -1,0 +1,47 @@
+"""What the applicant brings on the way, because the procedure asks for it: a receipt for a fee, a later certificate."""
+
+from uuid import UUID
+
+from services.intake.application.commands import BringDocuments, RecordMissed
+from services.intake.application.correction_requests import validate_submitted_documents
+from services.intake.application.domain import Application
+from services.intake.application.handlers import (
+    authorize_applicant_request,
+    authorize_official,
+    load_current_case,
+    save_application,
+)
+from services.intake.application.refusals import StillTheirTurn
+from shared.case.total_deadline import APPLICANT_STEP_KIND
+from shared.identity.roles import OFFICIAL_ROLES
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_execution import build_event_actor
+from shared.web.commands import ActorContext
+
+
+async def submit_documents(
+    work: UnitOfWork, acting: ActorContext, application_id: UUID, command: BringDocuments
+) -> str:
+    """In the cabinet, or at the counter. Raises NoSuchStep, AlreadyDone, StepNotOpenYet, and what a package refuses with."""
+    case = await load_current_case(work, acting, application_id)
+    _, at = authorize_applicant_request(work, acting.caller, case, command.at)
+    step = case.get_current_step(APPLICANT_STEP_KIND)
+    case.require_open_step(step.code, None, at, work.now)
+    filed = await validate_submitted_documents(work, case, step.documents, command.documents)
+    application = await work.load(Application, Application.create_id(case.application))
+    application.record_later_documents(step.code, filed, at)
+    return save_application(work, application)
+
+
+async def record_missed(work: UnitOfWork, acting: ActorContext, application_id: UUID, _: RecordMissed) -> str:
+    """By an official of the provider, once the applicant's term is over. Raises StillTheirTurn."""
+    case, caller = await load_current_case(work, acting, application_id), acting.caller
+    role = build_event_actor(caller, *OFFICIAL_ROLES, provider=case.registered.provider).role
+    step = case.get_current_step(APPLICANT_STEP_KIND)
+    deadline = case.calculate_deadline(case.require_open_step(step.code, None, work.now, work.now))
+    if deadline and work.now <= deadline.at:
+        raise StillTheirTurn(until=case.format_local_time(deadline.at))
+    application = await work.load(Application, Application.create_id(case.application))
+    await authorize_official(work, caller, case, role, work.now)
+    application.record_later_documents(step.code, (), work.now)
+    return save_application(work, application)

@@ -1,0 +1,33 @@
+"""What a list is for: one of the things that the procedure gives, on its day."""
+
+from collections.abc import Iterator
+from datetime import date, datetime, time
+
+from services.intake.application.commands import RegisterApplication
+from services.intake.application.refusals import WhatMissing
+from shared.calendar.calendar import Calendar
+from shared.procedure.benefits import What
+from shared.procedure.format import Procedure
+from shared.refusal import Refused
+
+
+def check_benefit_choice(command: RegisterApplication, procedure: Procedure) -> Iterator[Refused]:
+    if procedure.people and find_benefit(command.what, procedure) is None:
+        yield WhatMissing()
+
+
+def find_benefit(code: str | None, procedure: Procedure) -> What | None:
+    """None where the application is for one alone."""
+    return procedure.gives.find_benefit(code) if procedure.people and procedure.gives else None
+
+
+def benefit_day_start(benefit: What, receipt: datetime, calendar: Calendar) -> datetime:
+    """When the day of that name begins, where those concerned live: this year's, for which a list may come late, unless next
+    year's is nearer."""
+    month, day = map(int, (benefit.day or "01-01").split("-"))
+    received = calendar.local_date(receipt)
+    nearest = min(
+        (date(received.year + years_ahead, month, day) for years_ahead in (0, 1)),
+        key=lambda candidate: abs(candidate - received),
+    )
+    return datetime.combine(nearest, time(), calendar.zone)

@@ -1,0 +1,169 @@
+"""Reading applications over REST. An opening of a person's data by somebody else is recorded first."""
+
+from operator import itemgetter
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter, Depends, Request, Response
+from pydantic_core import from_json
+
+from services.intake.access import PREFIX, OfficialCaller
+from services.intake.account import accounts
+from services.intake.account.login import get_installation_secret
+from services.intake.application.receipt import Receipt, ReceiptCode, build_receipt_response
+from services.intake.application.schemas import ApplicationShown, build_application_response
+from shared.case.case import Case
+from shared.case.corrections import EVENTS_WITH_DOCUMENTS
+from shared.case.loading import load_case
+from shared.case.read_access import READER_ROLES, require_read_access
+from shared.case.representation import can_act_for_applicant, get_representative, is_filed_by_representative
+from shared.contracts.common import CaseFact
+from shared.contracts.intake import ApplicationRegistered, MaterialsSent
+from shared.identity.digests import derive_one_time_code
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller, NotYourProvider
+from shared.kernel.store import documents
+from shared.kernel.subscriptions.subscription import DependencyMissing
+from shared.refusal import NotFound, NotOpenYet
+from shared.web.access import allow
+from shared.web.command_execution import get_node
+from shared.web.command_request import log_data_access
+from shared.web.etag import format_etag
+from shared.web.language import RequestLanguage
+from shared.web.openapi import describe_file_response
+from shared.web.operations.events import FactShown, list_subject_events
+from shared.web.read_your_writes import ReadYourWrites
+
+CaseReader = Annotated[Caller, Depends(allow(*READER_ROLES))]
+EventHistoryReader = Annotated[Caller, Depends(allow(Role.AUDITOR, Role.HEAD, Role.OPERATOR))]
+
+router = APIRouter(prefix=f"{PREFIX}/applications", tags=["applications"])
+
+
+@router.get(
+    "/{application}",
+    name="show",
+    summary="One application, with its personal data",
+    dependencies=[Depends(ReadYourWrites())],
+)
+async def get_application(
+    request: Request, response: Response, application: UUID, caller: CaseReader, language: RequestLanguage
+) -> ApplicationShown:
+    case = await load_case_for_reader(request, application, caller)
+    body = build_application_response(case, language)
+    response.headers["ETag"] = format_etag(body.version)
+    return body
+
+
+@router.get(
+    "/{application}/receipt", name="receipt", summary="The receipt, with the one-time code while it opens the cabinet"
+)
+async def get_receipt(
+    request: Request, application: UUID, caller: OfficialCaller, language: RequestLanguage
+) -> Receipt:
+    case = await _load_case_for_clerk(request, application, caller)
+    clerk = await find_last_actor(request, application, ApplicationRegistered)
+    return build_receipt_response(case, clerk, await find_receipt_code(request, case), language)
+
+
+@router.get(
+    "/{application}/documents/{digest}",
+    name="document",
+    summary="The bytes of a scan",
+    response_class=Response,
+    responses=describe_file_response(*documents.MEDIA_TYPE_BY_MAGIC_BYTES.values()),
+)
+async def download_scan(request: Request, application: UUID, digest: str, caller: CaseReader) -> Response:
+    case = await load_case_for_reader(request, application, caller)
+    if digest not in case_scan_digests(case):
+        raise NotFound
+    return await build_scan_response(request, case.person, digest)
+
+
+@router.get(
+    "/{application}/facts", name="facts", summary="Every public fact about it, as it stands; personal fields sealed"
+)
+async def list_application_events(
+    request: Request, application: UUID, caller: EventHistoryReader, language: RequestLanguage
+) -> list[FactShown]:
+    case = await read_case(request, application)
+    if not any(caller.has_role(role) for role in (Role.AUDITOR, Role.OPERATOR)):
+        caller.require_provider_role(Role.HEAD, provider=case.registered.provider)
+    await log_data_access(request, caller, [application])
+    return await list_subject_events(get_node(request), str(application), language)
+
+
+async def build_scan_response(request: Request, person: UUID, digest: str) -> Response:
+    """What this person's document holds. Raises NotFound."""
+    node = get_node(request)
+    stored = await documents.load_document(node.store.pool, await node.vault.load_keys([person]), person, digest)
+    headers = {"Cache-Control": "private, no-store", "X-Content-Type-Options": "nosniff"}
+    return Response(stored.content, media_type=stored.media_type, headers=headers)
+
+
+def case_scan_digests(case: Case) -> set[str]:
+    """What was handed in, at first and as corrected, and scanned for the materials."""
+    sent = case.get_latest_event(MaterialsSent)
+    scanned = sent.digests if sent else ()
+    corrected = [d for f in case.events.values() if isinstance(f.body, EVENTS_WITH_DOCUMENTS) for d in f.body.documents]
+    return {d.digest for d in (*case.registered.documents, *corrected) if d.digest} | set(scanned)
+
+
+def is_counter_clerk(caller: Caller, case: Case) -> bool:
+    """Whether the caller works at the counter where it was registered, or at the provider's."""
+    register = case.get_current_step("register")
+    return any(
+        caller.has_role(register.role, provider=p) for p in (case.get_step_office(register), case.registered.provider)
+    )
+
+
+async def _load_case_for_clerk(request: Request, application: UUID, caller: Caller) -> Case:
+    """The case, for whoever registers such applications. Raises NotYourProvider."""
+    case = await read_case(request, application)
+    if not is_counter_clerk(caller, case):
+        raise NotYourProvider(role=case.get_current_step("register").role)
+    await log_data_access(request, caller, [application])
+    return case
+
+
+async def find_last_actor(request: Request, application: UUID, event: type[CaseFact]) -> UUID | None:
+    """The account by which this was done last; None: the system."""
+    rows = [r for r in await get_node(request).store.read_subjects([str(application)]) if r.type == event.name()]
+    account = from_json(max(rows, key=lambda r: r.version).meta).get("account")
+    return UUID(account) if account else None
+
+
+async def find_receipt_code(request: Request, case: Case) -> ReceiptCode | None:
+    """The one that was given at the counter last; else the first one, until it was used."""
+    work, secret, valid_codes = await get_node(request).begin_work(), get_installation_secret(request), []
+    representative, applicant = get_representative(case), case.registered.applicant.account
+    for holder in (applicant, representative.account if representative and representative.until else None):
+        account = await accounts.load_by_current_or_former_id(work, holder) if holder else None
+        code = account.password_code if account and account.account == holder else None
+        if account and code and code.application == case.application and account.accepts_code(code, work.now):
+            name = account.name.text if account.name else None
+            valid_codes.append((code.until, ReceiptCode(derive_one_time_code(secret, code.id), name)))
+    if valid_codes:
+        return max(valid_codes, key=itemgetter(0))[1]
+    account = await accounts.load_by_current_or_former_id(work, applicant)
+    usable = account.account == applicant and not (
+        account.claimed or account.erased or is_filed_by_representative(case)
+    )
+    return ReceiptCode(derive_one_time_code(secret, case.application)) if usable else None
+
+
+async def load_case_for_reader(request: Request, application: UUID, caller: Caller) -> Case:
+    """The case, for one who may see it; noted unless it is their own."""
+    case = await read_case(request, application)
+    now = await get_node(request).clock.now()
+    await require_read_access(get_node(request).store, case, caller, now)
+    if not can_act_for_applicant(case, caller.account, now):
+        await log_data_access(request, caller, [application])
+    return case
+
+
+async def read_case(request: Request, application: UUID) -> Case:
+    try:
+        return await load_case(await get_node(request).begin_work(), application)
+    except DependencyMissing as waiting:
+        raise NotOpenYet from waiting

@@ -1,0 +1,86 @@
+"""Whoever acts for the applicant by a power of attorney: they get an account of their own, and act until its last day."""
+
+from datetime import date
+from uuid import UUID
+
+from services.intake.account import accounts
+from services.intake.application import submission
+from services.intake.application.commands import NameRepresentative, RepresentativeGiven
+from services.intake.application.domain import Application
+from services.intake.application.handlers import load_current_case, require_running_case, save_application
+from services.intake.application.refusals import (
+    NobodyNamed,
+    PowerOfAttorneyEnded,
+    PowerOfAttorneyMissing,
+    RepresentsThemselves,
+)
+from services.intake.application.registration import RepresentativeFiled
+from shared.case.representation import get_representative
+from shared.contracts.personal import Personal
+from shared.identity.roles import Role
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store import documents
+from shared.refusal import raise_together
+from shared.web.commands import ActorContext
+
+
+async def name_representative(
+    work: UnitOfWork, acting: ActorContext, application_id: UUID, secret: bytes, command: NameRepresentative
+) -> str:
+    """Recorded at the counter, for whoever acts from now on. Raises PowerOfAttorneyMissing."""
+    case = await load_current_case(work, acting, application_id)
+    provider, applicant = case.registered.provider, case.registered.applicant.account
+    acting.caller.require_provider_role(Role.CHANCELLERY, provider=provider)
+    acting.act_as(work, Role.CHANCELLERY, provider=provider, on_behalf=applicant)
+    require_running_case(case, work.now, work.now)
+    representative, codes = command.representative, [document.code for document in command.documents]
+    if representative is None and get_representative(case) is None:
+        raise NobodyNamed
+    if representative and representative.power_of_attorney not in codes:
+        raise PowerOfAttorneyMissing
+    validate_representative(representative, case.registered.applicant.number.text, case.calendar.local_date(work.now))
+    raise_together(submission.check_unknown_documents(codes, case.edition))
+    stored_scans = await documents.find_stored_documents(
+        work.store.pool, case.person, [d.digest for d in command.documents if d.digest]
+    )
+    account = await resolve_representative_account(work, secret, representative) if representative else None
+    filed = submission.build_representative(representative, case.person, account) if representative else None
+    application = await work.load(Application, Application.create_id(case.application))
+    application.name_representative(
+        filed, submission.build_filed_documents(command.documents, stored_scans, case.edition), work.now
+    )
+    if representative and filed:
+        await link_representative_account(work, secret, case.application, representative, filed)
+    return save_application(work, application)
+
+
+def validate_representative(
+    representative: RepresentativeGiven | None, applicant_number: str | None, day: date
+) -> None:
+    """Raises RepresentsThemselves, PowerOfAttorneyEnded."""
+    if representative and representative.number == applicant_number:
+        raise RepresentsThemselves
+    if representative and representative.until and representative.until < day:
+        raise PowerOfAttorneyEnded(until=representative.until)
+
+
+async def resolve_representative_account(
+    work: UnitOfWork, secret: bytes, representative: RepresentativeGiven
+) -> UUID | None:
+    """Theirs, or the one that they are going to have; none for somebody who acts at the counter alone and has none."""
+    if representative.until:
+        return await accounts.resolve_person_id(work, secret, representative.number)
+    existing = await accounts.find_by_number(work, secret, representative.number)
+    return existing.account if existing and not existing.erased else None
+
+
+async def link_representative_account(
+    work: UnitOfWork, secret: bytes, application: UUID, representative: RepresentativeGiven, filed: RepresentativeFiled
+) -> None:
+    """Open their account, where they act here."""
+    if representative.until:
+        account = await accounts.get_or_open(work, secret, representative.number, filed.account)
+        if not account.offices:
+            account.set_name(Personal(person=account.account, text=representative.name), account.language)
+        account.record_representation(application)
+        work.save(account)

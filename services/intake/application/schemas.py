@@ -1,0 +1,195 @@
+"""An application as those see it who work on it or filed it: folded from its facts, corrections taken in."""
+
+from collections.abc import Iterable
+from datetime import date, datetime
+from typing import Literal
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from services.intake.application.registration import CorrectableFields
+from shared.case.case import Case, decode_deadline_reasons
+from shared.case.outcome_deadlines import ByOutcome, build_outcome_deadlines
+from shared.case.progress import OpenStep
+from shared.case.representation import get_representative, get_representative_name
+from shared.case.timeline import Stop, build_action_timeline, list_package_documents, localize_names
+from shared.case.total_deadline import get_current_total_deadline
+from shared.contracts.common import Because
+from shared.contracts.intake import Document, RegistrationCorrected
+from shared.contracts.schema_names import published_as
+from shared.procedure.display_names import get_display_names
+from shared.texts.languages import Language
+from shared.web.codes import RoleCode, RunningOrEndCode
+
+PersonalText = str | None
+"""A personal value; none when the person was erased."""
+
+
+class Deadline(BaseModel):
+    """Until when and why, in the caller's language."""
+
+    action: str
+    paragraph: str | None
+    due: AwareDatetime | None
+    because: list[str] = Field(examples=[["20 minutes", "due 25 November 2019, 10:25"]])
+
+
+class ApplicantShown(BaseModel):
+    kind: Literal["citizen", "entrepreneur", "legal-entity"]
+    account: UUID
+    number: PersonalText
+    name: PersonalText
+    phone: PersonalText
+    email: PersonalText
+    language: PersonalText
+
+
+class RepresentativeShown(BaseModel):
+    name: PersonalText
+    number: PersonalText
+    power_of_attorney: str
+    until: date | None = Field(description="The last day of the power of attorney; none: they act at the counter alone")
+    signs: bool = Field(description="Whether they may sign the contract")
+
+
+class CorrectionShown(BaseModel):
+    field: str
+    was: PersonalText
+    now: PersonalText
+    reason: str
+    at: AwareDatetime
+
+
+@published_as("services__intake__application__reads__StepShown")
+class StepShown(Deadline):
+    """A step that can be done now, and by which role."""
+
+    step: str
+    role: RoleCode
+    since: AwareDatetime | None
+    by_outcome: list[ByOutcome]
+
+
+class DocumentShown(Document):
+    title: str = Field(examples=["Business plan"])
+
+
+class ApplicationShown(BaseModel):
+    """One application. `state`: running, or how it ended. `version` is what If-Match takes."""
+
+    id: UUID
+    number: str = Field(examples=["KRG/2019/000001"])
+    procedure: str
+    service: str = Field(description="What people call the procedure", examples=["Grant for a new business idea"])
+    edition: str
+    provider: str
+    channel: str
+    applicant: ApplicantShown
+    representative: RepresentativeShown | None
+    project: dict[str, str]
+    documents: list[DocumentShown]
+    received_at: AwareDatetime
+    registered_at: AwareDatetime
+    total_due: AwareDatetime | None
+    state: RunningOrEndCode = Field(examples=["running"])
+    custodian: str
+    way: list[Stop]
+    open: list[StepShown]
+    corrections: list[CorrectionShown]
+    version: int
+
+
+def case_version(case: Case) -> int:
+    """Grows with every fact that intake learns about the application."""
+    return len(case.events)
+
+
+def list_corrections(case: Case) -> list[RegistrationCorrected]:
+    """Every correction, oldest first."""
+    events = sorted(case.events.values(), key=lambda f: f.version)
+    return [f.body for f in events if isinstance(f.body, RegistrationCorrected)]
+
+
+def current_field_values(case: Case) -> dict[str, str]:
+    """What of the registration can be put right, as it stands after all corrections."""
+    return CorrectableFields.model_validate(case.registered).as_flat_fields() | {
+        field: text or "" for field, text in case.corrected_fields.items()
+    }
+
+
+def build_application_response(case: Case, language: Language) -> ApplicationShown:
+    registered, progress = case.registered, case.progress
+    fields = current_field_values(case)
+    return ApplicationShown(
+        id=case.application,
+        number=registered.number,
+        procedure=registered.procedure,
+        service=getattr(get_display_names(case.edition).short, language),
+        edition=registered.edition,
+        provider=registered.provider,
+        channel=registered.channel,
+        applicant=_build_applicant(case, fields),
+        representative=_build_representative(case),
+        project={name.removeprefix("project."): v for name, v in fields.items() if name.startswith("project.")},
+        documents=[
+            DocumentShown.model_validate(localize_names(document, language))
+            for document in list_package_documents(case)
+        ],
+        received_at=registered.moments["receipt"],
+        registered_at=registered.happened_at,
+        total_due=_to_local_time(case, get_current_total_deadline(case)[0]),
+        state=progress.ended.outcome if progress.ended else "running",
+        custodian=progress.custodian,
+        way=[Stop.model_validate(localize_names(stop, language)) for stop in build_action_timeline(case)],
+        open=[_build_step(case, open_step, language) for open_step in progress.open_steps],
+        corrections=[_build_correction(c) for c in list_corrections(case)],
+        version=case_version(case),
+    )
+
+
+def render_deadline_reasons(case: Case, because: Iterable[Because], language: Language) -> list[str]:
+    """An explanation in words, with instants in the act's zone."""
+    return [reason.render(language, case.calendar.zone) for reason in decode_deadline_reasons(because)]
+
+
+def _build_applicant(case: Case, fields: dict[str, str]) -> ApplicantShown:
+    filed = case.registered.applicant
+    values = {name: fields[f"applicant.{name}"] or None for name in ("name", "phone", "email", "language")}
+    return ApplicantShown(kind=filed.kind, account=filed.account, number=filed.number.text, **values)
+
+
+def _build_representative(case: Case) -> RepresentativeShown | None:
+    filed = get_representative(case)
+    if filed is None:
+        return None
+    return RepresentativeShown(
+        name=get_representative_name(case, filed),
+        number=filed.number.text,
+        power_of_attorney=filed.power_of_attorney,
+        until=filed.until,
+        signs=filed.signs,
+    )
+
+
+def _build_correction(event: RegistrationCorrected) -> CorrectionShown:
+    return CorrectionShown(
+        field=event.field, was=event.was.text, now=event.now.text, reason=event.reason, at=event.happened_at
+    )
+
+
+def _build_step(case: Case, open_step: OpenStep, language: Language) -> StepShown:
+    deadline = case.calculate_deadline(open_step)
+    return StepShown(
+        step=open_step.step.code,
+        role=open_step.step.role,
+        action=open_step.action.code,
+        paragraph=open_step.action.paragraph,
+        since=_to_local_time(case, open_step.since),
+        by_outcome=build_outcome_deadlines(case, open_step, language),
+        due=_to_local_time(case, deadline.at if deadline else None),
+        because=[r.render(language, case.calendar.zone) for r in deadline.because] if deadline else [],
+    )
+
+
+def _to_local_time(case: Case, at: datetime | None) -> datetime | None:
+    return at and at.astimezone(case.calendar.zone)

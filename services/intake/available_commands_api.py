@@ -1,0 +1,48 @@
+"""What can be done with a procedure now, over REST: at the counter, from home, or with its act."""
+
+from zoneinfo import ZoneInfo
+
+from fastapi import APIRouter, Depends, Request
+
+from services.intake.access import PREFIX, AnyCaller
+from services.intake.act.available_commands import list_available_commands as of_acts
+from services.intake.application.available_commands import build_register_command
+from services.intake.draft.available_commands import list_start_commands
+from services.intake.edition.editions import load_edition_in_force, load_editions
+from services.intake.edition.refusals import NotInForce
+from shared.case.figures import load_entered_figures
+from shared.case.loading import load_edition_contents
+from shared.identity.roles import Role
+from shared.web.available_commands import filter_available_commands
+from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.schemas import CommandShown
+from shared.web.command_execution import get_node
+from shared.web.language import RequestLanguage
+from shared.web.read_your_writes import ReadYourWrites
+
+router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
+
+
+@router.get(
+    "/procedures/{act}/{procedure}/commands", name="of_procedure", summary="What I may do now with this procedure"
+)
+async def list_procedure_commands(
+    request: Request, act: str, procedure: str, caller: AnyCaller, language: RequestLanguage
+) -> list[CommandShown]:
+    work, code = await get_node(request).begin_work(), f"{act}/{procedure}"
+    available, editions = list[Offer](), await load_editions(work.store, code)
+    if is_operator := caller.has_role(Role.OPERATOR) and editions:
+        sibling_editions = [
+            other for other in await load_edition_contents(work.store) if other.act.code == act and other.code != code
+        ]
+        available += of_acts(
+            editions[-1].edition, sibling_editions, await load_entered_figures(work, act), work.now, language
+        )
+    try:
+        edition = (await load_edition_in_force(work.store, code, work.now)).edition
+        now = work.now.astimezone(ZoneInfo(edition.act.zone)).isoformat(timespec="minutes")
+        available += [build_register_command(edition, caller, now, language), *list_start_commands(edition)]
+    except NotInForce:
+        if not is_operator:
+            raise
+    return await filter_available_commands(request, available, zone=ZoneInfo(editions[-1].edition.act.zone))

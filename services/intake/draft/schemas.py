@@ -1,0 +1,179 @@
+"""A draft as its holder reads it: what each part says, and what is still asked for."""
+
+from collections.abc import Iterable
+from typing import Any, Literal
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from services.intake.application.available_commands import POWER_OF_ATTORNEY, settlement_titles
+from services.intake.draft.content import documents_to_upload
+from services.intake.draft.handlers import Draft
+from shared.kernel.store.documents import StoredDocument
+from shared.procedure.act import Edition
+from shared.procedure.calls import Call, local_time_to_instant
+from shared.procedure.display_names import form_field_title, get_display_names
+from shared.texts.commands import choice_titles, command_text, field_texts
+from shared.texts.languages import Language
+from shared.web.available_commands.schemas import Blocked, Said
+
+SectionState = Literal["done", "asked", "if-any"]
+APPLICANT_FIELDS = ("kind", "name", "phone", "email", "language", "unit", "household")
+COMMAND_BY_SECTION = {
+    "applicant": "give-own-data",
+    "project": "give-project",
+    "documents": "give-documents",
+    "representative": "give-draft-representative",
+}
+"""Each with what fills it in."""
+
+
+class DraftLine(BaseModel):
+    """One of somebody's drafts. `handed_in`: signed at this legal instant, it waits for the authority."""
+
+    id: UUID
+    procedure: str = Field(examples=["karaganda-2019/new-business-ideas"])
+    service: str = Field(description="What people call the procedure", examples=["Grant for a new business idea"])
+    saved: AwareDatetime = Field(description="System time of the last change")
+    handed_in: AwareDatetime | None
+    refused: Blocked | None = Field(description="Why it came back after it was handed in")
+
+
+class ScanShown(BaseModel):
+    """A document of the package; `digest`: of its scan, once there is one."""
+
+    code: str
+    title: str
+    needed: bool
+    digest: str | None
+    size: int | None = Field(description="Bytes")
+
+
+class PartShown(BaseModel):
+    """`command`: fills it in. `if-any`: it may stay empty."""
+
+    command: str = Field(examples=["give-project"])
+    title: str = Field(examples=["Project"])
+    state: SectionState
+    says: list[Said]
+
+
+class DraftShown(DraftLine):
+    """`digest`: of all that would be filed."""
+
+    digest: str
+    parts: list[PartShown]
+    documents: list[ScanShown]
+    complete: bool
+    opens: AwareDatetime | None = Field(
+        description="Of the next call, where applications are taken in calls and none is open"
+    )
+    closes: AwareDatetime | None = Field(description="Of the call that is open")
+
+
+def build_draft_summary(draft: Draft, language: Language) -> DraftLine:
+    content, edition = draft.content, draft.edition
+    return DraftLine(
+        id=draft.id,
+        procedure=edition.code,
+        service=getattr(get_display_names(edition).short, language),
+        saved=draft.saved,
+        handed_in=content.handed_in and content.handed_in.at.astimezone(edition.provider_calendar.zone),
+        refused=Blocked(**content.refused[language]._asdict()) if content.refused else None,
+    )
+
+
+def build_draft_response(
+    draft: Draft, scans: dict[str, StoredDocument], call: tuple[Call | None, Call | None], language: Language
+) -> DraftShown:
+    """`scans`: those that are there, by digest; `call`: the one that is open, and the next."""
+    content, edition = draft.content, draft.edition
+    missing, zone = content.missing_parts(edition.procedure), edition.act.zone
+    open_call, next_call = call
+    return DraftShown(
+        **build_draft_summary(draft, language).model_dump(),
+        digest=content.digest(),
+        parts=_build_sections(draft, missing, language),
+        documents=_build_documents(draft, missing.get("documents", ()), scans, language),
+        complete=not missing,
+        opens=local_time_to_instant(next_call.opens, zone) if next_call and not open_call else None,
+        closes=local_time_to_instant(open_call.closes, zone) if open_call else None,
+    )
+
+
+def _build_sections(draft: Draft, missing: dict[str, list[str]], language: Language) -> list[PartShown]:
+    content, state = draft.content, {part: "asked" if part in missing else "done" for part in COMMAND_BY_SECTION}
+    answers = {
+        "applicant": _applicant_answers(draft.edition, content.applicant, language),
+        "project": _project_answers(draft.edition, content.project, language),
+        "documents": [],
+        "representative": _representative_answers(content.representative, language),
+    }
+    if not content.representative:
+        state["representative"] = "if-any"
+    return [
+        PartShown(command=command, title=command_text(command, language).title, state=state[part], says=answers[part])
+        for part, command in COMMAND_BY_SECTION.items()
+        if part != "representative" or any(item.code == POWER_OF_ATTORNEY for item in draft.edition.procedure.documents)
+    ]
+
+
+def _applicant_answers(edition: Edition, answers: dict[str, Any] | None, language: Language) -> list[Said]:
+    if answers is None:
+        return []
+    display_values = answers | {
+        name: choice_titles([answers[name]], language)[answers[name]] for name in ("kind", "language")
+    }
+    display_values["unit"] = settlement_titles(edition, language).get(answers["unit"])
+    display_values["household"] = ", ".join(item["name"] for item in answers["household"])
+    return [
+        Said(title=_field_title("give-own-data", name, language), value=display_values[name], format=None)
+        for name in APPLICANT_FIELDS
+        if display_values[name]
+    ]
+
+
+def _project_answers(edition: Edition, answers: dict[str, str] | None, language: Language) -> list[Said]:
+    return [
+        Said(
+            title=getattr(form_field_title(edition, name), language),
+            value=text,
+            format="money" if name == "amount" else None,
+        )
+        for name, text in (answers or {}).items()
+        if text
+    ]
+
+
+def _representative_answers(answers: dict[str, Any] | None, language: Language) -> list[Said]:
+    display_values = (
+        {"representative": answers["name"], "number": answers["number"], "until": answers["until"]} if answers else {}
+    )
+    return [
+        Said(title=_field_title("give-draft-representative", name, language), value=text, format=None)
+        for name, text in display_values.items()
+        if text
+    ]
+
+
+def _field_title(command: str, field: str, language: Language) -> str:
+    return str(field_texts(command, field, language)["title"])
+
+
+def _build_documents(
+    draft: Draft, missing_codes: Iterable[str], scans: dict[str, StoredDocument], language: Language
+) -> list[ScanShown]:
+    titles, attached = get_display_names(draft.edition).documents, draft.content.documents
+    accepted = documents_to_upload(draft.edition.procedure)
+    required = {document.code for document in accepted if document.required} | set(missing_codes)
+    codes_and_digests = [(document.code, attached.get(document.code)) for document in accepted]
+    return [
+        ScanShown(
+            code=code,
+            title=getattr(titles[code].title, language),
+            needed=code in required,
+            digest=digest,
+            size=scans[digest].size if digest in scans else None,
+        )
+        for code, digest in codes_and_digests
+    ]

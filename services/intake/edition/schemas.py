@@ -1,0 +1,130 @@
+"""What is read of procedures."""
+
+from datetime import date, datetime
+from typing import Any, Literal
+
+from pydantic import BaseModel, Field
+
+from shared.case.benefit_texts import describe_benefit_option
+from shared.procedure.act import Act, Edition, InForce
+from shared.procedure.basics import Names
+from shared.procedure.calls import Call, local_time_to_instant
+from shared.procedure.display_names import (
+    format_action_time_limits,
+    format_time_limit,
+    get_display_names,
+    participant_title,
+)
+from shared.procedure.editions import PublishedEdition
+from shared.procedure.format import Action, Procedure
+from shared.procedure.wording import Word
+
+EXAMPLE_TOTAL_TIME_LIMIT = {"kk": "29 жұмыс күні", "ru": "29 рабочих дней", "en": "29 working days"}
+
+
+class CallShown(BaseModel):
+    """When applications are taken."""
+
+    code: str
+    opens: datetime
+    closes: datetime
+
+
+class ProcedureLine(BaseModel):
+    code: str = Field(examples=["karaganda-2019/new-business-ideas"])
+    edition: str
+    title: Names = Field(description="As the act has it")
+    short: Names = Field(description="As people call it")
+    provider: str
+    provider_title: Names
+    total: Names | None = Field(description="The stated total term, in words", examples=[EXAMPLE_TOTAL_TIME_LIMIT])
+    channels: tuple[Literal["paper", "portal"], ...]
+    interval: InForce
+    in_force: bool = Field(description="On the day asked about")
+    calls: list[CallShown] | None = Field(
+        None, description="Open now or ahead; null where applications are taken on any day"
+    )
+
+
+class Paper(Word):
+    """A document that the application needs, as people call it; `required`: not only from those who have it."""
+
+    code: str
+    required: bool
+
+
+class Ahead(BaseModel):
+    """What is done with an application, in the order of the act."""
+
+    title: Names
+    who: Names
+    term: Names | None
+    paragraph: str | None
+
+
+class ProcedureShown(ProcedureLine):
+    """A procedure with its act, as it runs; `procedure.contradictions` are those of the text."""
+
+    documents: list[Paper]
+    fields: dict[str, Word] = Field(description="What the form asks of the project, as far as the act has words for it")
+    steps: list[Ahead]
+    gives: list[Names] = Field(description="What a decision can give, each with how much")
+    act: Act
+    procedure: Procedure
+
+
+def build_procedure_summary(published: PublishedEdition, day: date, now: datetime) -> ProcedureLine:
+    return ProcedureLine(**_summary_fields(published, day, now))
+
+
+def build_procedure_response(published: PublishedEdition, day: date, now: datetime) -> ProcedureShown:
+    edition = published.edition
+    return ProcedureShown(
+        **_summary_fields(published, day, now), **_detail_fields(edition), act=edition.act, procedure=edition.procedure
+    )
+
+
+def _summary_fields(published: PublishedEdition, day: date, now: datetime) -> dict[str, Any]:
+    act, procedure, words = published.edition.act, published.edition.procedure, get_display_names(published.edition)
+    return {
+        "code": published.edition.code,
+        "edition": published.digest,
+        "title": procedure.title,
+        "short": words.short,
+        "provider": procedure.provider.code,
+        "provider_title": words.provider,
+        "total": format_time_limit(procedure.total.term) if procedure.total else None,
+        "channels": procedure.channels,
+        "interval": act.in_force,
+        "in_force": act.in_force.includes(day),
+        "calls": _open_and_future_calls(published.edition, now),
+    }
+
+
+def _open_and_future_calls(edition: Edition, now: datetime) -> list[CallShown] | None:
+    if (calls := edition.procedure.calls) is None:
+        return None
+    all_calls = (_build_call(call, edition.act.zone) for call in calls.announced)
+    return [call for call in all_calls if call.closes > now]
+
+
+def _build_call(call: Call, zone: str) -> CallShown:
+    return CallShown(
+        code=call.code, opens=local_time_to_instant(call.opens, zone), closes=local_time_to_instant(call.closes, zone)
+    )
+
+
+def _detail_fields(edition: Edition) -> dict[str, Any]:
+    procedure, words = edition.procedure, get_display_names(edition)
+    is_required = {d.code: d.required for d in procedure.documents}
+    return {
+        "documents": [{"code": c, "required": is_required[c], **w.model_dump()} for c, w in words.documents.items()],
+        "fields": words.fields,
+        "gives": [describe_benefit_option(benefit) for benefit in (procedure.gives.what if procedure.gives else ())],
+        "steps": [_build_action(edition, action) for action in procedure.actions],
+    }
+
+
+def _build_action(edition: Edition, action: Action) -> Ahead:
+    actor = participant_title(edition, action.responsible_actor)
+    return Ahead(title=action.title, who=actor, term=format_action_time_limits(action), paragraph=action.paragraph)

@@ -1,0 +1,110 @@
+"""What the text says of an action in several places: its terms, who carries it, from when it runs; and whether each place
+lists all of them.
+"""
+
+from collections.abc import Iterator
+
+from services.intake.lint.durations import format_for_key, time_limits_differ
+from services.intake.lint.finding import Finding, ProcedureText
+from services.intake.lint.phrases import describe_moment, describe_time_limit
+from shared.calendar.term import Term
+from shared.procedure.basics import After
+from shared.procedure.format import Action
+from shared.procedure.text_details import Place
+from shared.texts.sentences import translate
+
+
+def find_conflicting_time_limits(text: ProcedureText) -> Iterator[Finding]:
+    """One action, two terms, printed in two places or in the second alone; the same for its term by an outcome."""
+    for action in text.procedure.actions:
+        stated_limits = [(action.term, action.paragraph), *((p.term, p.paragraph) for p in action.also if p.term)]
+        yield from _compare_time_limits(text, action.code, stated_limits)
+        for outcome in dict.fromkeys(o.outcome for mention in action.descriptions for o in mention.other_terms):
+            places = [(_time_limit_for_outcome(outcome, mention), mention.paragraph) for mention in action.descriptions]
+            stated_limits = [places[0], *(place for place in places[1:] if place[0])]
+            yield from _compare_time_limits(text, f"{action.code}:{outcome}", stated_limits)
+
+
+def _compare_time_limits(
+    text: ProcedureText, subject: str, stated_limits: list[tuple[Term | None, str | None]]
+) -> Iterator[Finding]:
+    if any(time_limits_differ(term, stated_limits[0][0]) for term, _ in stated_limits):
+        terms = [
+            translate("{term} in {paragraph}", term=describe_time_limit(term), paragraph=place)
+            for term, place in stated_limits
+        ]
+        message = translate("{subject} has several terms: {terms}", subject=subject, terms=terms)
+        numbers = "/".join(format_for_key(term) for term, _ in stated_limits)
+        yield text.make_finding("two-terms", subject, message, *(p for _, p in stated_limits), numbers=numbers)
+
+
+def _time_limit_for_outcome(outcome: After, mention: Action | Place) -> Term | None:
+    if isinstance(mention, Action) and mention.term_for == outcome:
+        return mention.term
+    return next((o.term for o in mention.other_terms if o.outcome == outcome), None)
+
+
+def find_conflicting_actors(text: ProcedureText) -> Iterator[Finding]:
+    """One action, two who carry it."""
+    for action in text.procedure.actions:
+        for place in action.also:
+            if place.actor and place.actor != action.actor:
+                template = "{action} is of {actor} in {paragraph} but of {other} in {place}"
+                params = {"actor": action.actor, "paragraph": action.paragraph, "place": place.paragraph}
+                message = translate(template, action=action.code, other=place.actor, **params)
+                yield text.make_finding("two-actors", action.code, message, action.paragraph, place.paragraph)
+
+
+def find_conflicting_start_moments(text: ProcedureText) -> Iterator[Finding]:
+    """One action, whose term runs from two moments."""
+    for action in text.procedure.actions:
+        for place in action.also:
+            if place.runs_from and place.runs_from != action.runs_from:
+                template = "{action} runs from {moment} in {paragraph} but from {other} in {place}"
+                params = {"moment": describe_moment(action.runs_from), "other": describe_moment(place.runs_from)}
+                message = translate(
+                    template, action=action.code, paragraph=action.paragraph, place=place.paragraph, **params
+                )
+                yield text.make_finding("two-moments", action.code, message, action.paragraph, place.paragraph)
+
+
+def find_incomplete_action_lists(text: ProcedureText) -> Iterator[Finding]:
+    """A list of the actions, or of their results, that has fewer than another: as the act counts its sub-items, or as the
+    data point at them. Lists without an action in common are parts of one."""
+    described, main_sections = (
+        _actions_by_section(text),
+        {_section_of(a.paragraph) for a in text.procedure.actions if a.paragraph},
+    )
+    parts = (
+        {s for s in main_sections if all(described[s].isdisjoint(described[o]) for o in main_sections - {s})}
+        if len(main_sections) > 1
+        else set()
+    )
+    lists = [s for s in text.act.sections if s.procedure == text.procedure.code and s.about in ("actions", "results")]
+    numbers = {section: len(actions) for section, actions in described.items()}
+    numbers |= {s.paragraph: max(s.items, numbers.get(s.paragraph, 0)) for s in lists}
+    max_count = max([len([a for a in text.procedure.actions if a.paragraph]), *numbers.values()])
+    for section, number in numbers.items():
+        if number < max_count and section not in parts:
+            fullest = sorted(s for s, n in numbers.items() if n == max_count) or sorted(main_sections)
+            template = "{section} has {number} actions, {fullest} has {most}"
+            message = translate(template, section=section, number=number, fullest=fullest, most=max_count)
+            yield text.make_finding(
+                "fewer-actions", section, message, section, *sorted(main_sections), numbers=f"{number}/{max_count}"
+            )
+
+
+def _actions_by_section(text: ProcedureText) -> dict[str, set[str]]:
+    """By section, the actions that it describes or gives the result of."""
+    by_section: dict[str, set[str]] = {}
+    for action in text.procedure.actions:
+        places = [mention.paragraph for mention in action.descriptions] + (
+            [action.result.paragraph] if action.result else []
+        )
+        for paragraph in filter(None, places):
+            by_section.setdefault(_section_of(paragraph), set()).add(action.code)
+    return by_section
+
+
+def _section_of(paragraph: str) -> str:
+    return paragraph.partition(".")[0]

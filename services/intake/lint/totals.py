@@ -1,0 +1,115 @@
+"""Do the actions add up to the stated total: all of them, on the path, with a refusal's own term, under each printed term?"""
+
+from collections.abc import Iterator
+
+from services.intake.lint.action_path import ActionPath
+from services.intake.lint.durations import duration_in_unit, time_limits_differ, to_duration
+from services.intake.lint.finding import Finding, ProcedureText
+from services.intake.lint.phrases import describe_time_limit
+from shared.calendar.term import UNITS, Term
+from shared.case.total_deadline import APPLICANT_STEP_KIND
+from shared.procedure.format import Action, Procedure, Total
+from shared.procedure.text_details import OtherTerm
+from shared.texts.sentences import TranslatedMessage, translate
+
+
+def find_total_mismatches(text: ProcedureText) -> Iterator[Finding]:
+    """Each way of adding up that doesn't give the stated total; or that no total is stated."""
+    procedure = text.procedure
+    if procedure.total is None:
+        sum_in_words = _describe_sum(procedure)
+        message = translate("no total term is stated; the actions add up to {sum}", sum=sum_in_words)
+        yield text.make_finding(
+            "no-total", "total", message, *_action_sections(procedure), numbers=" ".join(sum_in_words).replace(" ", "-")
+        )
+    elif _is_comparable(procedure, procedure.total):
+        stated = to_duration(procedure.total.term).number
+        mismatches = {
+            method: count for method, count in compute_totals(procedure, procedure.total).items() if count != stated
+        }
+        if mismatches:
+            counted = [translate("{count} {way}", count=count, way=method) for method, count in mismatches.items()]
+            message = translate(
+                "the total is said to be {stated}; it is {others}",
+                stated=describe_time_limit(procedure.total.term),
+                others=counted,
+            )
+            paragraphs = (
+                procedure.total.paragraph,
+                *(source for source, _, _ in _alternative_time_limits(procedure) if "§" in source),
+            )
+            numbers = "/".join(map(str, dict.fromkeys((stated, *mismatches.values()))))
+            yield text.make_finding("sum", "total", message, *paragraphs, numbers=numbers)
+
+
+def explain_uncompared_total(text: ProcedureText) -> Iterator[TranslatedMessage]:
+    """That the stated total is compared with nothing, and why."""
+    total = text.procedure.total
+    if total and not _is_comparable(text.procedure, total):
+        template = "the total, {total}: the actions count otherwise, {sum}"
+        yield translate(template, total=describe_time_limit(total.term), sum=_describe_sum(text.procedure))
+
+
+def compute_totals(procedure: Procedure, total: Total) -> dict[TranslatedMessage, int]:
+    """What each way of adding up gives. What an outcome alone is timed for runs beside the main path; so does what isn't on
+    the path, where the path is as long as stated."""
+    scale, stated = to_duration(total.term)
+    path = ActionPath(
+        procedure,
+        total.runs_from,
+        {a.code: duration_in_unit(scale, a.term) for a in _actions_counted_in_total(procedure) if not a.term_for},
+    )
+    measure = (
+        ActionPath.critical_path_duration if path.critical_path_duration() == stated else ActionPath.sequential_duration
+    )
+    totals = {
+        translate("when all actions are added"): measure(path),
+        translate("on the path"): path.critical_path_duration(),
+    }
+    if refusals := sum(duration_in_unit(scale, a.term) for a in procedure.actions if a.term_for):
+        totals[translate("with the refusal's term added")] = measure(path) + refusals
+    for source, action, term in _alternative_time_limits(procedure):
+        totals[translate("with the term of {place}", place=source)] = measure(
+            path.with_duration(action.code, duration_in_unit(scale, term))
+        )
+    return totals
+
+
+def _alternative_time_limits(procedure: Procedure) -> Iterator[tuple[str, Action, Term]]:
+    """Terms that an action has elsewhere in the text, or by an outcome after which the case goes on."""
+    for action in procedure.actions:
+        if not action.term_for:
+            yield from (
+                (p.paragraph, action, p.term) for p in action.also if p.term and time_limits_differ(p.term, action.term)
+            )
+            yield from (
+                (str(o.outcome), action, o.term) for o in action.other_terms if _case_continues_after(procedure, o)
+            )
+
+
+def _case_continues_after(procedure: Procedure, other: OtherTerm) -> bool:
+    following = [(s, a) for _, s in procedure.steps.values() for a in s.after if a.step == other.outcome.step]
+    return any(s.kind != "notify" and a.outcome in (None, other.outcome.outcome) for s, a in following)
+
+
+def _is_comparable(procedure: Procedure, total: Total) -> bool:
+    """Hours beside days count for nothing, but no term says how many days a month has, or hours a day."""
+    scale = to_duration(total.term).scale
+    return {to_duration(a.term).scale for a in _actions_counted_in_total(procedure) if a.term} <= {scale, "minutes"}
+
+
+def _actions_counted_in_total(procedure: Procedure) -> list[Action]:
+    """While the applicant has to bring something no total runs."""
+    return [action for action in procedure.actions if all(step.kind != APPLICANT_STEP_KIND for step in action.steps)]
+
+
+def _describe_sum(procedure: Procedure) -> list[TranslatedMessage]:
+    """All actions added up, unit by unit."""
+    terms = [a.term for a in _actions_counted_in_total(procedure) if a.term and a.term_for is None]
+    units = {unit: sum(t.count for t in terms if t.unit == unit) for unit in reversed(UNITS)}
+    return [describe_time_limit(Term(**{unit: count})) for unit, count in units.items() if count]
+
+
+def _action_sections(procedure: Procedure) -> list[str]:
+    """The paragraphs that list the actions."""
+    return sorted({(a.paragraph or "").rpartition(".")[0] for a in procedure.actions} - {""})

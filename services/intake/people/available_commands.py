@@ -1,0 +1,29 @@
+"""What can be done with the list of an application while it is checked."""
+
+from collections.abc import Iterator
+
+from services.intake.access import PREFIX
+from services.intake.people import api
+from shared.case.case import Case
+from shared.case.payment_status import get_stop_ground_titles
+from shared.texts.languages import Language
+from shared.web import table_uploads
+from shared.web.available_commands.offer import Offer
+
+EXAMPLE_IIN = "900101300017"
+"""A number that can be issued and is nobody's."""
+
+
+def list_people_commands(case: Case, language: Language) -> Iterator[Offer]:
+    if case.procedure.people is None or case.procedure.gives is None:
+        return
+    path_params = {"application": case.application}
+    template_url = f"{PREFIX}/applications/{case.application}/people/template.xlsx?lang={language}"
+    yield Offer(
+        "propose-people",
+        api.propose,
+        path_params,
+        schema={"table": table_uploads.build_table_field_schema(template_url)},
+    )
+    grounds = {"ground": get_stop_ground_titles(case, language)}
+    yield Offer("strike-person", api.strike, path_params, choices=grounds, example={"number": EXAMPLE_IIN})

@@ -1,0 +1,94 @@
+"""A page of a list: of all of it, of one unit, or of those who get nothing."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import NamedTuple
+from uuid import UUID
+
+from services.intake.people.domain import PEOPLE_PER_PART, ListEntry, ListPart, PeopleList
+from shared.case.payment_status import get_latest_share_changes
+from shared.contracts.people import PeopleGranted, part_of
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.refusal import NotFound
+
+PAGE_SIZE = 50
+
+
+class Exclusion(NamedTuple):
+    """On a `ground` of the procedure's data, or since they have it by the list whose number is `elsewhere`."""
+
+    part: int
+    ground: str | None = None
+    elsewhere: str | None = None
+
+
+@dataclass(frozen=True)
+class ListState:
+    """`granted`: by part, as far as the list is given."""
+
+    people_list: PeopleList
+    granted: dict[int, PeopleGranted]
+    exclusions: dict[UUID, Exclusion]
+    units: list[tuple[str, int]]
+
+    def letter_recipients(self, people: list[ListEntry]) -> list[ListEntry]:
+        """Who is given something and wasn't erased; nobody until that is known of the whole list."""
+        all_decided = len(self.granted) == self.people_list.parts
+        return [entry for entry in people if all_decided and entry.person not in self.exclusions and entry.name.text]
+
+    def positions(self, unit: int | None) -> range:
+        """Of the people of a unit, by its place from 1 on, or of all. Raises NotFound."""
+        counts = self.people_list.units
+        if unit and unit > len(counts):
+            raise NotFound
+        return range(sum(counts[: unit - 1]), sum(counts[:unit])) if unit else range(self.people_list.people)
+
+
+async def load_list_state(work: UnitOfWork, people_list: PeopleList) -> ListState:
+    parts = {part_of(people_list.application, part): part for part in range(1, people_list.parts + 1)}
+    rows = await work.store.read_streams(f"commission:{subject}" for subject in parts)
+    grants = [work.parse_event(PeopleGranted, row) for row in rows if row.type == PeopleGranted.name()]
+    exclusions = {person: Exclusion(*struck) for person, struck in people_list.struck.items()}
+    exclusions |= {
+        person: Exclusion(entry.part, elsewhere=other) for entry in grants for person, other in entry.doubled.items()
+    }
+    exclusions |= {
+        p: Exclusion(s.part, s.standing.ground) for p, s in get_latest_share_changes(rows).items() if s.standing.ground
+    }
+    return ListState(
+        people_list, {entry.part: entry for entry in grants}, exclusions, await _load_settlements(work, people_list)
+    )
+
+
+async def _load_settlements(work: UnitOfWork, people_list: PeopleList) -> list[tuple[str, int]]:
+    """Each as its first people call it: that is part of their address, and goes when they are erased."""
+    settlements, offset = [], 0
+    for count in people_list.units:
+        part = await work.find(ListPart, ListPart.create_id(people_list.application, offset // PEOPLE_PER_PART + 1))
+        people = part.people[offset % PEOPLE_PER_PART :][:count] if part else ()
+        settlements.append((next((entry.unit.text for entry in people if entry.unit and entry.unit.text), ""), count))
+        offset += count
+    return settlements
+
+
+async def load_page(work: UnitOfWork, state: ListState, all_positions: Sequence[int], page: int) -> list[ListEntry]:
+    """Of those at these places. Raises NotFound."""
+    positions = all_positions[(page - 1) * PAGE_SIZE : page * PAGE_SIZE]
+    if not positions:
+        raise NotFound
+    return [
+        (await _load_part(work, state, position // PEOPLE_PER_PART + 1))[position % PEOPLE_PER_PART]
+        for position in positions
+    ]
+
+
+async def load_excluded_page(work: UnitOfWork, state: ListState, page: int) -> list[ListEntry]:
+    chosen = sorted((exclusion.part, person) for person, exclusion in state.exclusions.items())[
+        (page - 1) * PAGE_SIZE : page * PAGE_SIZE
+    ]
+    parts, persons = sorted({part for part, _ in chosen}), {person for _, person in chosen}
+    return [entry for part in parts for entry in await _load_part(work, state, part) if entry.person in persons]
+
+
+async def _load_part(work: UnitOfWork, state: ListState, part: int) -> tuple[ListEntry, ...]:
+    return (await work.load(ListPart, ListPart.create_id(state.people_list.application, part))).people

@@ -1,0 +1,89 @@
+"""The register of applications over REST."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends, Query, Request
+
+from services.intake.access import PREFIX
+from services.intake.account import accounts
+from services.intake.account.login import get_installation_secret
+from services.intake.search import projections
+from services.intake.search.access import visible_providers
+from services.intake.search.commands import Filter, Listing, Search
+from services.intake.search.normalization import extract_application_number, extract_iin_or_bin
+from services.intake.search.schemas import Counted, Line, build_counts_response, build_page_response
+from shared.calendar.today import end_of_day
+from shared.identity.roles import OFFICIAL_ROLES, Role
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.pagination import Page
+from shared.web.access import allow
+from shared.web.command_request import begin_read_work, log_data_access
+from shared.web.idempotency import no_key_needed
+from shared.web.language import RequestLanguage
+from shared.web.read_your_writes import ReadYourWrites
+
+RegisterReader = Annotated[Caller, Depends(allow(*OFFICIAL_ROLES, Role.AUDITOR, Role.OPERATOR))]
+
+router = APIRouter(
+    prefix=f"{PREFIX}/applications", tags=["applications"], dependencies=[Depends(ReadYourWrites("applications"))]
+)
+
+
+@router.get("", summary="Applications of the caller's providers, newest first")
+async def list_applications(
+    request: Request, caller: RegisterReader, language: RequestLanguage, asked: Annotated[Listing, Query()]
+) -> Page[Line]:
+    work = await begin_read_work(request, caller)
+    query = asked.to_query(await _visible_offices(work, caller), work.now)
+    if asked.number:
+        rows = await projections.search_by_number(
+            work.store, extract_application_number(asked.number) or asked.number, query, asked.limit + 1
+        )
+    else:
+        rows = await projections.list_rows(work.store, query, asked.limit + 1)
+    return await build_page_response(work, rows, asked.limit, query.order, language)
+
+
+@router.get("/counts", summary="How many of these applications there are, how many are overdue, how many due today")
+async def count_applications(request: Request, caller: RegisterReader, asked: Annotated[Filter, Query()]) -> Counted:
+    work = await begin_read_work(request, caller)
+    query = asked.to_query(await _visible_offices(work, caller), work.now)
+    return build_counts_response(await projections.count_rows(work.store, query, work.now, end_of_day(work.now)))
+
+
+@router.post(
+    "/searches",
+    summary="Applications by a number, a name or words of their titles",
+    dependencies=[Depends(no_key_needed)],
+)
+async def search(
+    request: Request,
+    caller: Annotated[Caller, Depends(allow(*OFFICIAL_ROLES, Role.AUDITOR))],
+    language: RequestLanguage,
+    asked: Search,
+) -> Page[Line]:
+    """Whose names are shown is recorded, as if each application had been opened."""
+    work = await begin_read_work(request, caller)
+    query = asked.to_query(await _visible_offices(work, caller), work.now)
+    if number := extract_application_number(asked.sought):
+        rows = await projections.search_by_number(work.store, number, query, asked.limit + 1)
+    elif person := extract_iin_or_bin(asked.sought):
+        account = await accounts.find_by_number(work, get_installation_secret(request), person)
+        application_ids = (
+            (*account.applications, *account.represented_applications, *account.list_part_by_application)
+            if account and not account.erased
+            else ()
+        )
+        rows = await projections.search_by_ids(work.store, application_ids, query, asked.limit + 1)
+    else:
+        rows = await projections.search_by_words(work.store, asked.sought, query, asked.limit + 1)
+    page = await build_page_response(work, rows, asked.limit, query.order, language, with_names=True)
+    await log_data_access(request, caller, [line.id for line in page.items])
+    return page
+
+
+async def _visible_offices(work: UnitOfWork, caller: Caller) -> list[str]:
+    """The offices whose applications the caller may list."""
+    providers = visible_providers(caller)
+    return await projections.list_providers(work.store) if providers is None else providers

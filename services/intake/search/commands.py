@@ -1,0 +1,56 @@
+"""What may be asked of the register: filters, which stand in an address, and a search, which never does."""
+
+from datetime import datetime
+from typing import Annotated, Literal
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
+
+from services.intake.search.projections import AFTER_ALL_DATES, MOST_URGENT_FIRST, NEWEST_FIRST, RegisterQuery
+from shared.calendar.today import end_of_day
+from shared.pagination import Cursor, PageSize, decode_cursor
+from shared.web.codes import RUNNING, RunningOrEndCode
+from shared.web.commands import STORABLE_TEXT_PATTERN
+
+FilterText = Annotated[str, Field(max_length=200, pattern=STORABLE_TEXT_PATTERN)]
+
+
+class Filter(BaseModel):
+    """Of what the caller may see; what isn't said may be anything."""
+
+    state: RunningOrEndCode | None = None
+    procedure: FilterText | None = Field(None, examples=["karaganda-2019/new-business-ideas"])
+    executor: UUID | None = Field(None, description="Whom the head named, or else who acted last as one")
+    term: Literal["overdue", "today"] | None = Field(None, description="Of what is due next: over, or ending today")
+    sort: Literal["received", "due"] = Field(
+        "received",
+        description="The newest first; or, of those that run, the most urgent, as wherever a `term` is asked for",
+    )
+    cursor: Cursor = None
+    limit: PageSize = 50
+
+    def to_query(self, offices: list[str], now: datetime) -> RegisterQuery:
+        """At this legal instant. Raises BadCursor."""
+        state = self.state or (RUNNING if self.sort == "due" else None)
+        order = MOST_URGENT_FIRST if self.term or (self.sort, state) == ("due", RUNNING) else NEWEST_FIRST
+        first = now if self.term == "today" else order.start_value
+        until = {"overdue": now, "today": end_of_day(now), None: AFTER_ALL_DATES}[self.term]
+        after = decode_cursor(self.cursor, tuple[AwareDatetime, str]) if self.cursor else (first, "")
+        executor = str(self.executor) if self.executor else None
+        return RegisterQuery(offices, self.procedure, state, executor, order, after, until)
+
+
+class Listing(Filter):
+    number: str | None = Field(None, examples=["KRG/2019/000001"])
+
+
+class Search(Filter):
+    """In the body of a request, since addresses are kept in logs and this may name a person."""
+
+    model_config = ConfigDict(extra="forbid")
+
+    sought: Annotated[str, Field(min_length=1, max_length=200, pattern=STORABLE_TEXT_PATTERN)] = Field(
+        description="An application's number, the IIN or BIN of its applicant or of somebody on its list, or words of the"
+        " applicant's name or of the title",
+        examples=["Серікқызы наубайхана"],
+    )

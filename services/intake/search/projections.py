@@ -1,0 +1,220 @@
+"""The register: a row for each application and each office that has to do with it, by which officials find it.
+
+Any filter is quick, however many rows there are: those of an office, or of an executor, lie in lanes, one for each procedure and
+state, and a page is put together from the beginnings of the lanes that are asked for.
+"""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from typing import NamedTuple
+from uuid import UUID
+
+from services.intake.numbers import normalize_number
+from services.intake.search.normalization import build_tsquery, extract_search_words
+from services.intake.search.refusals import TooManyFound
+from shared.calendar.calendar import all_calendar_releases
+from shared.case.assignment import get_involved_offices, get_responsible_executor
+from shared.case.overdue import get_earliest_deadline
+from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
+from shared.case.total_deadline import get_current_total_deadline
+from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.store.event_store import EventRow, EventStore
+from shared.web.codes import IN_PROGRESS, RUNNING
+
+CREATE_TABLE_SQL = """create table {table}(
+  subject text not null, person uuid not null, number text not null, provider text not null, procedure text not null,
+  edition text not null, received_at timestamptz not null, total_due timestamptz, state text not null, status text not null,
+  open text[] not null,
+  doing text, -- which of these is due first
+  due timestamptz, -- until when; never, where it has no term; none once the case is over
+  executor text, about text, applicant text, words text[] not null,
+  office text not null, -- the provider, where it was handed in, or one whose turn has come
+  earlier text[] not null, -- the offices of its rows before this one: who works for several is shown the first alone
+  primary key (subject, office)
+);
+create index on {table}(office, procedure, state, received_at desc, subject desc);
+create index on {table}(office, procedure, state, due, subject) where due is not null;
+create index on {table}(executor, procedure, state, received_at desc, subject desc) where executor is not null;
+create index on {table}(executor, procedure, state, due, subject) where executor is not null and due is not null;
+create index on {table}(provider);
+create index on {table}(number);
+create index on {table}(person);
+create index on {table} using gin (array_to_tsvector(words))"""
+MAX_COUNT = 1_000
+MAX_SEARCH_MATCHES = 20_000
+BEFORE_ALL_DATES, NO_DEADLINE, AFTER_ALL_DATES = (datetime(year, 1, 1, tzinfo=UTC) for year in (1, 9998, 9999))
+
+LANES_CTE_SQL = """with recursive lanes as (
+  select first.* from unnest($1::text[]) asked(whose), lateral (
+    select {of} as whose, procedure, state from views.applications where {of} = asked.whose
+    order by procedure, state limit 1) first
+  union all
+  select next.* from lanes, lateral (
+    select {of}, procedure, state from views.applications
+    where {of} = lanes.whose and (procedure, state) > (lanes.procedure, lanes.state)
+    order by procedure, state limit 1) next
+), lane as (select * from lanes where ($2::text is null or procedure = $2) and ($3::text is null or state = $3))"""
+VISIBLE_ROW_SQL = "office = any($4::text[]) and not earlier && $4::text[]"
+FROM_LANE_SQL = f"""from views.applications a
+  where a.{{of}} = lane.whose and a.procedure = lane.procedure and a.state = lane.state and {VISIBLE_ROW_SQL}"""
+ORDER_AND_LIMIT_SQL = "order by {at} {way}, subject {way} limit $5"
+KEYSET_PAGE_SQL = f"({{at}}, subject) {{beyond}} ($6, $7) and {{at}} < $8 {ORDER_AND_LIMIT_SQL}"
+LIST_APPLICATIONS_SQL = f"{LANES_CTE_SQL} select page.* from lane, lateral (select * {FROM_LANE_SQL} and {KEYSET_PAGE_SQL}) page {ORDER_AND_LIMIT_SQL}"
+COUNT_APPLICATIONS_SQL = f"""{LANES_CTE_SQL} select
+  (select count(*) from (select from lane, lateral (select {FROM_LANE_SQL} limit $5) one limit $5) counted) as every,
+  (select count(*) from (select from lane, lateral (select {FROM_LANE_SQL} and due < $6 limit $5) one limit $5) counted) as overdue,
+  (select count(*) from (
+    select from lane, lateral (select {FROM_LANE_SQL} and due >= $6 and due < $7 limit $5) one limit $5) counted) as today"""
+DISTINCT_PROVIDERS_SQL = """with recursive p as (
+  select min(provider) as provider from views.applications
+  union all select (select min(provider) from views.applications where provider > p.provider) from p where provider is not null
+) select provider from p where provider is not null"""
+SEARCH_APPLICATIONS_SQL = f"""with found as materialized (
+  select subject, office, earlier, procedure, state, executor, received_at, due from views.applications where {{how}}
+  limit {MAX_SEARCH_MATCHES + 1}
+), page as (
+  select subject, office from found where {VISIBLE_ROW_SQL} and ($2::text is null or procedure = $2)
+  and ($3::text is null or state = $3) and ($9::text is null or executor = $9) and {KEYSET_PAGE_SQL}
+) select matched, a.* from (select count(*) as matched from found) counted left join page on true
+  left join views.applications a using (subject, office) order by {{at}} {{way}}, subject {{way}}"""
+
+
+@dataclass(frozen=True, slots=True)
+class SortOrder:
+    """By which column, which way, and what lies beyond a place; `first`: the place before all others."""
+
+    column: str
+    direction: str
+    after_operator: str
+    start_value: datetime
+
+
+NEWEST_FIRST = SortOrder("received_at", "desc", "<", AFTER_ALL_DATES)
+MOST_URGENT_FIRST = SortOrder("due", "asc", ">", BEFORE_ALL_DATES)
+
+
+class Counts(NamedTuple):
+    total: int
+    overdue: int
+    today: int
+
+
+@dataclass(frozen=True, slots=True)
+class RegisterQuery:
+    """Which applications of these offices; None: whatever it is. `after`: the place that the page begins behind; `until`: an
+    instant that the order doesn't reach."""
+
+    offices: list[str]
+    procedure: str | None
+    state: str | None
+    executor: str | None
+    order: SortOrder
+    after: tuple[datetime, str]
+    until: datetime
+
+    @property
+    def lane_params(self) -> tuple[list[str], str | None, str | None, list[str]]:
+        return [self.executor] if self.executor else self.offices, self.procedure, self.state, self.offices
+
+    def format_sql(self, statement: str, condition: str = "") -> str:
+        order = self.order
+        owner_column = "executor" if self.executor else "office"
+        return statement.format(
+            of=owner_column, how=condition, at=order.column, way=order.direction, beyond=order.after_operator
+        )
+
+
+def fold(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+    case = context.get_case("intake", subject, rows)
+    registered, ended = case.registered, case.progress.ended
+    steps_by_deadline = sorted(
+        (get_earliest_deadline(case, o) or NO_DEADLINE, o.step.code)
+        for o in case.progress.open_steps
+        if not o.step.automatic
+    )
+    project_title = case.corrected_fields.get("project.title", registered.project.title)
+    applicant = case.corrected_fields.get("applicant.name", registered.applicant.name.text)
+    row = {
+        "subject": subject,
+        "person": case.person,
+        "number": registered.number,
+        "provider": registered.provider,
+        "procedure": registered.procedure,
+        "edition": case.digest,
+        "received_at": registered.moments["receipt"],
+        "total_due": get_current_total_deadline(case)[0],
+        "state": ended.outcome if ended else RUNNING,
+        "status": ended.status if ended else IN_PROGRESS,
+        "open": [o.step.code for o in case.progress.open_steps],
+        "doing": steps_by_deadline[0][1] if steps_by_deadline else None,
+        "due": None if ended else steps_by_deadline[0][0] if steps_by_deadline else NO_DEADLINE,
+        "executor": get_responsible_executor(case, rows),
+        "about": project_title,
+        "applicant": applicant,
+        "words": extract_search_words([project_title, applicant, registered.number.rpartition("/")[2]]),
+    }
+    offices = [registered.provider, *sorted(get_involved_offices(case))]
+    return [{**row, "office": office, "earlier": offices[:index]} for index, office in enumerate(offices)]
+
+
+APPLICATIONS = Projection(
+    "applications",
+    CREATE_TABLE_SQL,
+    is_case_event,
+    load_projection_context,
+    fold,
+    person_column="person",
+    inputs_version=all_calendar_releases,
+)
+
+
+async def list_rows(store: EventStore, query: RegisterQuery, limit: int) -> list[EventRow]:
+    """In the order that is wanted."""
+    return await store.pool.fetch(
+        query.format_sql(LIST_APPLICATIONS_SQL), *query.lane_params, limit, *query.after, query.until
+    )
+
+
+async def count_rows(store: EventStore, query: RegisterQuery, now: datetime, day_ends: datetime) -> Counts:
+    """In all, overdue now, and due later today; each up to MOST_COUNTED."""
+    [row] = await store.pool.fetch(
+        query.format_sql(COUNT_APPLICATIONS_SQL), *query.lane_params, MAX_COUNT, now, day_ends
+    )
+    return Counts(row["every"], row["overdue"], row["today"])
+
+
+async def search_by_number(store: EventStore, number: str, query: RegisterQuery, limit: int) -> list[EventRow]:
+    """Those with this number."""
+    return await _search(store, "number = $1", normalize_number(number), query, limit)
+
+
+async def search_by_ids(
+    store: EventStore, applications: Iterable[UUID], query: RegisterQuery, limit: int
+) -> list[EventRow]:
+    """Of these applications."""
+    return await _search(store, "subject = any($1::text[])", [str(a) for a in applications], query, limit)
+
+
+async def search_by_words(store: EventStore, search_text: str, query: RegisterQuery, limit: int) -> list[EventRow]:
+    """In whose title, or applicant's name, each of these words stands, or one that begins so. Raises TooManyFound."""
+    tsquery = build_tsquery(search_text)
+    return (
+        await _search(store, "array_to_tsvector(words) @@ $1::text::tsquery", tsquery, query, limit) if tsquery else []
+    )
+
+
+async def _search(
+    store: EventStore, condition: str, search_value: object, query: RegisterQuery, limit: int
+) -> list[EventRow]:
+    _, procedure, state, offices = query.lane_params
+    params = search_value, procedure, state, offices, limit, *query.after, query.until, query.executor
+    rows = await store.pool.fetch(query.format_sql(SEARCH_APPLICATIONS_SQL, condition), *params)
+    if rows[0]["matched"] > MAX_SEARCH_MATCHES:
+        raise TooManyFound
+    return [row for row in rows if row["subject"]]
+
+
+async def list_providers(store: EventStore) -> list[str]:
+    """All to whom anybody has applied."""
+    return [row["provider"] for row in await store.pool.fetch(DISTINCT_PROVIDERS_SQL)]

@@ -1,0 +1,92 @@
+"""What is read of the register."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from services.intake.search.projections import NO_DEADLINE, Counts, SortOrder
+from shared.case.loading import load_editions
+from shared.case.officials import Official, load_officials
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+from shared.pagination import Page, encode_cursor
+from shared.procedure.display_names import get_display_names
+from shared.procedure.editions import PublishedEdition
+from shared.texts.languages import Language
+from shared.texts.texts import load_display_names
+from shared.web.codes import RunningOrEndCode
+
+
+class Line(BaseModel):
+    """One application of the list. `state`: running, or how it ended; `open`: the steps that can be done now."""
+
+    id: UUID
+    number: str = Field(examples=["KRG/2019/000001"])
+    procedure: str
+    provider: str
+    received_at: AwareDatetime
+    total_due: AwareDatetime | None
+    state: RunningOrEndCode
+    open: list[str]
+    state_name: str = Field(examples=["Under consideration"])
+    service: str = Field(description="What people call the procedure", examples=["Grant for a new business idea"])
+    about: str | None = Field(description="What the project is called", examples=["Наубайхана"])
+    doing: str | None = Field(description="What is due next", examples=["Checking the documents"])
+    due: AwareDatetime | None = Field(description="Until when that can be done in time")
+    overdue: bool
+    executor: Official | None
+    applicant: str | None = Field(None, description="Told to whoever searched, which is recorded")
+
+
+class Counted(BaseModel):
+    """How many there are; of 1000 there may be more."""
+
+    all: int
+    overdue: int = Field(description="What is due next was to be done by now")
+    today: int = Field(description="It is to be done today")
+
+
+async def build_page_response(
+    work: UnitOfWork,
+    rows: Sequence[EventRow],
+    limit: int,
+    order: SortOrder,
+    language: Language,
+    *,
+    with_names: bool = False,
+) -> Page[Line]:
+    """`rows`: one more than the page has, where others follow. `with_names`: with the applicants' names."""
+    edition_by_digest = await load_editions(work.store, {row["edition"] for row in rows})
+    officials = await load_officials(work, {UUID(row["executor"]) for row in rows if row["executor"]})
+    items = [_build_line(row, edition_by_digest[row["edition"]], officials, language, work.now) for row in rows[:limit]]
+    if with_names:
+        items = [i.model_copy(update={"applicant": row["applicant"]}) for i, row in zip(items, rows, strict=False)]
+    last = rows[limit - 1] if len(rows) > limit else None
+    return Page(items=items, next=encode_cursor(last[order.column], last["subject"]) if last else None)
+
+
+def build_counts_response(counts: Counts) -> Counted:
+    return Counted(all=counts.total, overdue=counts.overdue, today=counts.today)
+
+
+def _build_line(
+    row: EventRow, published: PublishedEdition, officials: Mapping[UUID, Official], language: Language, now: datetime
+) -> Line:
+    edition, statuses = published.edition, load_display_names("statuses")
+    due = row["due"] if row["due"] and row["due"] < NO_DEADLINE else None
+    next_action = edition.procedure.steps[row["doing"]][0].title if row["doing"] else None
+    return Line(
+        **{
+            name: row[name] for name in ("number", "procedure", "provider", "received_at", "total_due", "state", "open")
+        },
+        id=row["subject"],
+        state_name=getattr(statuses[row["status"]], language) if row["status"] in statuses else row["state"],
+        service=getattr(get_display_names(edition).short, language),
+        about=row["about"],
+        doing=next_action and getattr(next_action, language),
+        due=due and due.astimezone(edition.provider_calendar.zone),
+        overdue=due is not None and due < now,
+        executor=officials[UUID(row["executor"])] if row["executor"] else None,
+    )

@@ -1,0 +1,96 @@
+"""What the operator may do about accounts, with the roles that there are to choose from: those of procedures under way."""
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from services.intake.account import api as accounts
+from services.intake.account.domain import Account
+from services.intake.staff import api
+from services.intake.staff.handlers import APPLICANT_SIDE_ROLES
+from services.intake.staff.posts import build_scope_titles, list_required_posts
+from shared.identity.roles import Grant, Role
+from shared.procedure.act import Edition
+from shared.texts.commands import choice_titles
+from shared.texts.languages import Language
+from shared.texts.texts import display_name
+from shared.web.available_commands.offer import Offer
+
+INSTALLATION_WIDE_GRANTS = tuple(Grant(role=role) for role in (Role.OPERATOR, Role.AUDITOR, Role.EVALUATOR))
+"""Roles that are held for the whole installation."""
+SCORING_BODIES_URL = "/api/scoring/v1/bodies"
+"""Scoring lists the bodies that are evaluated, and the roles that somebody can hold for each."""
+
+
+def build_open_account_command(editions: Iterable[Edition], language: Language) -> Offer:
+    editions = list(editions)
+    grants_schema = _grants_schema([*list_required_posts(editions), *INSTALLATION_WIDE_GRANTS], editions, language)
+    preset = {"password": None, "must_be_new": True}
+    return Offer("open-account", accounts.open_account, {}, preset, schema={"grants": grants_schema})
+
+
+def list_account_commands(account: Account, editions: Iterable[Edition], language: Language) -> Iterator[Offer]:
+    path_params, editions = {"account": account.account}, list(editions)
+    code_command = Offer(
+        "give-password-code",
+        api.give_code,
+        path_params,
+        summary_values={"name": account.name.text if account.name else "–"},
+    )
+    if account.credential is None:
+        yield code_command  # nothing else is of any use to them before
+    held = [grant for grant in account.grants if grant.role not in APPLICANT_SIDE_ROLES]
+    selectable = list(
+        dict.fromkeys(
+            [
+                *list_required_posts(editions),
+                *INSTALLATION_WIDE_GRANTS,
+                *(g for g in held if g.role is not Role.EVALUATED_BODY),
+            ]
+        )
+    )
+    example_grants = next(([*held, grant] for grant in selectable if grant not in held), [])
+    yield Offer(
+        "hold-roles",
+        api.set_roles,
+        path_params,
+        schema={"grants": _grants_schema(selectable, editions, language) | {"default": _serialize_grants(held)}},
+        example={"grants": _serialize_grants(example_grants)},
+    )
+    reporter = {"role": Role.REPORTER}
+    choices = {"body": f"{SCORING_BODIES_URL}/options"}
+    yield Offer("name-reporter", accounts.grant, path_params, reporter, choices, example={"provider": "010140000001"})
+    if account.credential:
+        yield code_command
+    yield Offer("call-otherwise", api.correct_name, path_params)
+    yield Offer("give-contact", accounts.give_contact, path_params)
+
+
+def _grants_schema(grants: Iterable[Grant], editions: Iterable[Edition], language: Language) -> dict[str, Any]:
+    """Roles by where they are held; those for evaluated bodies scoring knows."""
+    scope_titles = build_scope_titles(editions)
+
+    def build_option(grant: Grant) -> dict[str, Any]:
+        scope_title = scope_titles.get(grant.provider or "")
+        group = (
+            getattr(scope_title, language)
+            if scope_title
+            else grant.provider or choice_titles(["everywhere"], language)["everywhere"]
+        )
+        return {
+            "const": _serialize_grants([grant])[0],
+            "title": display_name("roles", grant.role, language),
+            "group": group,
+        }
+
+    return {
+        "type": "array",
+        "items": {
+            "type": "object",
+            "oneOf": [build_option(g) for g in grants],
+            "options": f"{SCORING_BODIES_URL}/roles",
+        },
+    }
+
+
+def _serialize_grants(grants: Iterable[Grant]) -> list[dict[str, Any]]:
+    return [grant.model_dump(mode="json", exclude_none=True) for grant in grants]

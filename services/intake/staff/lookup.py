@@ -1,0 +1,57 @@
+"""Looking people up: officials by name, anybody by IIN or BIN, each with the offices that they hold."""
+
+from collections.abc import Iterable, Sequence
+from uuid import UUID
+
+from services.intake.account import accounts
+from services.intake.account.domain import Account
+from services.intake.staff import projections
+from services.intake.staff.posts import build_scope_titles
+from services.intake.staff.schemas import OfficialLine, build_office_responses
+from shared.case.loading import load_edition_contents
+from shared.identity.number import InvalidNumber, parse_iin
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.pagination import Page
+from shared.texts.languages import Language
+
+
+async def search_officials(
+    work: UnitOfWork,
+    language: Language,
+    name_part: str | None,
+    account_ids: Iterable[UUID] | None,
+    cursor: str | None,
+    limit: int,
+) -> Page[OfficialLine]:
+    """`part`: of the name; `among`: of these accounts."""
+    page_ids, next_cursor = await projections.list_official_ids(work.store, name_part, account_ids, cursor, limit)
+    return Page(
+        items=await build_official_lines(
+            work, [await accounts.load_by_current_or_former_id(work, a) for a in page_ids], language
+        ),
+        next=next_cursor,
+    )
+
+
+async def search_by_iin_or_bin(work: UnitOfWork, secret: bytes, search_text: str) -> list[Account] | None:
+    """Whoever has this IIN or BIN, perhaps nobody; None for what is a name. Raises InvalidNumber."""
+    digits = "".join(search_text.split())
+    if not digits.isdecimal():
+        return None
+    try:
+        account = await accounts.find_by_number(work, secret, parse_iin(digits))
+    except InvalidNumber as error:
+        raise error.for_field("/who") from None
+    return [account] if account and not account.erased else []
+
+
+async def build_official_lines(work: UnitOfWork, holders: Sequence[Account], language: Language) -> list[OfficialLine]:
+    scope_titles = build_scope_titles(await load_edition_contents(work.store))
+    return [
+        OfficialLine(
+            account=account.account,
+            name=account.name.text if account.name else None,
+            offices=build_office_responses(account.grants, scope_titles, language),
+        )
+        for account in holders
+    ]

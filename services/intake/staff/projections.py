@@ -1,0 +1,56 @@
+"""The names of officials, also of those who left, for whoever looks somebody up. Applicants aren't among them."""
+
+from collections.abc import Iterable, Sequence
+from uuid import UUID
+
+from services.intake.search.normalization import extract_search_words
+from shared.contracts.intake import OfficialNamed
+from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.store.event_store import EventRow, EventStore
+from shared.kernel.store.vault import KeyRing, Vault
+from shared.pagination import decode_cursor, encode_cursor
+
+CREATE_TABLE_SQL = """create table {table}(subject text primary key, person uuid not null, sorted text not null, words text not null);
+create index on {table}(person);
+create index on {table}(sorted, person)"""
+LIST_OFFICIALS_SQL = """select person from views.officials
+  where not exists(select from unnest($1::text[]) part where position(part in words) = 0)
+    and ($2::uuid[] is null or person = any($2))
+    and ($3::uuid is null or (sorted, person) > (select sorted, person from views.officials where person = $3))
+  order by sorted, person limit $4"""
+"""A cursor stands in addresses, so it names no name."""
+
+
+async def list_official_ids(
+    store: EventStore, name_part: str | None, account_ids: Iterable[UUID] | None, cursor: str | None, limit: int
+) -> tuple[list[UUID], str | None]:
+    """Their accounts by name, and the cursor of the rest. `part`: of the name, in any order and from any keyboard; `among`: of
+    these accounts."""
+    after = decode_cursor(cursor, tuple[UUID])[0] if cursor else None
+    filters = (
+        (extract_search_words([name_part]) or [name_part]) if name_part else [],
+        None if account_ids is None else list(account_ids),
+    )
+    page_ids = [r["person"] for r in await store.pool.fetch(LIST_OFFICIALS_SQL, *filters, after, limit + 1)]
+    return page_ids[:limit], encode_cursor(page_ids[limit - 1]) if len(page_ids) > limit else None
+
+
+def is_relevant(row: EventRow) -> bool:
+    return row.type == OfficialNamed.name()
+
+
+async def prepare(_: EventStore, vault: Vault, rows: Sequence[EventRow]) -> KeyRing:
+    return await vault.load_keys_for_texts(r.data for r in rows)
+
+
+def fold(subject: str, rows: list[EventRow], keys: KeyRing) -> ReadModelRows:
+    """As they are called now; whoever was erased isn't called anything."""
+    last = max(filter(is_relevant, rows), key=lambda row: row.version)
+    official_name = OfficialNamed.model_validate_json(last.data, context=keys).called
+    if official_name.text is None:
+        return []
+    name, words = " ".join(official_name.text.casefold().split()), " ".join(extract_search_words([official_name.text]))
+    return [{"subject": subject, "person": official_name.person, "sorted": name, "words": words}]
+
+
+OFFICIALS = Projection("officials", CREATE_TABLE_SQL, is_relevant, prepare, fold, person_column="person")

@@ -1,0 +1,81 @@
+"""Officials and posts as the operator reads them."""
+
+from collections.abc import Iterable, Mapping
+from uuid import UUID
+
+from pydantic import BaseModel, Field
+
+from services.intake.account.domain import Account
+from services.intake.account.schemas import AccountShown, build_account_response
+from shared.contracts.schema_names import published_as
+from shared.identity.roles import Grant
+from shared.procedure.basics import Names
+from shared.texts.languages import Language
+from shared.texts.texts import display_name
+from shared.web.codes import RoleCode
+
+
+class OfficeShown(BaseModel):
+    """A role, and where it is held: at a provider or office, for a body that is evaluated, or for all of the installation."""
+
+    role: RoleCode = Field(examples=["executor"])
+    role_name: str = Field(examples=["жауапты орындаушы"])
+    provider: str | None = Field(description="Its code; of a reporter the organisation's BIN")
+    body: UUID | None
+    place: str | None = Field(description="What provider or office is called, where a procedure names it")
+
+
+class OfficialLine(BaseModel):
+    account: UUID
+    name: str | None = Field(examples=["Ерлан Сағатов"])
+    offices: list[OfficeShown] = Field(description="None: they hold none any more, or have only filed applications")
+
+
+class Filed(BaseModel):
+    id: UUID
+    number: str = Field(examples=["KRG/2019/000001"])
+
+
+@published_as("services__intake__staff__shown__PersonShown")
+class PersonShown(AccountShown):
+    """An account as the operator and the auditor see it."""
+
+    offices: list[OfficeShown]
+    applications: list[Filed] = Field(description="What they have filed, or others for them")
+    named_in: list[Filed] = Field(description="Where they act for another, or stand on a list")
+
+
+class PostShown(OfficeShown):
+    """A role that a procedure in force names."""
+
+    people: int = Field(description="How many hold it; 0: its steps can't be done")
+
+
+def build_office_response(grant: Grant, titles: Mapping[str, Names], language: Language) -> OfficeShown:
+    place = titles.get(grant.provider or "")
+    return OfficeShown(
+        role=grant.role,
+        role_name=display_name("roles", grant.role, language),
+        provider=grant.provider,
+        body=grant.body,
+        place=getattr(place, language) if place else None,
+    )
+
+
+def build_office_responses(
+    grants: Iterable[Grant], titles: Mapping[str, Names], language: Language
+) -> list[OfficeShown]:
+    return [build_office_response(grant, titles, language) for grant in grants]
+
+
+def build_person_response(
+    account: Account, numbers: Mapping[str, str], titles: Mapping[str, Names], language: Language
+) -> PersonShown:
+    """`numbers`: of the applications that have their data."""
+    cases = [Filed(id=UUID(id), number=number) for id, number in numbers.items()]
+    return PersonShown(
+        **dict(build_account_response(account)),
+        offices=build_office_responses(account.grants, titles, language),
+        applications=[case for case in cases if case.id in account.applications],
+        named_in=[case for case in cases if case.id not in account.applications],
+    )

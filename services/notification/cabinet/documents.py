@@ -1,0 +1,63 @@
+"""What the applicant was told, as a notice on paper: the same words as in the cabinet."""
+
+from uuid import UUID
+
+from services.notification.cabinet.messages import build_messages
+from services.notification.cabinet.renderer import Renderer
+from shared.case.case import Case
+from shared.contracts.notification import ApplicantNotified
+from shared.documents.codes import IssuedDocument, derive_document_code, hash_document_code
+from shared.documents.issuing import document_location
+from shared.documents.rendering import PdfDocument
+from shared.documents.values import applicant_values, format_case_date
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.refusal import NotFound
+
+
+def list_notice_ids(case: Case) -> list[str]:
+    """By the facts that tell of them, the newest last."""
+    notice_event_ids = {str(f.id) for f in case.events.values() if isinstance(f.body, ApplicantNotified)}
+    return [message["id"] for message in build_messages(case) if message["id"] in notice_event_ids]
+
+
+async def find_notice_location(work: UnitOfWork, secret: bytes, case: Case, event_id: UUID) -> str:
+    """One that was signed by certificate lies under its own id: that is known before its fact is written. Raises
+    NotFound."""
+    body = case.events[event_id].body if event_id in case.events else None
+    if not isinstance(body, ApplicantNotified):
+        raise NotFound
+    signed_location = document_location("notice", case.application, body.notice)
+    issued = await work.find(
+        IssuedDocument,
+        IssuedDocument.create_id(hash_document_code(secret, derive_document_code(secret, signed_location))),
+    )
+    return signed_location if issued else document_location("notice", case.application, event_id)
+
+
+def build_notice_document(case: Case, notice_or_event_id: str, specimen: bool) -> PdfDocument:
+    """`named`: by its fact, or by its own id. Raises NotFound."""
+    event_id_by_notice = {
+        str(f.body.notice): str(f.id) for f in case.events.values() if isinstance(f.body, ApplicantNotified)
+    }
+    event_id = event_id_by_notice.get(notice_or_event_id, notice_or_event_id)
+    notice_message = next(
+        (
+            message
+            for message in build_messages(case)
+            if message["id"] == event_id and event_id in list_notice_ids(case)
+        ),
+        None,
+    )
+    if notice_message is None:
+        raise NotFound
+    at = next(event.at for event in case.events.values() if str(event.id) == event_id)
+    kk, ru = (Renderer(language, case.calendar.zone).render(notice_message) for language in ("kk", "ru"))
+    values = {
+        "number": case.registered.number,
+        "day": format_case_date(case, at),
+        "applicant": applicant_values(case),
+        "title": {"kk": kk["title"], "ru": ru["title"]},
+        "text": {"kk": kk["text"], "ru": ru["text"]},
+        "given": [notice_message["params"][name] for name in ("sum", "months") if name in notice_message["params"]],
+    }
+    return PdfDocument("notice", case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)

@@ -1,0 +1,188 @@
+"""The read model of the cabinet: one row an application, with its whole state."""
+
+import json
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from uuid import UUID
+
+from pydantic_core import to_json
+
+from services.notification.cabinet.messages import build_messages
+from services.notification.cabinet.state import build_state
+from shared.calendar.calendar import all_calendar_releases
+from shared.case.assignment import get_responsible_executor
+from shared.case.loading import load_editions
+from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
+from shared.case.representation import get_representation_end, get_representative
+from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.store.event_store import EventRow, EventStore, GlobalPosition
+from shared.procedure.display_names import wordings_digest
+from shared.procedure.editions import PublishedEdition
+from shared.texts.languages import Language
+
+SERVICE = "notification"
+TABLE_SQL = """
+create table {table}(
+  subject text primary key,
+  person uuid not null,
+  account uuid not null,
+  representative uuid,
+  represented_until timestamptz,
+  provider text not null,
+  executor uuid,
+  number text not null,
+  registered_at timestamptz not null,
+  version int not null,
+  tx bigint not null,
+  position bigint not null,
+  traceparent text,
+  edition text not null,
+  state text storage external not null, -- JSON as document.py makes it, form 3
+  messages text storage external not null
+);
+create index on {table}(account, registered_at desc, subject desc);
+create index on {table}(representative) where representative is not null;
+create index on {table}(person);
+create index on {table}(tx, position);
+"""
+COLUMNS_SQL = (
+    "v.subject, v.account, v.representative, v.represented_until, v.provider, v.executor, v.registered_at, v.version, v.tx,"
+    " v.position, v.traceparent, v.edition, v.state, v.messages"
+)
+SELECT_APPLICATION_SQL = f"select {COLUMNS_SQL} from views.cabinet v where subject = $1"
+SELECT_BY_ACCOUNT_SQL = (
+    f"select {COLUMNS_SQL} from views.cabinet v where (account = $1 or (representative = $1 and represented_until > $5))"
+    " and ($2::timestamptz is null or (registered_at, subject) < ($2, $3))"
+    " order by registered_at desc, subject desc limit $4"
+)
+SELECT_CHANGED_SQL = (
+    f"select {COLUMNS_SQL}, c.tx as seen_tx, c.position as seen_position from cursors c"
+    " left join views.cabinet v on (v.tx, v.position) > ($1::bigint, $2::bigint)"
+    " and ($3::uuid is null or v.account = $3 or (v.representative = $3 and v.represented_until > $5))"
+    " and ($4::text is null or v.subject = $4)"
+    " where c.name = 'cabinet'"
+)
+SELECT_CHECKPOINT_SQL = "select tx, position from cursors where name = 'cabinet'"
+
+
+@dataclass(frozen=True, slots=True)
+class CabinetRow:
+    """One application as the cabinet has it; `place`, `traceparent`: of its newest fact in this service's log; `state`
+    and `messages`: JSON without language; `told`: the state by language, as all who are sent it read it."""
+
+    application: str
+    account: UUID
+    provider: str
+    registered_at: datetime
+    version: int
+    position: GlobalPosition
+    edition: PublishedEdition
+    state: str
+    messages: str
+    traceparent: str | None = None
+    representative: UUID | None = None
+    represented_until: datetime | None = None
+    executor: UUID | None = None
+    rendered_states: dict[Language, str] = field(default_factory=dict)
+
+    def is_visible_to(self, account: UUID, now: datetime) -> bool:
+        """To the applicant, and to who represents them for as long as they do."""
+        represents = account == self.representative and self.represented_until and now < self.represented_until
+        return account == self.account or bool(represents)
+
+
+def project_application(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+    """The row of one application; raises Waiting while its registration or edition hasn't come."""
+    case = context.get_case(SERVICE, subject, rows)
+    newest, representative = max(rows, key=lambda r: r.global_position), get_representative(case)
+    return [
+        {
+            "subject": subject,
+            "person": case.person,
+            "account": case.registered.applicant.account,
+            "representative": representative and representative.account,
+            "represented_until": representative and get_representation_end(case, representative),
+            "provider": case.registered.provider,
+            "executor": get_responsible_executor(case, rows),
+            "number": case.registered.number,
+            "registered_at": case.registered.happened_at,
+            "version": len(case.events),
+            "tx": newest.tx,
+            "position": newest.position,
+            "traceparent": json.loads(newest.meta).get("traceparent"),
+            "edition": case.digest,
+            "state": to_json(build_state(case)).decode(),
+            "messages": to_json(build_messages(case)).decode(),
+        }
+    ]
+
+
+def projection_inputs_version() -> str:
+    """The calendars and the words for people: both stand in the rows."""
+    return f"{all_calendar_releases()}\n{wordings_digest()}"
+
+
+CABINET = Projection(
+    "cabinet",
+    TABLE_SQL,
+    is_case_event,
+    load_projection_context,
+    project_application,
+    person_column="person",
+    fold_version=11,
+    inputs_version=projection_inputs_version,
+)
+
+
+async def find_application(store: EventStore, application: UUID) -> CabinetRow | None:
+    row = await store.pool.fetchrow(SELECT_APPLICATION_SQL, str(application))
+    return (await _to_cabinet_rows(store, [row]))[0] if row else None
+
+
+async def list_for_account(
+    store: EventStore, account: UUID, after: tuple[datetime, str] | None, limit: int, now: datetime
+) -> list[CabinetRow]:
+    """The account's applications, and those in which it represents somebody now, newest first."""
+    rows = await store.pool.fetch(SELECT_BY_ACCOUNT_SQL, account, *(after or (None, None)), limit, now)
+    return await _to_cabinet_rows(store, rows)
+
+
+async def fetch_changes(
+    store: EventStore, after: GlobalPosition, now: datetime, account: UUID | None = None, application: str | None = None
+) -> tuple[list[CabinetRow], GlobalPosition]:
+    """What has changed after this place, and up to which place the view has come: read in one statement."""
+    rows = await store.pool.fetch(SELECT_CHANGED_SQL, *after, account, application, now)
+    if not rows:
+        return [], after
+    return await _to_cabinet_rows(store, [r for r in rows if r["subject"]]), GlobalPosition(
+        rows[0]["seen_tx"], rows[0]["seen_position"]
+    )
+
+
+async def fetch_checkpoint(store: EventStore) -> GlobalPosition:
+    """Up to which place the view has come."""
+    row = await store.pool.fetchrow(SELECT_CHECKPOINT_SQL)
+    return row.global_position if row else GlobalPosition(0, 0)
+
+
+async def _to_cabinet_rows(store: EventStore, rows: Sequence[EventRow]) -> list[CabinetRow]:
+    published = await load_editions(store, {r["edition"] for r in rows})
+    return [
+        CabinetRow(
+            row.subject or "",
+            row["account"],
+            row["provider"],
+            row["registered_at"],
+            row.version,
+            row.global_position,
+            published[row["edition"]],
+            row["state"],
+            row["messages"],
+            row["traceparent"],
+            row["representative"],
+            row["represented_until"],
+            row["executor"],
+        )
+        for row in rows
+    ]

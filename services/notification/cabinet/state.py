@@ -1,0 +1,307 @@
+"""The state of one application as the cabinet shows it: a document without language, made from the case alone.
+
+Instants carry the offset of the act's zone. Where it says something in words there are marks: marks.py puts the reader's there.
+"""
+
+from collections.abc import Sequence
+from datetime import datetime
+from functools import partial
+from typing import Any
+
+from services.notification.cabinet.money import build_granted_benefit, build_list_summary
+from services.notification.cabinet.placeholders import Placeholder, name_placeholder, reason_placeholders
+from services.notification.cabinet.timeline import (
+    CompletedAction,
+    TimelineEntry,
+    build_timeline,
+    list_completed_actions,
+)
+from services.notification.deadline.domain import is_step_escalated
+from shared.calendar.reason import Reason
+from shared.calendar.short_explanation import shorten_explanation
+from shared.case.assignment import get_involved_offices
+from shared.case.case import Case, decode_deadline_reasons, encode_deadline_reasons
+from shared.case.corrections import find_unanswered_correction_request as unanswered_corrections
+from shared.case.events import CaseEvent
+from shared.case.outcome_deadlines import serialize_outcome_deadlines
+from shared.case.overdue import was_completed_on_time
+from shared.case.progress import OpenStep
+from shared.case.reports import ReportHistory, collect_reports
+from shared.case.representation import get_representative, get_representative_name
+from shared.case.timeline import build_action_timeline, list_package_documents
+from shared.case.total_deadline import get_current_total_deadline
+from shared.case.withdrawal import list_unanswered_withdrawals
+from shared.contracts.commission import (
+    ApplicationDecided,
+    ApplicationDetermined,
+    ApplicationScheduled,
+    ContractSigned,
+    ProtocolDrawn,
+)
+from shared.contracts.intake import ApplicationRefused
+from shared.contracts.notification import ActionEscalated, EscalationWithdrawn
+from shared.contracts.result import ResultIssued
+from shared.texts.texts import load_display_names
+
+JsonObject = dict[str, Any]
+CONTRACTS_PATH = "/api/commission/v1/contracts/"
+RESULTS_PATH = "/api/commission/v1/results/"
+
+
+def build_state(case: Case) -> JsonObject:
+    events, progress = list(case.events.values()), case.progress
+    registered, corrected = case.registered, case.corrected_fields
+    project = {name: corrected.get(f"project.{name}", text) for name, text in _form_answers(case).items()}
+    return {
+        "id": case.subject,
+        "number": registered.number,
+        "provider": {"code": registered.provider, "title": name_placeholder("provider")},
+        "procedure": {
+            "code": registered.procedure,
+            "title": name_placeholder("procedure"),
+            "short": name_placeholder("short"),
+        },
+        "edition": registered.edition,
+        "zone": case.edition.act.zone,
+        "channel": registered.channel,
+        **_applicant_fields(case),
+        "representative": _build_representative(case),
+        "project": project,
+        "answers": [
+            {"field": n, "title": name_placeholder("field", n), "value": v} for n, v in project.items() if n != "title"
+        ],
+        "status": build_status(case),
+        "withdrawal": build_pending_withdrawal(case),
+        "corrections_asked": build_pending_corrections(case),
+        "pauses": [
+            {"start": case.format_local_time(p.start), "end": case.format_local_time(p.end)} for p in progress.pauses
+        ],
+        **_total_deadline_fields(case),
+        "sitting": build_sitting(case),
+        "way": build_action_timeline(case, name_placeholder),
+        "documents": list_package_documents(case, name_placeholder),
+        "reports": build_reports(case),
+        "given": build_granted_benefit(case),
+        "people": build_list_summary(case),
+        "open": [build_open_step(case, o) for o in progress.open_steps],
+        "actions": [build_completed_action(case, a) for a in list_completed_actions(case.procedure, events, progress)],
+        "timeline": [build_timeline_entry(case, e) for e in build_timeline(case.procedure, events, progress)],
+        "offices": sorted(get_involved_offices(case)),
+        "reopened": list(progress.reopened),
+        "escalations": build_escalation_history(case),
+        "messages": name_placeholder("messages"),
+        "result": build_result(case),
+        "contradictions": name_placeholder("contradictions"),
+    }
+
+
+def _applicant_fields(case: Case) -> JsonObject:
+    """Who applies, where they live, and with whom."""
+    registered, applicant = case.registered, case.registered.applicant
+    return {
+        "applicant": {"kind": applicant.kind, "name": case.corrected_fields.get("applicant.name", applicant.name.text)},
+        "unit": registered.unit and name_placeholder("unit", registered.unit),
+        "household": [relative.name.text for relative in registered.household],
+    }
+
+
+def _total_deadline_fields(case: Case) -> JsonObject:
+    total, (due, because) = case.procedure.total, get_current_total_deadline(case)
+    short_reasons = _short_reason_placeholders(decode_deadline_reasons(because), total.paragraph if total else None)
+    return {
+        "total_due": _optional_local_time(case, due),
+        "total_because": reason_placeholders(because),
+        "total_why": short_reasons,
+    }
+
+
+def _build_representative(case: Case) -> JsonObject | None:
+    representative = get_representative(case)
+    return (
+        {
+            "name": get_representative_name(case, representative),
+            "until": representative.until and representative.until.isoformat(),
+        }
+        if representative
+        else None
+    )
+
+
+def build_status(case: Case) -> JsonObject:
+    ended = case.progress.ended
+    code, status_key = (ended.outcome, ended.status) if ended else ("in-progress", "in-progress")
+    return {
+        "code": code,
+        "title": name_placeholder("status", status_key) if status_key in load_display_names("statuses") else code,
+    }
+
+
+def build_pending_withdrawal(case: Case) -> JsonObject | None:
+    """What was asked and isn't answered yet; answers are messages, and an end."""
+    requests = [] if case.progress.ended else list_unanswered_withdrawals(case)
+    return {"status": "asked", "asked_at": case.format_local_time(requests[0].at)} if requests else None
+
+
+def build_pending_corrections(case: Case) -> JsonObject | None:
+    """What the applicant is asked to put right and hasn't answered."""
+    waiting = None if case.progress.ended else unanswered_corrections(case)
+    if waiting is None:
+        return None
+    event, body = waiting
+    request = {"documents": name_placeholder("documents", " ".join(body.documents)), "reasons": body.reasons.text}
+    return {**request, "asked_at": case.format_local_time(event.at), "until": case.format_local_time(body.until)}
+
+
+def build_sitting(case: Case) -> JsonObject | None:
+    """The sitting that the application is on the agenda of."""
+    plans = [f for f in case.progress.effective_events if isinstance(f.body, ApplicationScheduled)]
+    newest = max(plans, key=lambda f: f.version).body if plans else None
+    if not isinstance(newest, ApplicationScheduled):
+        return None
+    return {"id": str(newest.sitting), "starts_at": case.format_local_time(newest.starts_at), "place": newest.place}
+
+
+def build_reports(case: Case) -> list[JsonObject]:
+    """What was found by those who looked into the case, as it stands."""
+    return [_build_report(case, step, report) for step, report in collect_reports(case).items()]
+
+
+def _build_report(case: Case, code: str, report: ReportHistory) -> JsonObject:
+    outcome = {"outcome": report.outcome, "outcome_title": name_placeholder("outcome", report.outcome)}
+    step, body = _step_fields(code, case.get_step_action(code).code, case), report.latest
+    income = body.income and {**body.income.model_dump(exclude={"per_head"}), "per_head": body.income.per_head.text}
+    return {
+        **step,
+        **outcome,
+        "findings": body.findings.text,
+        "income": income,
+        "at": case.format_local_time(body.happened_at),
+    }
+
+
+def build_open_step(case: Case, opened: OpenStep) -> JsonObject:
+    due = case.calculate_deadline(opened)
+    in_time = bool(due and was_completed_on_time(case, opened, due.at))
+    return {
+        **_step_fields(opened.step.code, opened.action.code, case),
+        "role": opened.step.role,
+        "role_name": name_placeholder("who", case.get_step_performer(opened.step)),
+        "paragraph": opened.action.paragraph,
+        "missing": list(opened.missing_parts),
+        "since": _optional_local_time(case, opened.since) if due else None,
+        "due": _optional_local_time(case, due.at) if due else None,
+        "because": reason_placeholders(encode_deadline_reasons(due)) if due else [],
+        "why": _short_reason_placeholders(due.because, opened.action.paragraph) if due else [],
+        "by_outcome": serialize_outcome_deadlines(
+            case, opened, partial(name_placeholder, "outcome"), reason_placeholders
+        ),
+        "provisional": bool(due and due.provisional),
+        "once_in_time": in_time,
+        "escalated": is_step_escalated(case, opened),
+        "assumed": opened.step.assumed,
+        "overdue": name_placeholder("past", case.format_local_time(due.at)) if due and not in_time else False,
+    }
+
+
+def build_timeline_entry(case: Case, step_event: TimelineEntry) -> JsonObject:
+    done = step_event.done
+    return {
+        "fact": str(step_event.event.id),
+        "event": step_event.event.name,
+        **_step_fields(done.step, done.action, case),
+        "role": done.role,
+        "role_name": name_placeholder(
+            "who", case.get_step_performer(step_event.step) if step_event.step.office else done.role
+        ),
+        "paragraph": done.paragraph or None,
+        "part": done.part,
+        "outcome": done.outcome,
+        "at": case.format_local_time(done.happened_at),
+        "since": _optional_local_time(case, done.since) if step_event.has_deadline else None,
+        "due": _optional_local_time(case, done.due) if step_event.has_deadline else None,
+        "because": reason_placeholders(done.because) if step_event.has_deadline else [],
+        "late": step_event.late,
+        "standing": step_event.standing.value,
+        "assumed": step_event.step.assumed,
+    }
+
+
+def build_completed_action(case: Case, done: CompletedAction) -> JsonObject:
+    return {
+        "code": done.action.code,
+        "title": name_placeholder("action", done.action.code),
+        "actor": done.action.actor,
+        "started_at": case.format_local_time(done.started_at),
+        "due_at": case.format_local_time(done.due_at),
+        "completed_at": case.format_local_time(done.completed_at),
+        "late": done.late,
+        "paragraph": done.action.paragraph,
+        "because": reason_placeholders(done.because),
+        "event": done.event,
+    }
+
+
+def build_escalation_history(case: Case) -> list[JsonObject]:
+    escalation_events = [f for f in case.events.values() if isinstance(f.body, ActionEscalated | EscalationWithdrawn)]
+    return [_build_escalation(case, f) for f in sorted(escalation_events, key=lambda f: f.version)]
+
+
+def _build_escalation(case: Case, event: CaseEvent) -> JsonObject:
+    body = event.body
+    assert isinstance(body, ActionEscalated | EscalationWithdrawn)
+    return {
+        "event": event.name,
+        **_step_fields(body.escalated_step, body.action, case),
+        "due": case.format_local_time(body.due),
+        "at": case.format_local_time(event.at),
+    }
+
+
+def build_result(case: Case) -> JsonObject | None:
+    """How the case ended, with the reasons of a refusal that stands, and where its papers are read."""
+    ended = case.progress.ended
+    if ended is None:
+        return None
+    fields: JsonObject = {
+        "outcome": ended.outcome,
+        "at": case.format_local_time(ended.at),
+        "event": ended.ending_event.name,
+    }
+    if isinstance(ended.ending_event.body, ResultIssued):
+        numbers = ended.ending_event.body.numbers
+        fields |= {
+            "papers": {paper: numbers.get(paper) for paper in ended.ending_event.body.papers},
+            "href": RESULTS_PATH + case.subject,
+        }
+    if isinstance(ended.ending_event.body, ContractSigned):
+        fields |= {"papers": {"contract": None}, "href": CONTRACTS_PATH + case.subject}
+    for body in (f.body for f in case.events.values() if f in case.progress.effective_events):
+        if isinstance(body, ApplicationRefused):
+            fields |= {"ground": name_placeholder("ground", body.ground), "reasons": body.reasons.text}
+        if isinstance(body, ApplicationDetermined) and body.ground:
+            fields |= {"ground": name_placeholder("ground", body.ground), "reasons": body.reasons and body.reasons.text}
+        if isinstance(body, ApplicationDecided) and ended.outcome == "refused":
+            fields["reasons"] = body.reasons.text
+        if isinstance(body, ProtocolDrawn):
+            fields["protocol"] = body.number
+    return fields
+
+
+def _form_answers(case: Case) -> dict[str, str]:
+    """What the form asked and was answered."""
+    project = case.registered.project
+    return {**project.model_dump(exclude={"other"}, exclude_none=True), **project.other}
+
+
+def _step_fields(step: str, action: str, case: Case) -> JsonObject:
+    kind = case.procedure.steps[step][1].kind
+    return {"step": step, "kind": kind, "action": action, "title": name_placeholder("action", action)}
+
+
+def _short_reason_placeholders(full_reasons: Sequence[Reason], paragraph: str | None) -> list[Placeholder]:
+    """The same in the few lines that people need."""
+    return reason_placeholders(shorten_explanation(full_reasons, paragraph))
+
+
+def _optional_local_time(case: Case, at: datetime | None) -> str | None:
+    return case.format_local_time(at) if at else None

@@ -1,0 +1,22 @@
+"""What a letter about a sitting says, in the words of the procedure that is first on its agenda."""
+
+from zoneinfo import ZoneInfo
+
+from services.notification.cabinet.messages import build_message_content
+from services.notification.cabinet.renderer import Renderer
+from shared.case.loading import load_case
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+from shared.texts.languages import Language
+
+
+async def render_letter(work: UnitOfWork, letter: EventRow, language: Language) -> dict[str, str]:
+    """`title`, `text`, and what the `body` is called. Raises UnknownApplication, Waiting."""
+    case = await load_case(work, letter["application"])
+    renderer = Renderer(language, ZoneInfo(case.edition.act.zone))
+    body = case.procedure.sitting_body.title.by_language
+    params = {"body": body, "starts_at": case.format_local_time(letter["starts_at"]), "place": letter["place"]}
+    message = renderer.render(
+        build_message_content(case, letter["template"], {"at": case.format_local_time(letter["goes_at"]), **params})
+    )
+    return {"title": message["title"], "text": message["text"], "body": renderer.render(body)}

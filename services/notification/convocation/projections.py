@@ -1,0 +1,73 @@
+"""The letters about sittings: a row for each, from which members read theirs and the mail loop takes what waits."""
+
+from dataclasses import asdict
+from datetime import UTC, datetime
+from uuid import UUID
+
+from services.notification.convocation.letters import SittingEvent, derive_letters
+from services.notification.convocation.rules import load_convocation_rules
+from shared.contracts.commission import SittingCancelled, SittingScheduled
+from shared.contracts.notification import ConvocationDelivered, ConvocationNotDelivered
+from shared.kernel.projections.projection import Projection, ReadModelRows, prepare_nothing
+from shared.kernel.store.event_store import EventRow, EventStore
+
+TABLE_SQL = """
+create table {table}(
+  subject text not null, id uuid not null, member uuid not null, template text not null, goes_at timestamptz not null,
+  starts_at timestamptz not null, place text not null, application uuid not null, sequence int not null,
+  waiting boolean not null, primary key (subject, id)
+);
+create index on {table}(member, goes_at desc, id desc);
+create index on {table}(goes_at, id) where waiting;
+"""
+SELECT_BY_MEMBER_SQL = (
+    "select * from views.letters where member = $1 and goes_at <= $2"
+    " and ($3::timestamptz is null or (goes_at, id) < ($3, $4)) order by goes_at desc, id desc limit $5"
+)
+SELECT_UNSENT_SQL = (
+    "select * from views.letters where waiting and goes_at <= $1 and starts_at > $1 and (goes_at, id) > ($2, $3)"
+    " order by goes_at, id limit 200"
+)
+FIRST_PAGE_KEY = datetime(1, 1, 1, tzinfo=UTC), UUID(int=0)
+SCHEDULING_EVENTS: dict[str, type[SittingScheduled | SittingCancelled]] = {
+    event.name(): event for event in (SittingScheduled, SittingCancelled)
+}
+DELIVERY_EVENTS: dict[str, type[ConvocationDelivered | ConvocationNotDelivered]] = {
+    event.name(): event for event in (ConvocationDelivered, ConvocationNotDelivered)
+}
+
+
+def is_relevant_event(row: EventRow) -> bool:
+    return row.type in SCHEDULING_EVENTS or row.type in DELIVERY_EVENTS
+
+
+def project_letters(subject: str, rows: list[EventRow], _context: None) -> ReadModelRows:
+    events = [
+        SittingEvent(r.id, r.version, SCHEDULING_EVENTS[r.type].model_validate_json(r.data))
+        for r in rows
+        if r.type in SCHEDULING_EVENTS
+    ]
+    finished_ids = {
+        DELIVERY_EVENTS[r.type].model_validate_json(r.data).letter for r in rows if r.type in DELIVERY_EVENTS
+    }
+    return [
+        {"subject": subject, **asdict(letter), "waiting": letter.id not in finished_ids}
+        for letter in derive_letters(events, load_convocation_rules().reminder_lead)
+    ]
+
+
+LETTERS = Projection("letters", TABLE_SQL, is_relevant_event, prepare_nothing, project_letters, fold_version=2)
+
+
+async def list_for_member(
+    store: EventStore, member: UUID, now: datetime, after: tuple[datetime, UUID] | None, limit: int
+) -> list[EventRow]:
+    """A member's letters up to this legal instant, the newest first; `after` is the place of the last one seen."""
+    return await store.pool.fetch(SELECT_BY_MEMBER_SQL, member, now, *(after or (None, None)), limit)
+
+
+async def fetch_unsent(
+    store: EventStore, now: datetime, after: tuple[datetime, UUID] = FIRST_PAGE_KEY
+) -> list[EventRow]:
+    """What is to be mailed at this legal instant: once a sitting has begun, nobody is told of it any more."""
+    return await store.pool.fetch(SELECT_UNSENT_SQL, now, *after)

@@ -1,0 +1,43 @@
+"""What a member reads of a letter about a sitting."""
+
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from services.notification.convocation.letter_text import render_letter
+from shared.case.refusals import UnknownApplication
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+from shared.kernel.subscriptions.subscription import DependencyMissing
+from shared.texts.languages import Language
+
+
+class LetterShown(BaseModel):
+    """What a member was told about a sitting; `at`: legal time from which."""
+
+    id: UUID
+    at: AwareDatetime
+    sitting: UUID
+    starts_at: AwareDatetime
+    place: str
+    template: str = Field(examples=["convocation-reminder"])
+    title: str
+    text: str
+
+
+async def build_letter_response(work: UnitOfWork, row: EventRow, language: Language) -> LetterShown | None:
+    """None while the application hasn't come whose procedure gives the words."""
+    try:
+        texts = await render_letter(work, row, language)
+    except (UnknownApplication, DependencyMissing):
+        return None
+    return LetterShown(
+        id=row["id"],
+        at=row["goes_at"],
+        sitting=UUID(row.subject),
+        starts_at=row["starts_at"],
+        place=row["place"],
+        template=row["template"],
+        title=texts["title"],
+        text=texts["text"],
+    )

@@ -1,0 +1,59 @@
+"""The read model of who acts for whom: a row for each absence of an executor. No personal data."""
+
+from datetime import datetime, time
+from typing import Any
+from uuid import UUID
+
+from shared.calendar.today import DEFAULT_ZONE, date_in_default_zone
+from shared.contracts.intake import AbsencesRecorded
+from shared.kernel.projections.projection import Projection, prepare_nothing
+from shared.kernel.store.event_store import EventRow, EventStore
+
+TABLE_SQL = """create table {table}(
+  subject text not null, provider text not null, deputy uuid not null, since date not null, until date not null,
+  handed timestamptz not null, -- when the work comes to the deputy: as the absence begins, or when that was recorded later
+  primary key (subject, provider, since)
+);
+create index on {table}(deputy, until)"""
+SELECT_ABSENT_SQL = "select subject from views.deputies where deputy = $1 and since <= $2 and until > $2"
+
+
+async def fetch_absent_colleagues(store: EventStore, deputy: UUID, now: datetime) -> list[UUID]:
+    """The executors for whom this account acts on the present legal day."""
+    return [
+        UUID(row["subject"]) for row in await store.pool.fetch(SELECT_ABSENT_SQL, deputy, date_in_default_zone(now))
+    ]
+
+
+async def fetch_newly_absent_colleagues(
+    store: EventStore, deputy: UUID, now: datetime, since: datetime, until: datetime
+) -> list[UUID]:
+    """Those of them whose work came to the deputy between these instants of system time."""
+    rows = await store.pool.fetch(
+        f"{SELECT_ABSENT_SQL} and handed > $3 and handed <= $4", deputy, date_in_default_zone(now), since, until
+    )
+    return [UUID(row["subject"]) for row in rows]
+
+
+def is_relevant_event(row: EventRow) -> bool:
+    return row.type == AbsencesRecorded.name()
+
+
+def project_absences(subject: str, rows: list[EventRow], _context: None) -> list[dict[str, Any]]:
+    """By the newest fact of each provider, which tells all absences there. The account's address is a fact about it too."""
+    absence_rows = sorted(filter(is_relevant_event, rows), key=lambda r: r.version)
+    records = [(row.at, AbsencesRecorded.model_validate_json(row.data)) for row in absence_rows]
+    first_recorded = {(s.provider, a.deputy, a.since): at for at, s in reversed(records) for a in s.absences}
+    return [
+        {
+            "subject": subject,
+            "provider": provider,
+            "handed": max(first_recorded[provider, a.deputy, a.since], datetime.combine(a.since, time(), DEFAULT_ZONE)),
+            **a.model_dump(),
+        }
+        for provider, newest in {s.provider: s for _, s in records}.items()
+        for a in newest.absences
+    ]
+
+
+DEPUTIES = Projection("deputies", TABLE_SQL, is_relevant_event, prepare_nothing, project_absences, fold_version=2)

@@ -1,0 +1,101 @@
+"""The read model of officials who can be written to: a row for each, with the offices that they hold, and when they were last
+told what waits for them. No personal data."""
+
+from collections.abc import Sequence
+from datetime import date, datetime, timedelta
+from typing import NamedTuple
+from uuid import UUID
+
+from services.notification.deadline.rules import load_escalation_rules
+from services.notification.new_work.rules import load_new_work_rules
+from services.notification.queues.access import QUEUE_ROLES
+from services.notification.queues.projections import UNASSIGNED
+from shared.contracts.intake import ContactGiven, OfficialNamed
+from shared.contracts.notification import NewWorkDelivered, NewWorkNotDelivered
+from shared.identity.roles import Grant, Role
+from shared.kernel.projections.projection import Projection, ReadModelRows, prepare_nothing
+from shared.kernel.store.event_store import EventRow, EventStore
+
+TABLE_SQL = """create table {table}(
+  subject text primary key, roles text[] not null, offices text[] not null,
+  mailed timestamptz, -- when it was last known what came of a letter
+  written timestamptz -- as of when the last one that came told what waits
+)"""
+SELECT_WITH_NEW_WORK_SQL = """with told as (
+    select *, greatest(written - $4::interval, $3::timestamptz - $5::interval) as since from views.correspondents)
+  select subject, roles, offices, mailed, since from told
+  where subject > $1 and coalesce(mailed, '-infinity') < $2 and exists(
+    select from unnest(roles, offices) held(role, office), lateral (
+      select from views.queue q where q.office = held.office and q.role = held.role and q.holder = any(
+        array[$6::uuid, told.subject::uuid] || array(
+          select subject::uuid from views.deputies where deputy = told.subject::uuid and since <= $7 and until > $7))
+        and q.came > told.since and q.came <= $3::timestamptz - $4::interval
+      union all select from views.deputies d join views.queue q on q.holder = d.subject::uuid
+        where q.office = held.office and q.role = held.role and held.role = $9 and q.came <= $3::timestamptz - $4::interval
+        and d.deputy = told.subject::uuid and d.since <= $7 and d.until > $7
+        and d.handed > told.since and d.handed <= $3::timestamptz - $4::interval
+      union all select from views.queue q where held.role = $8 and q.provider = held.office
+        and q.alarmed > told.since and q.alarmed <= $3::timestamptz - $4::interval) new)
+  order by subject limit 200"""
+DELIVERY_EVENTS = {event.name(): event for event in (NewWorkDelivered, NewWorkNotDelivered)}
+
+
+class NewWorkRecipient(NamedTuple):
+    """An official for whom something new waits since that instant; `mailed`: when they were last written to."""
+
+    account: UUID
+    grants: tuple[Grant, ...]
+    since: datetime
+    last_mailed_at: datetime | None
+
+
+def is_relevant_event(row: EventRow) -> bool:
+    return row.type in (OfficialNamed.name(), ContactGiven.name(), *DELIVERY_EVENTS)
+
+
+def project_recipient(subject: str, rows: list[EventRow], _context: None) -> ReadModelRows:
+    """Nothing of who has no queue, or has given no address."""
+    rows_by_type = {
+        kind: sorted((r for r in rows if r.type == kind), key=lambda r: r.version) for kind in {r.type for r in rows}
+    }
+    naming_rows = rows_by_type.get(OfficialNamed.name(), [])
+    offices = (OfficialNamed.model_validate_json(naming_rows[-1].data).offices if naming_rows else None) or ()
+    worker_offices = [office for office in offices if office.role in QUEUE_ROLES]
+    if not worker_offices or ContactGiven.name() not in rows_by_type:
+        return []
+    delivery_rows = [row for kind in DELIVERY_EVENTS for row in rows_by_type.get(kind, ())]
+    written = [
+        NewWorkDelivered.model_validate_json(r.data).written for r in rows_by_type.get(NewWorkDelivered.name(), ())
+    ]
+    return [
+        {
+            "subject": subject,
+            "roles": [office.role for office in worker_offices],
+            "offices": [office.provider for office in worker_offices],
+            "mailed": max((row.at for row in delivery_rows), default=None),
+            "written": max(written, default=None),
+        }
+    ]
+
+
+CORRESPONDENTS = Projection("correspondents", TABLE_SQL, is_relevant_event, prepare_nothing, project_recipient)
+
+
+async def fetch_recipients(
+    store: EventStore, after: str, now: datetime, propagation_delay: timedelta, today: date
+) -> Sequence[NewWorkRecipient]:
+    """Those for whom something came since they were last told, unless that was today, by their accounts; a part of them. What was
+    recorded so long ago has come here. `today`: the legal day, on which deputies act."""
+    times = load_new_work_rules().mailing_day_start(now), now, propagation_delay, load_new_work_rules().max_age
+    rows = await store.pool.fetch(
+        SELECT_WITH_NEW_WORK_SQL, after, *times, UNASSIGNED, today, load_escalation_rules().to, Role.EXECUTOR
+    )
+    return [
+        NewWorkRecipient(
+            UUID(row["subject"]),
+            tuple(Grant(role=Role(r), provider=o) for r, o in zip(row["roles"], row["offices"], strict=True)),
+            row["since"],
+            row["mailed"],
+        )
+        for row in rows
+    ]

@@ -1,0 +1,97 @@
+"""What an official reads of the open work, and the operator of its terms."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Any
+from uuid import UUID
+from zoneinfo import ZoneInfo
+
+from pydantic import AwareDatetime, BaseModel, Field
+from pydantic_core import from_json
+
+from services.notification.cabinet.renderer import Renderer
+from services.notification.cabinet.schemas import Service
+from services.notification.queues.projections import UNASSIGNED
+from shared.case.officials import Official, load_officials
+from shared.case.outcome_deadlines import ByOutcome
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+from shared.pagination import Page, encode_cursor
+from shared.texts.languages import Language
+from shared.web.codes import RoleCode, StepKindCode
+
+
+class Work(BaseModel):
+    """One open step of one application, or one part of it."""
+
+    application: UUID
+    number: str = Field(examples=["KRG/2019/000001"])
+    about: str | None = Field(description="What the project is called", examples=["Наубайхана"])
+    procedure: Service
+    action: str
+    title: str = Field(description="What the action is called")
+    step: str
+    kind: StepKindCode
+    part: str | None = Field(description="The party or member whose turn it is")
+    role: RoleCode
+    role_name: str
+    provider: str
+    paragraph: str | None
+    since: AwareDatetime | None
+    due: AwareDatetime | None
+    by_outcome: list[ByOutcome]
+    overdue: bool = Field(description="By legal time at the moment of reading; never of what was once done in time")
+    escalated: bool
+    reminded: bool = Field(description="A long term ends soon, and a reminder was given")
+    holder: Official | None = Field(description="Who alone is to do it, where somebody was named")
+
+
+class Term(BaseModel):
+    application: str
+    number: str = Field(examples=["KRG/2019/000001"])
+    title: str = Field(description="What has to be done until then")
+    due: AwareDatetime
+
+
+class Counted(BaseModel):
+    """How much there is of it; of 1000 there may be more."""
+
+    all: int
+    overdue: int = Field(description="With a term that is over, if only that for one outcome")
+    today: int = Field(description="It is due today, later than now")
+    colleagues: int = Field(description="Of executors who are away and whose deputy the caller is")
+
+
+class MyWork(Page[Work]):
+    """What waits for the caller in all roles, the most urgent first."""
+
+    counts: Counted
+
+
+async def build_task_responses(work: UnitOfWork, rows: Sequence[EventRow], language: Language) -> list[Work]:
+    renderer = Renderer(language, ZoneInfo("UTC"))
+    holders = await load_officials(work, {row["holder"] for row in rows} - {UNASSIGNED})
+    return [
+        Work.model_validate(
+            {
+                **renderer.render(from_json(row["shown"])),
+                "overdue": bool(row["due"] and row["due"] < work.now),
+                "escalated": row["escalated"],
+                "reminded": row["reminded"],
+                "holder": holders.get(row["holder"]),
+            }
+        )
+        for row in rows
+    ]
+
+
+def cursor_after_row(row: EventRow) -> str:
+    """The cursor of what comes behind it."""
+    return encode_cursor(row["first"], row["subject"], row["step"], row["part"])
+
+
+def build_deadline_response(row: EventRow, language: Language) -> Term:
+    task: dict[str, Any] = from_json(row["shown"])
+    deadlines = (task["due"], *(by_outcome["due"] for by_outcome in task["by_outcome"]))
+    due = next(deadline for deadline in deadlines if deadline and datetime.fromisoformat(deadline) == row["at"])
+    return Term.model_validate({**task, "title": task["title"][language], "due": due})

@@ -1,0 +1,81 @@
+"""The read model of the money that people are given: a row for each on a list, and for each applicant."""
+
+from uuid import UUID
+
+from shared.case.payment_status import get_latest_share_changes
+from shared.case.projections import ProjectionContext, load_projection_context
+from shared.contracts.commission import ApplicationDetermined
+from shared.contracts.money import ShareChanged
+from shared.contracts.people import PeopleGranted, PeopleListed
+from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.store.event_store import EventRow, EventStore
+from shared.kernel.subscriptions.subscription import DependencyMissing
+
+TABLE_SQL = """
+create table {table}(
+  subject text not null, person uuid not null, application uuid not null, day date not null,
+  gives json, -- by a list; of an application its case tells
+  share json, -- where it went another way than the list
+  primary key (subject, person)
+);
+create index on {table}(person, day desc);
+"""
+SELECT_BY_PERSON_SQL = (
+    "select application, day, gives, share from views.received where person = $1 order by day desc limit 100"
+)
+
+
+def is_relevant_event(row: EventRow) -> bool:
+    return row.type in (PeopleGranted.name(), ShareChanged.name(), ApplicationDetermined.name())
+
+
+def project_benefits(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+    if not any(row.type == ApplicationDetermined.name() for row in rows):
+        return _project_list_part(subject, rows, context)
+    case = context.get_case("notification", subject, rows)
+    determination = case.get_latest_event(ApplicationDetermined)
+    if case.procedure.people or not (
+        determination and determination.gives and determination.gives.payments and context.keys.has_key(case.person)
+    ):
+        return []
+    day = case.calendar.local_date(determination.happened_at)
+    return [{"subject": subject, "person": case.person, "application": subject, "day": day}]
+
+
+def _project_list_part(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+    """Who was erased isn't there any more; whose keys there are is known by the list alone. Raises Waiting while that hasn't
+    come."""
+    if not any(row.type == PeopleListed.name() for row in rows):
+        raise DependencyMissing(subject)
+    granted_parts = [PeopleGranted.model_validate_json(row.data) for row in rows if row.type == PeopleGranted.name()]
+    share_by_person = {
+        person: share.model_dump(mode="json") for person, share in get_latest_share_changes(rows).items()
+    }
+    return [
+        {
+            "subject": subject,
+            "person": person,
+            "application": part.application,
+            "day": part.day,
+            "gives": part.gives.model_dump(mode="json"),
+            "share": share_by_person.get(person),
+        }
+        for part in granted_parts
+        for person in part.granted
+        if context.keys.has_key(person)
+    ]
+
+
+RECEIVED = Projection(
+    "received",
+    TABLE_SQL,
+    is_relevant_event,
+    load_projection_context,
+    project_benefits,
+    person_column="person",
+    fold_version=2,
+)
+
+
+async def fetch_benefits(store: EventStore, person: UUID) -> list[EventRow]:
+    return await store.pool.fetch(SELECT_BY_PERSON_SQL, person)

@@ -1,0 +1,106 @@
+"""What somebody is given, by a list or on their own application, as they read it."""
+
+from datetime import date, datetime
+from typing import Any
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from shared.case.benefit_texts import calculate_max_payment, describe_benefit, get_benefit_definition
+from shared.case.case import Case
+from shared.case.payment_status import (
+    ZERO_TENGE,
+    calculate_debt,
+    calculate_payment_status,
+    get_paid_months,
+    get_stop_ground_titles,
+)
+from shared.contracts.commission import ApplicationDetermined, Giving, PaymentMade, PaymentSentBack
+from shared.contracts.money import ShareChanged, Standing
+from shared.contracts.people import ListPaid
+from shared.kernel.store.event_store import EventRow
+from shared.procedure.display_names import get_display_names
+from shared.texts.languages import Language
+
+
+class Received(BaseModel):
+    """`application`: where it is their own; `day`: for which a list gives it; `goods`: what stands for the money. `paid_at`: the
+    last payment, none while there was none, or it was `sent_back` by the bank; `next`: the first month that is still to be paid;
+    `stopped`: why, from the month of `since` on; `owed`: what was `overpaid` and isn't `returned` yet, in tenge. `months`:
+    for which it is paid again and again; `limit`: why it isn't more."""
+
+    application: UUID | None
+    number: str = Field(description="Of the application, or of the list", examples=["SZK/2016/000004"])
+    provider: str
+    what: str = Field(examples=["Участники и инвалиды Великой Отечественной войны"])
+    sum: str = Field(examples=["212 100 тенге"])
+    reckoning: str | None = Field(examples=["100 МРП × 2 121 тенге, подпункт 9) пункта 9"])
+    most: str | None = Field(description="What the act allows, in tenge, where whoever decides says how much")
+    months: str | None
+    limit: str
+    goods: str | None
+    day: date | None
+    paid_at: AwareDatetime | None
+    sent_back: bool
+    next: date | None
+    stopped: str | None
+    since: date | None
+    overpaid: str
+    returned: str
+    owed: str
+
+
+def build_list_benefit(case: Case, row: EventRow, language: Language) -> Received:
+    gives, paid = Giving.model_validate_json(row["gives"]), case.get_latest_event(ListPaid)
+    status, paid_at = Standing(due=() if paid else (gives.first,), owed=ZERO_TENGE), paid.happened_at if paid else None
+    is_returned = False
+    if row["share"]:
+        share = ShareChanged.model_validate_json(row["share"])
+        status, paid_at, is_returned = share.standing, share.paid_at, share.sent_back
+    extra_fields = {"application": None, "day": row["day"], "sent_back": is_returned and bool(status.due)}
+    return _build_received(
+        case,
+        gives,
+        status,
+        paid_at,
+        language,
+        **extra_fields,
+        **calculate_debt(gives, status, [gives.first] if paid_at else []),
+    )
+
+
+def build_application_benefit(case: Case, gives: Giving, language: Language) -> Received:
+    status, paid, returned_payment = (
+        calculate_payment_status(case, gives),
+        case.get_latest_event(PaymentMade),
+        case.get_latest_event(PaymentSentBack),
+    )
+    is_due_again = returned_payment is not None and returned_payment.month in status.due
+    paid_at = paid.happened_at if paid and not is_due_again else None
+    extra_fields = {"application": case.application, "day": None, "sent_back": is_due_again}
+    return _build_received(
+        case, gives, status, paid_at, language, **extra_fields, **calculate_debt(gives, status, get_paid_months(case))
+    )
+
+
+def _build_received(
+    case: Case, gives: Giving, status: Standing, paid_at: datetime | None, language: Language, **extra_fields: Any
+) -> Received:
+    texts, determined = describe_benefit(case.procedure, gives), case.get_latest_event(ApplicationDetermined)
+    benefit = get_benefit_definition(case.procedure, gives)
+    return Received(
+        number=case.registered.number,
+        provider=getattr(get_display_names(case.edition).provider, language),
+        what=texts["what"][language],
+        sum=texts["sum"][language],
+        reckoning=texts["reckoning"][language] if "reckoning" in texts else None,
+        most=calculate_max_payment(benefit, gives) if benefit.up_to else None,
+        months=texts["months"][language] if "months" in texts else None,
+        limit=texts["limit"][language],
+        goods=determined.in_kind.text if determined and determined.in_kind else None,
+        paid_at=paid_at and paid_at.astimezone(case.calendar.zone),
+        next=min(status.due, default=None),
+        stopped=status.ground and get_stop_ground_titles(case, language)[status.ground],
+        since=status.since,
+        **extra_fields,
+    )

@@ -1,0 +1,91 @@
+"""The first page: what an official has to do next, where an applicant's applications stand."""
+
+import asyncio
+from collections.abc import Iterable
+from datetime import datetime
+from typing import Any
+
+from starlette.responses import Response
+
+from services.portal.api_client import INTAKE_API, none_if_hidden
+from services.portal.catalogue import catalogue_page
+from services.portal.codes import is_new_installation
+from services.portal.demonstration import demonstration_page
+from services.portal.evaluation.evaluations import evaluations_page
+from services.portal.formatting import PageFormatter
+from services.portal.money.pages import PAYMENTS_PATH
+from services.portal.operator.audit import audit_page
+from services.portal.operator.system import system_page
+from services.portal.visit import Visit
+
+ROWS_PER_PAGE = 30
+NO_DEADLINE = "9999-01-01T00:00:00Z"
+URGENCY_BY_TAB = {"all": "", "overdue": "late", "today": "soon", "colleagues": None}
+"""What one can look at alone, each with the urgency that its work has."""
+Row = dict[str, Any]
+START_PAGES = {"system": system_page, "audit": audit_page, "evaluations": evaluations_page}
+"""Of whom no step of a case waits for."""
+
+
+async def home_page(visit: Visit) -> Response:
+    if not visit.roles and not visit.is_demonstration and await is_new_installation(visit):
+        return visit.redirect("/operator")
+    if not visit.roles:
+        return await (demonstration_page(visit) if visit.is_demonstration else catalogue_page(visit))
+    if visit.start_page in START_PAGES:
+        return await START_PAGES[visit.start_page](visit)
+    if visit.has_work_queue:
+        return await _render_work_queue(visit)
+    applications, received, drafts = await asyncio.gather(
+        _fetch_own_applications(visit),
+        visit.api.get("/api/cabinet/v1/received"),
+        visit.api.get(f"{INTAKE_API}/drafts"),
+    )
+    return visit.render_page(
+        "mine.html", received=received, drafts=drafts, rows=applications["items"], next=applications["next"]
+    )
+
+
+async def _render_work_queue(visit: Visit) -> Response:
+    query = visit.request.query_params
+    part, cursor = query.get("part", ""), query.get("from")
+    part = part if part in URGENCY_BY_TAB else "all"
+    queue, waiting, sittings, payers, applications = await asyncio.gather(
+        none_if_hidden(visit.api.get("/api/notification/v1/work", part=part, cursor=cursor, limit=ROWS_PER_PAGE)),
+        none_if_hidden(visit.api.get("/api/commission/v1/waiting")),
+        none_if_hidden(visit.api.get("/api/commission/v1/sittings")),  # the latest first: those to come are among them
+        none_if_hidden(visit.api.get(PAYMENTS_PATH)),
+        _fetch_own_applications(visit),
+    )
+    queue = queue or {"items": [], "next": None, "counts": dict.fromkeys(URGENCY_BY_TAB, 0)}
+    at_sittings = group_sitting_tasks(visit, (waiting or {"items": []})["items"])
+    rows = queue["items"] + ([] if cursor else at_sittings[part])
+    coming = [s for s in (sittings or {"items": []})["items"] if s["state"] in ("scheduled", "begun", "recorded")]
+    return visit.render_page(
+        "work.html",
+        part=part,
+        counts={name: queue["counts"][name] + len(at_sittings[name]) for name in URGENCY_BY_TAB},
+        rows=sorted(rows, key=lambda row: datetime.fromisoformat(PageFormatter.earliest_deadline(row) or NO_DEADLINE)),
+        next=queue["next"],
+        sittings=coming,
+        payers=payers or [],
+        applications=applications["items"],
+    )
+
+
+async def _fetch_own_applications(visit: Visit) -> dict[str, Any]:
+    """The visitor's own."""
+    if not visit.is_applicant:
+        return {"items": [], "next": None}
+    cursor = None if visit.is_official else visit.request.query_params.get("from")
+    return dict(await visit.api.get("/api/cabinet/v1/applications", cursor=cursor, limit=ROWS_PER_PAGE))
+
+
+def group_sitting_tasks(visit: Visit, waiting: Iterable[Row]) -> dict[str, list[Row]]:
+    """What waits for the visitor at sittings, by the parts that it belongs to; the queue tells of contracts."""
+    formatter = PageFormatter(visit.language, visit.api.now, {})
+    with_urgency = [(formatter.urgency(PageFormatter.earliest_deadline(row)), row) for row in waiting if row["sitting"]]
+    return {
+        name: [row for urgency, row in with_urgency if wanted in ("", urgency)]
+        for name, wanted in URGENCY_BY_TAB.items()
+    }

@@ -1,0 +1,117 @@
+"""Every application that an official may find: listed by where it stands, whose it is and until when, or searched for."""
+
+import asyncio
+from collections.abc import Mapping
+from typing import Any
+from urllib.parse import quote, unquote
+
+from starlette.responses import Response
+
+from services.portal.api_client import INTAKE_API, ApiError, none_if_hidden
+from services.portal.visit import Visit
+from shared.texts.languages import Language
+from shared.texts.texts import display_name, load_display_names
+
+APPLICATIONS_PATH = f"{INTAKE_API}/applications"
+ROWS_PER_PAGE = 20
+FILTERS = ("state", "procedure", "executor", "sort")
+NON_FINAL_STATUSES = ("in-progress", "contract-issued", "erased")
+"""Statuses that are told otherwise, or aren't an application's."""
+SEARCH_COOKIE = "sought"
+"""What was searched for may name a person, so it stands in a cookie, which no script reads, and in no address."""
+
+
+Choice = tuple[str, str]
+"""A value, and what it is called."""
+
+
+async def register_page(visit: Visit) -> Response:
+    query = visit.request.query_params
+    if visit.request.method == "POST":
+        return await _handle_search(visit)
+    if "number" in query:
+        return await _open_by_number(visit, query["number"].strip())
+    filters = {name: query[name] for name in (*FILTERS, "term") if query.get(name)}
+    search_text = unquote(visit.request.cookies.get(SEARCH_COOKIE, "")) if "search" in query else ""
+    results, counts, procedures, executors = await asyncio.gather(
+        _fetch_applications(visit, search_text, {**filters, "cursor": query.get("from"), "limit": ROWS_PER_PAGE}),
+        _fetch_tab_counts(visit, search_text, filters),
+        visit.api.get(f"{INTAKE_API}/procedures"),
+        _fetch_executor_choices(visit),
+    )
+    own_procedures = [p for p in procedures if p["provider"] in visit.providers] or procedures
+    return visit.render_page(
+        "register.html",
+        asked=filters,
+        sought=search_text,
+        found=results,
+        counts=counts,
+        states=_status_choices(visit.language),
+        procedures=_procedure_choices(own_procedures, visit.language),
+        executors=executors,
+    )
+
+
+async def _fetch_applications(visit: Visit, search_text: str, filters: Mapping[str, Any]) -> dict[str, Any]:
+    """A page of the list; where a search can't be answered, why."""
+    params = {name: value for name, value in filters.items() if value}
+    if not search_text:
+        return dict(await visit.api.get(APPLICATIONS_PATH, **params))
+    try:
+        response = await visit.api.send("POST", f"{APPLICATIONS_PATH}/searches", json={"sought": search_text, **params})
+    except ApiError as problem:
+        if problem.status != 422:
+            raise
+        return {"items": [], "next": None, "problem": visit.describe_error(problem)}
+    return dict(response.json())
+
+
+async def _fetch_tab_counts(visit: Visit, search_text: str, filters: Mapping[str, str]) -> Any:
+    """For the tabs, which a search doesn't have."""
+    if search_text:
+        return None
+    return await visit.api.get(f"{APPLICATIONS_PATH}/counts", **{name: filters.get(name) for name in FILTERS})
+
+
+async def _handle_search(visit: Visit) -> Response:
+    """To the only application that there is, or to the list of several."""
+    search_text = (await visit.read_form()).get("sought", "").strip()[:200]
+    if not search_text:
+        return visit.redirect("/cases")
+    results = await _fetch_applications(visit, search_text, {"limit": 2})
+    if len(results["items"]) == 1:
+        return visit.redirect(f"/cases/{results['items'][0]['id']}")
+    visit.cookies[SEARCH_COOKIE] = quote(search_text), None
+    return visit.redirect("/cases", search="1")
+
+
+async def _open_by_number(visit: Visit, number: str) -> Response:
+    """The one with the number on a receipt."""
+    matches = (await visit.api.get(APPLICATIONS_PATH, number=number or "-"))["items"]
+    if not matches:
+        return visit.render_page("problem.html", 404, problem=visit.portal_problem("no-such-case"))
+    return visit.redirect(f"/cases/{matches[0]['id']}")
+
+
+async def _fetch_executor_choices(visit: Visit) -> list[Choice]:
+    """Of the visitor's providers, by name."""
+    paths = [f"{INTAKE_API}/people?role=executor&provider={quote(provider)}" for provider in visit.providers]
+    responses = await asyncio.gather(*(none_if_hidden(visit.api.get(path)) for path in paths))
+    name_by_account = {item["const"]: item["title"] for people in responses for item in people or ()}
+    return sorted(name_by_account.items(), key=lambda item: item[1])
+
+
+def _procedure_choices(procedures: list[dict[str, Any]], language: Language) -> list[Choice]:
+    """Regions call theirs alike: then with who provides it."""
+    has_several_providers = len({p["provider"] for p in procedures}) > 1
+    label_keys = ("short", "provider_title") if has_several_providers else ("short",)
+    return [(p["code"], " · ".join(p[name][language] for name in label_keys)) for p in procedures]
+
+
+def _status_choices(language: Language) -> list[Choice]:
+    """It runs, or how it ended."""
+    ends = [code for code in load_display_names("statuses") if code not in NON_FINAL_STATUSES]
+    return [
+        ("running", display_name("statuses", "in-progress", language)),
+        *((e, display_name("statuses", e, language)) for e in ends),
+    ]

@@ -1,0 +1,44 @@
+"""What is wrong in a table that was sent, as people mend it: by column and mistake, each with all of its cells."""
+
+import re
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+ROW_NUMBER_PATTERN = re.compile(r"[0-9]+")
+CELL_PATTERN = re.compile(r"[A-Z]{1,3}[0-9]+(:[A-Z]{1,3}[0-9]+)?")
+
+
+class TableError(NamedTuple):
+    """`column`: its heading, where it has one. No `cells`: the sheet as a whole, or without a name the file."""
+
+    sheet: str
+    column: str | None
+    what: str
+    how: str
+    cells: list[str]
+
+
+def group_table_errors(problem: Mapping[str, Any]) -> list[TableError]:
+    """In the order in which they are met."""
+    groups: dict[tuple[Any, ...], TableError] = {}
+    for error in problem.get("errors") or ():
+        _, field, *location = error["pointer"].split("/")
+        if field != "file":
+            continue
+        *sheet, cell = [part.replace("~1", "/").replace("~0", "~") for part in location] or [""]
+        if not CELL_PATTERN.fullmatch(cell):
+            sheet, cell = [cell] if cell else [], ""
+        key = (sheet[0] if sheet else "", error.get("title"), error["what"], error["how"])
+        groups.setdefault(key, TableError(*key, [])).cells.extend([cell] if cell else [])
+    return [group._replace(cells=_collapse_ranges(group.cells)) for group in groups.values()]
+
+
+def _collapse_ranges(cells: list[str]) -> list[str]:
+    """Three or more below each other as a spreadsheet names them, H2:H901: a column is often wrong as a whole."""
+    runs: list[list[str]] = []
+    for cell in cells:
+        if runs and runs[-1][-1] == ROW_NUMBER_PATTERN.sub(lambda row: str(int(row[0]) - 1), cell) and ":" not in cell:
+            runs[-1].append(cell)
+        else:
+            runs.append([cell])
+    return [label for run in runs for label in (run if len(run) < 3 else [f"{run[0]}:{run[-1]}"])]

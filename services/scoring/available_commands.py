@@ -1,0 +1,158 @@
+"""What may be done about evaluations: a year opened, then what its stage calls for, the usual first."""
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+from datetime import datetime
+from uuid import UUID
+
+from services.scoring.access import API_PREFIX
+from services.scoring.body import api as bodies
+from services.scoring.body.projections import BodyShown
+from services.scoring.evaluation import api
+from services.scoring.evaluation.collecting import Stage
+from services.scoring.evaluation.domain import Evaluation
+from services.scoring.evaluation.handlers import get_local_date, get_part_titles, list_evaluable_years
+from services.scoring.evaluation.objections import load_objection_rules
+from services.scoring.evaluation.stages import build_stage_progress
+from services.scoring.importing import api as imports
+from services.scoring.reporting.available_commands import build_enter_organisation_command
+from services.scoring.sheet.edition import ScaleEdition
+from shared.texts.commands import choice_titles
+from shared.texts.languages import Language
+from shared.web import table_uploads
+from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.step import StepShown
+
+EvaluationKey = tuple[int, UUID, str]
+"""Period, body and part of an evaluation."""
+
+
+def list_opening_commands(
+    state_bodies: Sequence[BodyShown], opened: Collection[EvaluationKey], now: datetime, language: Language
+) -> Iterator[Offer]:
+    """Years in which somebody isn't evaluated yet; the bodies themselves."""
+    all_keys = (
+        (period, body.id, part)
+        for period in list_evaluable_years(now)
+        for body in state_bodies
+        for part in get_part_titles()
+    )
+    if unopened := [item for item in all_keys if item not in opened]:
+        period, body, _ = unopened[0]
+        years = [{"const": year, "title": str(year)} for year in dict.fromkeys(year for year, *_ in unopened)]
+        yield Offer(
+            "open-evaluations",
+            api.open_year,
+            {},
+            schema={
+                "period": {"type": "integer", "default": period, "oneOf": years},
+                "bodies": _build_multi_select_schema(
+                    {str(body.id): getattr(body.name, language) for body in state_bodies}
+                ),
+                "parts": _build_multi_select_schema(
+                    {code: getattr(title, language) for code, title in get_part_titles().items()}
+                ),
+            },
+            example={"period": period, "bodies": [str(body)], "parts": list(get_part_titles())},
+        )
+    yield Offer("register-body", bodies.register, {}, preset_fields={"must_be_new": True})
+    for state_body in state_bodies:
+        name_fields = {code: {"type": "string", "default": name} for code, name in state_body.name.by_language.items()}
+        yield Offer(
+            "rename-body",
+            bodies.register,
+            {},
+            preset_fields={"bin": state_body.bin, "kind": state_body.kind, "must_be_new": False},
+            schema={"name": {"type": "object", "required": list(name_fields), "properties": name_fields}},
+            item=state_body.bin,
+            summary_values={"bin": state_body.bin},
+        )
+
+
+def list_evaluation_commands(
+    evaluation: Evaluation, edition: ScaleEdition, own_bins: Sequence[str] | None, now: datetime, language: Language
+) -> Iterator[Offer]:
+    """What its way calls for now, then what else is possible. `own`: the organisations that a reporter has; None: all."""
+    path_params = {"evaluation": evaluation.evaluation}
+    steps = [*_list_review_commands(evaluation, edition, language)]
+    if (
+        evaluation.stage is not Stage.SENT
+    ):  # none of these is possible then, and to try a computation is to count everything
+        steps = [*_list_commands_before_sending(evaluation, edition, own_bins, now, language), *steps]
+    for stop in build_stage_progress(evaluation, now, language):
+        if stop.state == "now":
+            step = StepShown(title=stop.title, paragraph=None, due=stop.due, because=[], by_outcome=[])
+            yield from (replace(offer, step=step) for offer in steps)
+    yield Offer("take-up-again", api.reopen_evaluation, path_params)
+    yield Offer("give-up-file", api.abandon, path_params)
+
+
+def _list_commands_before_sending(
+    evaluation: Evaluation, edition: ScaleEdition, own_bins: Sequence[str] | None, now: datetime, language: Language
+) -> Iterator[Offer]:
+    path_params, imports_path = (
+        {"evaluation": evaluation.evaluation},
+        f"{API_PREFIX}/evaluations/{evaluation.evaluation}/imports",
+    )
+    table = table_uploads.build_table_field_schema(f"{imports_path}/template.xlsx?lang={language}", imports_path)
+    yield Offer("import-table", imports.import_file, path_params, schema={"file": table})
+    yield build_enter_organisation_command(evaluation, edition, own_bins, get_local_date(edition, now), language)
+    yield Offer("close-reporting", api.close, path_params)
+    yield Offer("compute-points", api.compute, path_params)
+    yield Offer("send-sheet", api.send, path_params)
+
+
+def _list_review_commands(evaluation: Evaluation, edition: ScaleEdition, language: Language) -> Iterator[Offer]:
+    """What the body objects, the answers, the approval."""
+    path_params = {"evaluation": evaluation.evaluation}
+    for item in evaluation.objections:
+        if item.answer is None:
+            objection_params = path_params | {"number": item.number}
+            details = {
+                "ground": item.title,
+                "row": item.row,
+                "organisation": item.organisation,
+                "objection": item.words,
+            }
+            labels = {name: value for name, value in details.items() if value}
+            yield Offer(
+                "answer-objection",
+                api.answer,
+                objection_params,
+                item=str(item.number),
+                summary_values=labels,
+                schema=_build_ruling_schema(language),
+            )
+    if evaluation.stage is not Stage.SENT:
+        return
+    sheet_to_sign, sheet = (
+        evaluation.signed_sheet,
+        f"{API_PREFIX}/evaluations/{evaluation.evaluation}/sheet.pdf?lang={language}",
+    )
+    yield Offer(
+        "approve-sheet",
+        api.approve,
+        path_params,
+        preset_fields={"digest": sheet_to_sign.digest},
+        summary_values={
+            "points": f"{sheet_to_sign.figures.total} / {sheet_to_sign.figures.max}",
+            "organisations": sheet_to_sign.figures.organisations,
+        },
+        documents_to_sign=[("evaluation-sheet", sheet)],
+    )
+    yield Offer("agree-to-sheet", api.agree, path_params)
+    rows = {row.number: f"{row.number}. {getattr(row.title, language)}" for row in edition.rows(evaluation.part)}
+    grounds = {code: getattr(title, language) for code, title in load_objection_rules().grounds.items()}
+    yield Offer("object-to-sheet", api.object_to_sheet, path_params, choices={"ground": grounds, "row": rows})
+
+
+def _build_ruling_schema(language: Language) -> dict[str, object]:
+    """A choice, since a tick that was overlooked would reject an objection for good."""
+    titles = choice_titles(("upheld", "not-upheld"), language)
+    return {"upheld": {"type": "boolean", "oneOf": [{"const": c == "upheld", "title": t} for c, t in titles.items()]}}
+
+
+def _build_multi_select_schema(choices: dict[str, str]) -> dict[str, object]:
+    """A field where everything is chosen at first."""
+    options = [{"const": value, "title": title} for value, title in choices.items()]
+    return {"type": "array", "minItems": 1, "default": list(choices), "items": {"oneOf": options}}

@@ -1,0 +1,45 @@
+"""The registered state bodies, one row each."""
+
+from uuid import UUID
+
+from pydantic import BaseModel
+
+from services.scoring.aggregates import accept_every_event, load_no_context, replay_aggregate
+from services.scoring.body.domain import BodyKind, StateBody
+from shared.kernel.postgres.pool import DbPool
+from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.store.event_store import EventRow
+from shared.procedure.basics import Names
+
+CREATE_TABLE_SQL = """create table {table}(
+  subject text primary key, id uuid not null, bin text not null, name jsonb not null, kind text not null
+)"""
+LIST_BODIES_SQL = (
+    "select id, bin, name, kind from views.state_bodies where $1::uuid[] is null or id = any($1) order by bin"
+)
+
+
+class BodyShown(BaseModel):
+    """A state body; its id is what grants name."""
+
+    id: UUID
+    bin: str
+    name: Names
+    kind: BodyKind
+
+
+async def list_bodies(pool: DbPool, body_ids: list[UUID] | None) -> list[BodyShown]:
+    """These bodies (None: all), by BIN."""
+    rows = await pool.fetch(LIST_BODIES_SQL, body_ids)
+    return [BodyShown(**{**r, "name": Names.model_validate_json(r["name"])}) for r in rows]
+
+
+def project_body(subject: str, rows: list[EventRow], _: None) -> ReadModelRows:
+    body = replay_aggregate(StateBody, rows)
+    name = body.name.model_dump(mode="json")
+    return [{"subject": subject, "id": body.body, "bin": body.bin, "name": name, "kind": body.kind}]
+
+
+STATE_BODIES = Projection(
+    "state_bodies", CREATE_TABLE_SQL, accept_every_event, load_no_context, project_body, stream_kind="state-body"
+)

@@ -1,0 +1,36 @@
+"""State bodies as forms offer them, each a choice of a JSON Schema."""
+
+from typing import Any
+
+from pydantic import BaseModel, Field
+
+from services.scoring.body.projections import BodyShown
+from shared.identity.roles import Grant, Role
+from shared.texts.languages import Language
+from shared.texts.texts import display_name
+
+
+class BodyOption(BaseModel):
+    const: str = Field(description="Its id")
+    title: str = Field(examples=["Денсаулық сақтау басқармасы"])
+
+
+class RoleOption(BaseModel):
+    """A role that somebody can hold for a body."""
+
+    const: dict[str, Any] = Field(description="As `grants` of an account have it")
+    title: str = Field(description="The body", examples=["Денсаулық сақтау басқармасы"])
+    group: str = Field(description="The role", examples=["бағаланатын мемлекеттік орган"])
+
+
+def build_body_option(body: BodyShown, language: Language) -> BodyOption:
+    return BodyOption(const=str(body.id), title=getattr(body.name, language))
+
+
+def build_role_option(body: BodyShown, language: Language) -> RoleOption:
+    grant = Grant(role=Role.EVALUATED_BODY, body=body.id)
+    return RoleOption(
+        const=grant.model_dump(mode="json", exclude_none=True),
+        title=getattr(body.name, language),
+        group=display_name("roles", grant.role, language),
+    )

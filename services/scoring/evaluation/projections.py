@@ -1,0 +1,210 @@
+"""Evaluations, one row each: what stage they are at, and what stands approved."""
+
+from datetime import datetime
+from typing import Any, Literal
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, Field, TypeAdapter
+
+from services.scoring.aggregates import accept_every_event, load_no_context, replay_aggregate
+from services.scoring.evaluation.collecting import Stage
+from services.scoring.evaluation.domain import Evaluation
+from services.scoring.evaluation.figures import Scored
+from services.scoring.organisation.projections import check_for_missing_facts
+from shared.kernel.postgres.pool import DbPool
+from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.store.event_store import EventRow
+from shared.pagination import Page, decode_cursor, encode_cursor
+from shared.procedure.basics import Names
+
+CREATE_TABLE_SQL = """create table {table}(
+  subject text primary key, id uuid not null, body uuid not null, bin text not null, period int not null, part text not null,
+  stage text not null, since timestamptz not null, due timestamptz, number int not null, computed int,
+  total int, max int, rows jsonb, approved_at timestamptz,
+  awaits text not null -- as far as its own facts say: the organisations and the clock are asked by who reads
+);
+create index on {table}(period desc, id);
+create index on {table}(body, part, period);
+create index on {table}(period, part, total) where total is not null"""
+SELECT_WITH_BODY_NAME_SQL = "select e.*, b.name from views.evaluations e join views.state_bodies b on b.id = e.body"
+LIST_EVALUATIONS_SQL = (
+    f"{SELECT_WITH_BODY_NAME_SQL} where ($1::uuid[] is null or e.body = any($1)) and ($2::int is null or e.period = $2)"
+    " and ($3::text is null or e.part = $3) and ($4::text is null or e.stage = $4)"
+    " and ($5::int is null or (-e.period, e.id) > (-$5, $6::uuid)) order by e.period desc, e.id limit $7"
+)
+RANKING_SQL = f"""select *, rank() over (partition by period order by total desc) as place from ({SELECT_WITH_BODY_NAME_SQL}) named
+  where ($1::int is null or period = $1) and part = $2 and total is not null order by period desc, total desc, bin"""
+APPROVED_PERIODS_SQL = (
+    f"{SELECT_WITH_BODY_NAME_SQL} where e.body = $1 and e.part = $2 and e.total is not null order by e.period"
+)
+SCORED_ROWS_ADAPTER = TypeAdapter(list[Scored])
+NextStep = Literal[
+    "facts", "missing-facts", "closing", "computation", "sending", "body", "answer", "correction", "approval", "nothing"
+]
+NEXT_STEP_BY_STAGE: dict[Stage, NextStep] = {
+    Stage.OPEN: "closing",
+    Stage.CLOSED: "computation",
+    Stage.COMPUTED: "sending",
+    Stage.SENT: "body",
+    Stage.APPROVED: "nothing",
+}
+STEPS_NEEDING_ALL_FACTS = ("closing", "computation")
+"""What is done once no fact is missing."""
+
+
+class Line(BaseModel):
+    """One evaluation. `computed`: the total of the figures under way; `total`, `max`: of the version that stands approved."""
+
+    id: UUID
+    body: UUID
+    bin: str
+    name: Names
+    period: int = Field(examples=[2022])
+    part: str = Field(examples=["state-enterprises"])
+    stage: Stage
+    since: AwareDatetime
+    due: AwareDatetime | None = Field(description="Until when the body may object")
+    number: int = Field(description="Of the version under way, or approved")
+    computed: int | None
+    total: int | None
+    max: int | None
+    awaits: NextStep | None = Field(
+        None,
+        description="What has to come next. `facts`: there is no organisation yet; `body`: it may object; `answer`: to an "
+        "objection; `correction`: after one was upheld. A reporter isn't told",
+    )
+
+
+class Ranked(BaseModel):
+    """A body's place among all that were approved for the period and part; equal totals share a place."""
+
+    place: int
+    body: UUID
+    bin: str
+    name: Names
+    evaluation: UUID
+    total: int
+    max: int
+    period: int
+
+
+class Period(BaseModel):
+    """What was approved for a period, row by row."""
+
+    period: int
+    evaluation: UUID
+    total: int
+    max: int
+    rows: list[Scored]
+
+
+async def list_evaluations(
+    pool: DbPool,
+    bodies: list[UUID] | None,
+    period: int | None,
+    part: str | None,
+    stage: Stage | None,
+    cursor: str | None,
+    limit: int,
+    now: datetime,
+) -> Page[Line]:
+    """Of these bodies (None: all), the newest period first."""
+    after = decode_cursor(cursor, tuple[int, UUID]) if cursor else (None, None)
+    rows = await pool.fetch(LIST_EVALUATIONS_SQL, bodies, period, part, stage, *after, limit + 1)
+    items = [
+        Line(**{**_parse_body_name(r), **{n: r[n] for n in Line.model_fields if n != "name"}}) for r in rows[:limit]
+    ]
+    has_missing_facts = await check_for_missing_facts(
+        pool, [line.id for line in items if line.awaits in STEPS_NEEDING_ALL_FACTS]
+    )
+    for line in items:
+        line.awaits = _refine_next_step(line, has_missing_facts.get(line.id), now)
+    last = items[-1] if len(rows) > limit else None
+    return Page(items=items, next=encode_cursor(last.period, str(last.id)) if last else None)
+
+
+async def list_opened_keys(pool: DbPool) -> set[tuple[int, UUID, str]]:
+    """Period, body and part of each."""
+    return {tuple(r) for r in await pool.fetch("select period, body, part from views.evaluations")}
+
+
+async def rank_bodies(pool: DbPool, period: int | None, part: str) -> list[Ranked]:
+    records = await pool.fetch(RANKING_SQL, period, part)
+    return [
+        Ranked(
+            place=r["place"],
+            body=r["body"],
+            bin=r["bin"],
+            evaluation=r["id"],
+            total=r["total"],
+            max=r["max"],
+            period=r["period"],
+            **_parse_body_name(r),
+        )
+        for r in records
+    ]
+
+
+async def list_approved_periods(pool: DbPool, body: UUID, part: str) -> list[Period]:
+    """What was approved of a body in this part, the oldest first."""
+    records = await pool.fetch(APPROVED_PERIODS_SQL, body, part)
+    return [
+        Period(
+            period=r["period"],
+            evaluation=r["id"],
+            total=r["total"],
+            max=r["max"],
+            rows=SCORED_ROWS_ADAPTER.validate_json(r["rows"]),
+        )
+        for r in records
+    ]
+
+
+def _parse_body_name(record: Any) -> dict[str, Any]:
+    return {"name": Names.model_validate_json(record["name"])}
+
+
+def _derive_next_step(evaluation: Evaluation) -> NextStep:
+    if evaluation.unanswered_objections:
+        return "answer"
+    if evaluation.uncorrected_objections:
+        return "correction"
+    return "approval" if evaluation.stage is Stage.SENT and evaluation.agreed else NEXT_STEP_BY_STAGE[evaluation.stage]
+
+
+def _refine_next_step(line: Line, has_missing_facts: bool | None, now: datetime) -> NextStep | None:
+    """`lacks`: None without any organisation."""
+    if line.awaits in STEPS_NEEDING_ALL_FACTS and has_missing_facts is not False:
+        return "missing-facts" if has_missing_facts else "facts"
+    return "approval" if line.awaits == "body" and line.due and line.due < now else line.awaits
+
+
+def project_evaluation(subject: str, rows: list[EventRow], _: None) -> ReadModelRows:
+    evaluation = replay_aggregate(Evaluation, rows)
+    approval = evaluation.approvals[-1] if evaluation.approvals else None
+    figures = approval.signed_sheet.figures if approval else None
+    return [
+        {
+            "subject": subject,
+            "id": evaluation.evaluation,
+            "body": evaluation.body,
+            "bin": evaluation.bin,
+            "period": evaluation.period,
+            "part": evaluation.part,
+            "stage": evaluation.stage,
+            "awaits": _derive_next_step(evaluation),
+            "since": evaluation.since,
+            "due": evaluation.due,
+            "number": evaluation.version_number,
+            "computed": evaluation.figures.total if evaluation.figures else None,
+            "total": figures.total if figures else None,
+            "max": figures.max if figures else None,
+            "rows": [row.model_dump(mode="json", exclude={"named"}) for row in figures.rows] if figures else None,
+            "approved_at": approval.at if approval else None,
+        }
+    ]
+
+
+EVALUATIONS = Projection(
+    "evaluations", CREATE_TABLE_SQL, accept_every_event, load_no_context, project_evaluation, stream_kind="evaluation"
+)

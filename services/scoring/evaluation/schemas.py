@@ -1,0 +1,118 @@
+"""An evaluation as those see it who take part in it."""
+
+from datetime import datetime
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from services.scoring.evaluation.collecting import Stage
+from services.scoring.evaluation.domain import Evaluation
+from services.scoring.evaluation.figures import Approval
+from services.scoring.evaluation.objections import Answer, Objection
+from services.scoring.evaluation.stages import build_stage_progress
+from shared.case.timeline import Stop
+from shared.procedure.basics import Names
+from shared.texts.languages import Language
+
+
+class ApprovalShown(BaseModel):
+    """A version as it was signed: `text` is what `digest` is taken of, byte for byte."""
+
+    number: int
+    digest: str
+    text: str
+    by: UUID
+    at: AwareDatetime
+    corrects: str | None
+    reason: str | None
+
+
+class ObjectionShown(BaseModel):
+    """What the body objected to, of this version or an earlier one; objections stay when facts are taken again."""
+
+    number: int
+    by: UUID
+    against: str = Field(description="Digest of the sheet that it was made against")
+    ground: str
+    title: str = Field(description="The ground in the caller's language")
+    row: str | None
+    organisation: str | None
+    words: str
+    at: AwareDatetime
+    answer: Answer | None
+
+
+class ToSign(BaseModel):
+    """The figures under way, as they are to be signed."""
+
+    number: int
+    digest: str
+    text: str
+
+
+class EvaluationShown(BaseModel):
+    """One evaluation. `version` is what If-Match takes; `importing`: SHA-256 of a file that hasn't been taken whole. Reporters
+    aren't shown what the body objected to, nor figures that nobody has approved."""
+
+    id: UUID
+    body: UUID
+    bin: str
+    name: Names
+    period: int
+    part: str
+    edition: str
+    stage: Stage
+    since: AwareDatetime
+    importing: str | None
+    due: AwareDatetime | None = Field(description="Until when the body may object: a term that no text states, assumed")
+    agreed: bool
+    objections: list[ObjectionShown]
+    to_sign: ToSign | None
+    approvals: list[ApprovalShown]
+    version: int
+    way: list[Stop] = []
+
+
+def build_evaluation_response(
+    evaluation: Evaluation, name: Names, now: datetime, language: Language, *, full_access: bool
+) -> EvaluationShown:
+    """`whole`: not for a reporter."""
+    awaits_approval = evaluation.figures is not None and evaluation.stage is not Stage.APPROVED
+    pending_sheet = evaluation.signed_sheet if awaits_approval and full_access else None
+    return EvaluationShown(
+        id=evaluation.evaluation,
+        body=evaluation.body,
+        bin=evaluation.bin,
+        name=name,
+        period=evaluation.period,
+        part=evaluation.part,
+        edition=evaluation.edition,
+        stage=evaluation.stage,
+        since=evaluation.since,
+        importing=evaluation.importing,
+        due=evaluation.due,
+        agreed=evaluation.agreed,
+        objections=[_build_objection_response(o, language) for o in evaluation.objections if full_access],
+        to_sign=ToSign(number=pending_sheet.number, digest=pending_sheet.digest, text=pending_sheet.text)
+        if pending_sheet
+        else None,
+        approvals=[_build_approval_response(a) for a in evaluation.approvals],
+        version=evaluation.version,
+        way=build_stage_progress(evaluation, now, language),
+    )
+
+
+def _build_objection_response(objection: Objection, language: Language) -> ObjectionShown:
+    return ObjectionShown(**{**dict(objection), "title": getattr(objection.title, language)})
+
+
+def _build_approval_response(approval: Approval) -> ApprovalShown:
+    return ApprovalShown(
+        number=approval.number,
+        digest=approval.digest,
+        text=approval.text,
+        by=approval.by,
+        at=approval.at,
+        corrects=approval.signed_sheet.corrects,
+        reason=approval.signed_sheet.reason,
+    )

@@ -1,0 +1,163 @@
+"""The sheet of an evaluation as it is shown: counted as it stands, or as a version was approved."""
+
+from typing import NamedTuple
+from uuid import UUID
+from zoneinfo import ZoneInfo
+
+from pydantic import BaseModel, Field
+
+from services.scoring.aggregates import load_body
+from services.scoring.edition.adopted import load_edition
+from services.scoring.evaluation.collecting import Stage
+from services.scoring.evaluation.counting import MAX_LISTED_ORGANISATIONS, count_sheet, read_snapshot
+from services.scoring.evaluation.domain import Evaluation
+from services.scoring.evaluation.figures import Approval, SignedSheet
+from services.scoring.evaluation.handlers import get_installed_editions, get_part_titles
+from services.scoring.evaluation.refusals import NoSuchVersion
+from services.scoring.organisation.projections import count_unprojected
+from services.scoring.papers.form import SheetForm, SheetMetadata, build_form
+from services.scoring.sheet.result import Sheet, SheetRow
+from services.scoring.sheet.schemas import MissingShown, RowShown
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.languages import Language
+from shared.texts.texts import load_display_names
+
+MAX_ORGANISATIONS_IN_DRAFT = 5_000
+"""How many organisations a row that isn't signed may name for a paper."""
+
+
+class SheetVersion(NamedTuple):
+    """Figures that are signed, or to be signed (`approval` is None then)."""
+
+    signed: SignedSheet
+    digest: str
+    approval: Approval | None
+
+    @property
+    def sheet(self) -> Sheet:
+        """As it is signed."""
+        figures = self.signed.figures
+        rows = tuple(SheetRow(**dict(row)) for row in figures.rows)
+        return Sheet(self.signed.edition, self.signed.part, self.signed.period, rows, figures.max, ())
+
+
+class PartOption(BaseModel):
+    const: str = Field(examples=["state-enterprises"])
+    title: str
+    short: str = Field(description="What people call it", examples=["Enterprises"])
+    criteria: dict[str, str] = Field(description="What they call its rows, by the official titles")
+
+
+class SheetShown(BaseModel):
+    """A sheet. `missing`: the first of the facts that it waits for. `behind`: organisations whose newest facts aren't
+    counted yet. `number`: of the approved version, where one is shown."""
+
+    evaluation: UUID
+    stage: Stage
+    edition: str
+    part: str
+    period: int
+    rows: list[RowShown]
+    total: int | None
+    max: int
+    organisations: int
+    missing: list[MissingShown]
+    behind: int
+    number: int | None
+    digest: str | None
+
+
+def build_part_option(part: str, language: Language) -> PartOption:
+    title, short = (
+        getattr(get_part_titles()[part], language),
+        {c: n.render(language, {}) for c, n in load_display_names("sheet-in-short").items()},
+    )
+    criteria = {
+        getattr(row.title, language): short[code]
+        for edition in get_installed_editions()
+        if part in edition.evaluation.scale.parts
+        for row in edition.rows(part)
+        if (code := f"{edition.evaluation.act.code}/{row.line.scored_by}") in short
+    }
+    return PartOption(const=part, title=title, short=short.get(part, title), criteria=criteria)
+
+
+async def build_sheet_response(
+    work: UnitOfWork, evaluation: Evaluation, number: int | None, language: Language
+) -> SheetShown:
+    """The version that was approved under this number; without one the figures that were computed, which are what is signed,
+    or before that the count as it stands. Raises NoSuchVersion."""
+    version = _select_version(evaluation, number)
+    if version:
+        sheet, organisations, behind_count = version.sheet, version.signed.figures.organisations, 0
+    else:
+        edition = await load_edition(work, evaluation.edition)
+        async with read_snapshot(work.store.pool) as connection:
+            behind_count = await count_unprojected(connection, evaluation.evaluation)
+            counted_sheet = await count_sheet(connection, edition, evaluation)
+        sheet, organisations = counted_sheet.sheet, counted_sheet.organisations
+    return SheetShown(
+        evaluation=evaluation.evaluation,
+        stage=evaluation.stage,
+        edition=evaluation.edition,
+        part=evaluation.part,
+        period=evaluation.period,
+        rows=[row.to_response(language, MAX_LISTED_ORGANISATIONS) for row in sheet.rows],
+        total=sheet.total,
+        max=sheet.max,
+        organisations=organisations,
+        missing=[missing.to_response(language) for missing in sheet.missing],
+        behind=behind_count,
+        number=version.approval.number if version and version.approval else None,
+        digest=version.digest if version else None,
+    )
+
+
+async def build_sheet_form(
+    work: UnitOfWork, evaluation: Evaluation, number: int | None, language: Language
+) -> SheetForm:
+    """The same for a paper, in the order's form. Raises NoSuchVersion."""
+    edition, version = await load_edition(work, evaluation.edition), _select_version(evaluation, number)
+    part, zone = edition.part(evaluation.part), ZoneInfo(edition.evaluation.act.zone)
+    if version:
+        return build_form(version.sheet, part, _build_metadata(evaluation, version, zone), language)
+    async with read_snapshot(work.store.pool) as connection:
+        behind_count = await count_unprojected(connection, evaluation.evaluation)
+        counted_sheet = await count_sheet(connection, edition, evaluation, MAX_ORGANISATIONS_IN_DRAFT)
+    body = await load_body(work, evaluation.body)
+    about = SheetMetadata(body=body.name, drawn=evaluation.since.astimezone(zone).date(), behind=behind_count)
+    return build_form(counted_sheet.sheet, part, about, language)
+
+
+async def build_unopened_part_form(work: UnitOfWork, sibling: Evaluation, part: str, language: Language) -> SheetForm:
+    """A part that nobody evaluates, on the paper of another one of the same body and period."""
+    edition, body = await load_edition(work, sibling.edition), await load_body(work, sibling.body)
+    computed_on = sibling.since.astimezone(ZoneInfo(edition.evaluation.act.zone)).date()
+    empty = Sheet(edition.digest, part, sibling.period, (), edition.part(part).max, ())
+    return build_form(empty, edition.part(part), SheetMetadata(body=body.name, drawn=computed_on), language)
+
+
+def _build_metadata(evaluation: Evaluation, version: SheetVersion, zone: ZoneInfo) -> SheetMetadata:
+    """The body is called as in what is signed."""
+    name, approval = version.signed.name, version.approval
+    if approval is None:
+        due = evaluation.due.astimezone(zone).date() if evaluation.due else None
+        return SheetMetadata(body=name, drawn=evaluation.since.astimezone(zone).date(), objections=due)
+    day = approval.at.astimezone(zone).date()
+    return SheetMetadata(body=name, drawn=day, approved=day, digest=approval.digest, version=approval.number)
+
+
+def _select_version(evaluation: Evaluation, number: int | None) -> SheetVersion | None:
+    """The one asked for, else the one that stands, else the figures under way; None before there are any.
+    Raises NoSuchVersion."""
+    approval = evaluation.approval
+    if number is not None:
+        approval = next((a for a in evaluation.approvals if a.number == number), None)
+        if approval is None:
+            raise NoSuchVersion
+    if approval:
+        return SheetVersion(approval.signed_sheet, approval.digest, approval)
+    if evaluation.figures is None:
+        return None
+    signed = evaluation.signed_sheet
+    return SheetVersion(signed, signed.digest, None)

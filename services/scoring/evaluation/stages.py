@@ -1,0 +1,44 @@
+"""How far an evaluation has come: its stages in their order, each done, under way or still to come."""
+
+from datetime import datetime
+
+from services.scoring.evaluation.collecting import Stage
+from services.scoring.evaluation.domain import Evaluation
+from shared.case.timeline import ActionState, Stop
+from shared.identity.roles import Role
+from shared.texts.languages import Language
+from shared.texts.texts import display_name
+
+ACTOR_BY_STAGE = {
+    Stage.OPEN: Role.EVALUATED_BODY,
+    Stage.CLOSED: Role.EVALUATOR,
+    Stage.COMPUTED: Role.EVALUATOR,
+    Stage.SENT: Role.EVALUATED_BODY,
+    Stage.APPROVED: Role.EVALUATOR,
+}
+"""Who has something to do then."""
+
+
+def build_stage_progress(evaluation: Evaluation, now: datetime, language: Language) -> list[Stop]:
+    stages, zone = list(Stage), evaluation.due.tzinfo if evaluation.due else None
+    done = evaluation.stage is Stage.APPROVED or (
+        evaluation.stage is Stage.SENT and evaluation.is_objection_period_over(now)
+    )
+    reached = stages.index(evaluation.stage) + done
+    return [
+        Stop(
+            action=stage,
+            title=display_name("evaluating", stage, language),
+            who=display_name("roles", ACTOR_BY_STAGE[stage], language),
+            paragraph=None,
+            state=_get_stage_state(index, reached),
+            at=evaluation.since.astimezone(zone) if stage is evaluation.stage is Stage.APPROVED else None,
+            due=evaluation.due if stage is Stage.SENT and index == reached else None,
+            term=None,
+        )
+        for index, stage in enumerate(stages)
+    ]
+
+
+def _get_stage_state(index: int, reached: int) -> ActionState:
+    return "now" if index == reached else "done" if index < reached else "ahead"

@@ -1,0 +1,68 @@
+"""What a fact says, for people: each of its columns in words."""
+
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from babel.numbers import format_decimal
+from pydantic import BaseModel
+
+from services.scoring.sheet.facts import Fact, Indicator, Submission
+from services.scoring.table.columns import FactColumns, load_table_format
+from shared.calendar.reason import BABEL_LOCALES
+from shared.texts.languages import Language
+from shared.texts.texts import load_display_names
+
+
+def format_fact(fact: Fact, fact_columns: FactColumns, language: Language) -> str:
+    """Where several columns make it, each under its heading."""
+    texts = format_fact_columns(fact, fact_columns, language)
+    if len(fact_columns.columns) == 1:
+        return next(iter(texts.values()))
+    headings = {column.code: getattr(column.heading, language) for column in fact_columns.columns}
+    return "; ".join(f"{headings[code]}: {value}" for code, value in texts.items())
+
+
+def format_fact_columns(fact: Fact, fact_columns: FactColumns, language: Language) -> dict[str, str]:
+    """By the codes of the columns."""
+    values = [(column, getattr(fact, column.field)) for column in fact_columns.columns]
+    present = [(column, value) for column, value in values if value is not None or not column.optional]
+    return {column.code: _format_value(column.field, value, language) for column, value in present}
+
+
+def format_source(fact: Fact, language: Language) -> str:
+    """Where it stands, or why it was assumed."""
+    if fact.source is None:
+        return _translate("assumed", language, reason=str(fact.assumed))
+    return f"{load_table_format().get_preferred_words(fact.source.kind)[language]}: {fact.source.reference}"
+
+
+def _format_value(field: str, value: Any, language: Language) -> str:
+    if value is None or value == ():
+        return _translate(f"no-{field}", language)
+    if isinstance(value, tuple):
+        return "; ".join(_format_list_item(item, language) for item in value)
+    if isinstance(value, bool):
+        return _translate("yes" if value else "no", language)
+    return str(_format_scalar(value, language))
+
+
+def _format_list_item(item: BaseModel, language: Language) -> str:
+    """One of several: an audit, a payment."""
+    if isinstance(item, Submission):
+        code = "given" if item.given_on else "not-given"
+    else:
+        code = item.better if isinstance(item, Indicator) else type(item).__name__.lower()
+    return _translate(code, language, **{name: _format_scalar(value, language) for name, value in item})
+
+
+def _format_scalar(value: Any, language: Language) -> str | date:
+    """Days are told by the sentence that they stand in."""
+    if isinstance(value, int | Decimal):
+        pattern = "#,##0" if value == int(value) else "#,##0.00####"
+        return format_decimal(value, pattern, locale=BABEL_LOCALES[language])
+    return value if isinstance(value, date) else str(value)
+
+
+def _translate(code: str, language: Language, **params: object) -> str:
+    return load_display_names("reported")[code].render(language, params)

@@ -1,0 +1,288 @@
+"""How every organisation stands in every row of its evaluation: the sheet is counted from here.
+
+A row also names the version of the organisation's stream that it was folded from, and a digest over the facts.
+"""
+
+import hashlib
+import json
+import re
+from collections.abc import Container, Sequence
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from pydantic import BaseModel, Field
+
+from services.scoring.aggregates import accept_every_event, replay_aggregate
+from services.scoring.edition.adopted import load_editions
+from services.scoring.organisation.domain import ManagedOrganisation
+from services.scoring.organisation.required_facts import summarise_missing_facts
+from services.scoring.organisation.standings import (
+    SIGN_BY_STANDING,
+    SIGNS_PER_ROW,
+    StandingFilter,
+    StandingGroup,
+    build_standings_pattern,
+    encode_standings,
+)
+from services.scoring.refusals import CantBeCounted, ViewBehind
+from services.scoring.sheet.edition import PartRow, ScaleEdition
+from services.scoring.sheet.fact_resolution import resolve_facts
+from services.scoring.sheet.facts import Organisation
+from services.scoring.sheet.questions import judge_effective_facts
+from services.scoring.sheet.rules_version import compute_rules_version
+from services.scoring.sheet.tally import FactGap
+from shared.contracts.canonical import canonical, digest_of
+from shared.kernel.postgres.pool import DbConnection, DbPool, Queryable
+from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.store.event_store import EventRow, EventStore
+from shared.kernel.store.vault import Vault
+from shared.pagination import Page, decode_cursor, encode_cursor
+
+CREATE_TABLE_SQL = """create table {table}(
+  subject text primary key, evaluation uuid not null, bin text not null, name text not null, region text not null,
+  version int not null, facts int not null, digest text not null, standings text not null, lacks jsonb, left_out text,
+  set_aside int not null default 0
+);
+create index on {table}(evaluation, bin);
+create index on {table}(evaluation, standings) where left_out is null;
+create index on {table}(evaluation, bin) where lacks is not null and left_out is null"""
+LIST_ORGANISATIONS_SQL = """select bin, name, region, facts, standings, lacks, left_out, set_aside from views.organisations
+  where evaluation = $1 and bin > $2 and ($3::text[] is null or bin = any($3))
+    and ($4::text is null or (left_out is null and standings ~ $4)) and (not $6::bool or set_aside > 0)
+    and bin || ' ' || name ~ all($7::text[])
+  order by bin limit $5"""
+FROM_INCLUDED_SQL = "from views.organisations where evaluation = $1 and left_out is null"
+GROUP_STANDINGS_SQL = f"""with texts as materialized (select standings, count(*) as organisations {FROM_INCLUDED_SQL} group by standings),
+  groups as (
+    select place, substr(standings, {SIGNS_PER_ROW} * place + 1, {SIGNS_PER_ROW}) as signs, sum(organisations)::bigint as organisations
+    from texts, generate_series(0, $2 - 1) place group by 1, 2
+  )
+  select place, signs, organisations, case
+    when organisations * organisations <= $3::bigint * (select sum(organisations) from texts)
+    then array(select standings from texts where substr(standings, {SIGNS_PER_ROW} * place + 1, {SIGNS_PER_ROW}) = signs) end as texts
+  from groups order by place, signs"""
+FIRST_OF_LARGE_GROUPS_SQL = f"""select bin, lacks from (select bin, lacks, standings {FROM_INCLUDED_SQL} order by bin offset 0) by_bin
+  where substr(standings, $2, {SIGNS_PER_ROW}) = any($3::text[]) limit $4"""
+FIRST_OF_SMALL_GROUPS_SQL = f"""with found as materialized (select bin, lacks {FROM_INCLUDED_SQL} and standings = any($2::text[]))
+  select bin, lacks from found order by bin limit $3"""
+ROWS_WITH_FAILURES_SQL = f"""select place from unnest($2::int[]) place
+  where exists (select {FROM_INCLUDED_SQL} and substr(standings, {SIGNS_PER_ROW} * place + 1, 1) = '{SIGN_BY_STANDING["against"]}')"""
+FROM_INCLUDED_LATERAL_SQL = "from views.organisations where evaluation = asked and left_out is null"
+HAS_MISSING_FACTS_SQL = f"""select asked, exists(
+    select from (
+      select distinct place, substr(standings, place, 1) = '{SIGN_BY_STANDING["missing"]}' as now
+      from (select distinct standings {FROM_INCLUDED_LATERAL_SQL} and lacks is not null) texts,
+        generate_series(1, length(standings), {SIGNS_PER_ROW}) place
+      where strpos(substr(standings, place, 2), '{SIGN_BY_STANDING["missing"]}') > 0 offset 0) open
+    where now or exists(select {FROM_INCLUDED_LATERAL_SQL} and substr(standings, place, 1) = '{SIGN_BY_STANDING["against"]}')) as lacks
+  from unnest($1::uuid[]) asked, lateral (select {FROM_INCLUDED_LATERAL_SQL} limit 1) one"""
+COUNT_UNPROJECTED_SQL = """select count(*) from (
+    select stream, max(version) as head from events where stream > $1 and stream < $2 group by stream
+  ) told left join views.organisations o on o.subject = told.stream where o.version is distinct from told.head"""
+DEAD_LETTERED_BINS_SQL = """select split_part(subject, ':', 3) as bin from held
+  where reader = 'organisations' and error is not null and subject > $1 and subject < $2 order by bin limit 10"""
+FACT_DIGESTS_SQL = f"select digest {FROM_INCLUDED_SQL} order by bin"
+PROJECTED_VERSION_SQL = "select version from views.organisations where subject = $1"
+DIGEST_PAGE_SIZE = 5000
+
+
+class OrganisationLine(BaseModel):
+    """An organisation with the rows that it costs points in, and those that wait for its facts."""
+
+    bin: str
+    name: str
+    region: str
+    facts: int
+    against: list[str] = Field(description="Numbers of rows", examples=[["3.1"]])
+    missing: list[str] = Field(description="Numbers of rows")
+    lacks: dict[str, str] = Field(
+        default={},
+        description="Why facts that those wait for can't be used, by what they are about",
+        examples=[{"audits:areas": "not-reported"}],
+    )
+    left_out: str | None = Field(description="Why it counts no more")
+    set_aside: int = Field(description="Reports that say otherwise than what was settled")
+
+
+class OrganisationFilter(NamedTuple):
+    """Which organisations to list. `own`: of these BINs (None: any); `set_aside`: of which something was reported otherwise than
+    it was settled; `named`: words that stand in the name or BIN."""
+
+    bins: list[str] | None
+    standing: StandingFilter | None
+    row: str | None
+    set_aside: bool
+    search_text: str = ""
+
+
+async def load_editions_for_rows(store: EventStore, _: Vault, rows: Sequence[EventRow]) -> dict[str, ScaleEdition]:
+    """The editions that these organisations are evaluated under, by digest."""
+    digests = [json.loads(row.data)["edition"] for row in rows if row.version == 1]
+    return await load_editions(store, digests)
+
+
+def project_organisation(subject: str, rows: list[EventRow], editions: dict[str, ScaleEdition]) -> ReadModelRows:
+    organisation = replay_aggregate(ManagedOrganisation, rows)
+    scoring_input, edition = organisation.scoring_input, editions[organisation.edition]
+    facts = resolve_facts(scoring_input.facts)
+    verdicts = {r.number: judge_effective_facts(r, facts, organisation.period) for r in edition.rows(organisation.part)}
+    lacks = [[number, *lack] for number, v in verdicts.items() for lack in v.lacks]
+    return [
+        {
+            "subject": subject,
+            "evaluation": organisation.evaluation,
+            "bin": organisation.bin,
+            "name": organisation.name,
+            "region": organisation.region,
+            "version": organisation.version,
+            "facts": len(scoring_input.facts),
+            "digest": hash_organisation(scoring_input),
+            "standings": encode_standings(verdicts.values()),
+            "lacks": lacks or None,
+            "left_out": organisation.exclusion_reason,
+            "set_aside": len(organisation.overruled_facts),
+        }
+    ]
+
+
+def hash_organisation(scoring_input: Organisation) -> str:
+    """Over everything that is known of an organisation, sources and reporters included: SHA-256 of its canonical JSON."""
+    return digest_of(canonical(scoring_input.model_dump(mode="json")))
+
+
+ORGANISATIONS = Projection(
+    "organisations",
+    CREATE_TABLE_SQL,
+    accept_every_event,
+    load_editions_for_rows,
+    project_organisation,
+    inputs_version=compute_rules_version,
+    stream_kind="organisation",
+)
+
+
+# -- queries
+
+
+async def list_organisations(
+    pool: DbPool,
+    evaluation: UUID,
+    part: Sequence[PartRow],
+    filters: OrganisationFilter,
+    cursor: str | None,
+    limit: int,
+) -> Page[OrganisationLine]:
+    """By BIN, with how they stand in the part's rows."""
+    numbers, compared_rows = [row.number for row in part], await find_rows_needing_last_year(pool, evaluation, part)
+    after = decode_cursor(cursor, tuple[str])[0] if cursor else ""
+    standings = build_standings_pattern(numbers, filters.standing, filters.row, compared_rows)
+    rows = await pool.fetch(
+        LIST_ORGANISATIONS_SQL,
+        evaluation,
+        after,
+        filters.bins,
+        standings,
+        limit + 1,
+        filters.set_aside,
+        _build_case_insensitive_patterns(filters.search_text),
+    )
+    items = [_build_list_item(r, numbers, compared_rows) for r in rows[:limit]]
+    return Page(items=items, next=encode_cursor(items[-1].bin) if len(rows) > limit else None)
+
+
+def _build_case_insensitive_patterns(search_text: str) -> list[str]:
+    """A regular expression for each word: whether the store knows Kazakh capitals depends on its locale."""
+    return ["".join(f"[{sign}{sign.swapcase()}]" for sign in word) for word in re.findall(r"\w+", search_text)]
+
+
+async def check_for_missing_facts(connection: Queryable, evaluations: Sequence[UUID]) -> dict[UUID, bool]:
+    """Of those that have an organisation: whether a row waits for a fact, as `rows_compared` has it of last year's."""
+    return {r["asked"]: r["lacks"] for r in await connection.fetch(HAS_MISSING_FACTS_SQL, evaluations)}
+
+
+async def count_standing_groups(
+    connection: Queryable, evaluation: UUID, rows: Sequence[PartRow], max_listed: int
+) -> dict[str, list[StandingGroup]]:
+    """How organisations stand in each of the part's rows, by its number. `shown`: how many are going to be named."""
+    groups_by_row: dict[str, list[StandingGroup]] = {row.number: [] for row in rows}
+    for row_index, *group in await connection.fetch(GROUP_STANDINGS_SQL, evaluation, len(rows), max_listed):
+        groups_by_row[rows[row_index].number].append(StandingGroup(*group))
+    return groups_by_row
+
+
+async def find_rows_needing_last_year(connection: Queryable, evaluation: UUID, rows: Sequence[PartRow]) -> set[str]:
+    """Numbers of the part's rows that wait for last year's facts too (`asks_of_last_year`), without counting anything."""
+    places = [row_index for row_index, row in enumerate(rows) if row.criterion.rule == "compared-with-last-year"]
+    return {rows[r["place"]].number for r in await connection.fetch(ROWS_WITH_FAILURES_SQL, evaluation, places)}
+
+
+async def get_projected_version(connection: Queryable, organisation: str) -> int | None:
+    """Of the organisation's stream; None while the standings don't have it at all."""
+    version: int | None = await connection.fetchval(PROJECTED_VERSION_SQL, organisation)
+    return version
+
+
+async def require_up_to_date(connection: Queryable, evaluation: UUID) -> None:
+    """Raises ViewBehind while facts were reported that the standings don't have, CantBeCounted for some that they never will."""
+    if dead_letters := await connection.fetch(DEAD_LETTERED_BINS_SQL, *_get_stream_range(evaluation)):
+        raise CantBeCounted(organisations=[r["bin"] for r in dead_letters])
+    if behind_count := await count_unprojected(connection, evaluation):
+        raise ViewBehind(organisations=behind_count)
+
+
+async def count_unprojected(connection: Queryable, evaluation: UUID) -> int:
+    """Organisations of which facts were reported that the standings don't have yet."""
+    return int(await connection.fetchval(COUNT_UNPROJECTED_SQL, *_get_stream_range(evaluation)))
+
+
+def _get_stream_range(evaluation: UUID) -> tuple[str, str]:
+    """Where the streams of its organisations begin and end."""
+    return f"organisation:{evaluation}:", f"organisation:{evaluation};"
+
+
+async def hash_all_facts(connection: DbConnection, evaluation: UUID) -> str:
+    """One digest over those of all organisations' facts, in the order of their BINs; in pages, however many there are."""
+    hasher = hashlib.sha256()
+    digests = await connection.cursor(FACT_DIGESTS_SQL, evaluation)
+    while page := await digests.fetch(DIGEST_PAGE_SIZE):
+        hasher.update("".join(r["digest"] for r in page).encode())
+    return hasher.hexdigest()
+
+
+async def fetch_first_in_groups(
+    connection: Queryable, evaluation: UUID, row_index: int, listed_groups: Sequence[StandingGroup], max_listed: int
+) -> list[Any]:
+    """The first organisations of these groups of a row, with what they lack.
+
+    Going through all by BIN soon finds some of many, but few of a million only at the end: those are found by their texts.
+    `GROUPS` tells the texts where that is the shorter way: n organisations are read then, else one in n / all until enough are
+    found, so up to n² = shown · all. `offset 0` has the planner go by BIN: it can't guess how many have these signs, and would
+    sort all."""
+    if not listed_groups:
+        return []
+    texts = [group.full_standings for group in listed_groups]
+    if None not in texts:
+        records: list[Any] = await connection.fetch(
+            FIRST_OF_SMALL_GROUPS_SQL, evaluation, [t for each in texts for t in each or ()], max_listed
+        )
+    else:
+        records = await connection.fetch(
+            FIRST_OF_LARGE_GROUPS_SQL,
+            evaluation,
+            SIGNS_PER_ROW * row_index + 1,
+            [g.signs for g in listed_groups],
+            max_listed,
+        )
+    return records
+
+
+def _build_list_item(record: Any, numbers: Sequence[str], compared_rows: Container[str]) -> OrganisationLine:
+    signs = list(zip(numbers, record["standings"][::SIGNS_PER_ROW], record["standings"][1::SIGNS_PER_ROW], strict=True))
+    fields = {name: record[name] for name in ("bin", "name", "region", "facts", "left_out", "set_aside")}
+    against = [number for number, now, _ in signs if now == SIGN_BY_STANDING["against"]]
+    lacking = SIGN_BY_STANDING["missing"]
+    missing = [n for n, now, before in signs if now == lacking or (before == lacking and n in compared_rows)]
+    lacks = summarise_missing_facts(
+        ((number, FactGap(*lack)) for number, *lack in json.loads(record["lacks"] or "[]")), compared_rows
+    )
+    return OrganisationLine(**fields, against=against, missing=missing, lacks=lacks)

@@ -1,0 +1,166 @@
+"""An organisation as it is shown: all that was reported of it, how it stands in each row, and how that came to be."""
+
+import json
+from collections.abc import Container, Sequence
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from services.scoring.organisation.domain import ManagedOrganisation
+from services.scoring.organisation.fact_formatting import format_fact, format_source
+from services.scoring.organisation.reported_facts import parse_fact
+from services.scoring.organisation.required_facts import list_required_facts, summarise_missing_facts
+from services.scoring.sheet.edition import ScaleEdition
+from services.scoring.sheet.facts import Fact, OrganisationKind
+from services.scoring.sheet.questions import judge_organisation
+from services.scoring.sheet.tally import Standing, Verdict
+from services.scoring.table.columns import get_columns_by_fact_key
+from shared.contracts.schema_names import published_as
+from shared.kernel.store.event_store import EventRow
+from shared.texts.languages import Language
+from shared.texts.texts import display_name
+
+
+@published_as("services__scoring__organisation__reads__RowShown")
+class RowShown(BaseModel):
+    """How the organisation stands in a row; `lacks`: keys of the facts that are missing or contradict each other."""
+
+    number: str
+    standing: Standing
+    before: Standing | None
+    lacks: dict[str, str]
+    assumed: list[str]
+
+
+@published_as("services__scoring__organisation__shown__FactShown")
+class FactShown(BaseModel):
+    """A fact that the part of the sheet asks of every organisation."""
+
+    fact: str = Field(description="What it is about", examples=["audits:areas"])
+    title: str = Field(examples=["Audits: areas"])
+    whom: str = Field(serialization_alias="from", description="Who has it")
+    rows: list[str] = Field(description="Numbers of the rows that it answers", examples=[["3.1"]])
+
+
+class ReportShown(BaseModel):
+    """What was reported of a fact, in words."""
+
+    fact: str
+    told: str = Field(examples=["12 September 2022, violations: 0"])
+    source: str = Field(description="Where that stands, or why it was assumed", examples=["audit: Act 5"])
+    date: date
+    counts: bool = Field(description="No settlement stands in its place")
+
+
+class Happened(BaseModel):
+    """Something that was reported, settled or left out, as it was said then. `recorded_at` is system time."""
+
+    version: int
+    what: str = Field(examples=["organisation.facts-reported"])
+    by: UUID | None
+    role: str
+    recorded_at: AwareDatetime
+    said: dict[str, Any]
+    title: str = Field("", description="What happened, in words")
+    told: list[str] = Field([], description="What was said then, in words")
+
+
+class OrganisationShown(BaseModel):
+    """One organisation: its facts, how it stands, and how that came to be, old values included. `facts` are those that count;
+    `set_aside`: what else was reported of the same, before or since the authority settled it; `reports`: both in words."""
+
+    bin: str
+    name: str
+    kind: OrganisationKind
+    region: str
+    facts: list[Fact]
+    set_aside: list[Fact]
+    rows: list[RowShown]
+    history: list[Happened]
+    left_out: str | None
+    version: int
+    reports: list[ReportShown] = []
+    lacks: dict[str, str] = Field(default={}, description="Why facts that rows wait for can't be used")
+
+
+def build_required_facts_response(edition: ScaleEdition, part: str, period: int, language: Language) -> list[FactShown]:
+    return [
+        FactShown(
+            fact=key,
+            title=getattr(required.columns.title, language),
+            whom=getattr(required.supplier, language),
+            rows=list(required.rows),
+        )
+        for key, required in list_required_facts(edition, part, period).items()
+    ]
+
+
+def build_organisation_response(
+    organisation: ManagedOrganisation,
+    edition: ScaleEdition,
+    history: Sequence[EventRow],
+    compared_rows: Container[str],
+    language: Language,
+) -> OrganisationShown:
+    """`compared`: the rows that wait for last year's facts too."""
+    scoring_input, set_aside = organisation.scoring_input, organisation.overruled_facts
+    verdicts = {
+        row.number: judge_organisation(row, scoring_input, organisation.period)
+        for row in edition.rows(organisation.part)
+    }
+    reports = [(fact, True) for fact in scoring_input.facts] + [(fact, False) for fact in set_aside]
+    return OrganisationShown(
+        bin=organisation.bin,
+        name=organisation.name,
+        kind=organisation.kind,
+        region=organisation.region,
+        facts=list(scoring_input.facts),
+        set_aside=set_aside,
+        rows=[_build_row_response(number, row_verdict) for number, row_verdict in verdicts.items()],
+        history=[_build_history_entry(row, organisation.period, language) for row in history],
+        left_out=organisation.exclusion_reason,
+        version=organisation.version,
+        reports=[_build_report_response(fact, counts, organisation.period, language) for fact, counts in reports],
+        lacks=summarise_missing_facts(
+            ((number, lack) for number, row_verdict in verdicts.items() for lack in row_verdict.lacks), compared_rows
+        ),
+    )
+
+
+def _build_row_response(number: str, row_verdict: Verdict) -> RowShown:
+    lacks = {lack.fact: lack.why for lack in row_verdict.lacks}
+    return RowShown(
+        number=number,
+        standing=row_verdict.standing,
+        before=row_verdict.before,
+        lacks=lacks,
+        assumed=list(row_verdict.assumed),
+    )
+
+
+def _build_report_response(fact: Fact, counts: bool, period: int, language: Language) -> ReportShown:
+    description = format_fact(fact, get_columns_by_fact_key(period)[fact.key], language)
+    return ReportShown(
+        fact=fact.key, told=description, source=format_source(fact, language), date=fact.date, counts=counts
+    )
+
+
+def _build_history_entry(row: EventRow, period: int, language: Language) -> Happened:
+    meta, data = json.loads(row.meta), json.loads(row.data)
+    facts = [parse_fact(f) for f in data.get("facts", [data["fact"]] if "fact" in data else [])]
+    columns = get_columns_by_fact_key(period)
+    descriptions = [
+        f"{getattr(columns[f.key].title, language)}: {format_fact(f, columns[f.key], language)}" for f in facts
+    ]
+    return Happened(
+        version=row.version,
+        what=row.type,
+        by=meta.get("account"),
+        role=meta["role"],
+        recorded_at=row.at,
+        said=data,
+        title=display_name("reported", row.type, language),
+        told=[*descriptions, *([data["reason"]] if "reason" in data else [])],
+    )

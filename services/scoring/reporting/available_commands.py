@@ -1,0 +1,130 @@
+"""What may be done about organisations: their facts asked for as the columns of the table, contradictions ended by one report."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
+from typing import Any
+
+from services.scoring.evaluation.domain import Evaluation
+from services.scoring.organisation.domain import ManagedOrganisation
+from services.scoring.organisation.fact_formatting import format_fact, format_fact_columns, format_source
+from services.scoring.organisation.required_facts import list_required_facts
+from services.scoring.reporting import api
+from services.scoring.sheet.edition import ScaleEdition
+from services.scoring.sheet.facts import Fact
+from services.scoring.table.columns import Column, get_columns_by_fact_key, load_table_format
+from shared.texts.languages import Language
+from shared.texts.texts import load_display_names
+from shared.web.available_commands.offer import Offer
+
+EXAMPLE_BIN = "010140000004"
+"""A BIN that can be issued and is nobody's."""
+MONEY_FIELD = {"format": "money"}
+MULTILINE_FIELD = {"maxLength": 8000}
+FIELD_SCHEMA_BY_READER: Mapping[str, Mapping[str, Any]] = {
+    "day": {"format": "date"},
+    "count": {"format": "digits"},
+    "tenge": MONEY_FIELD,
+    "tenge_or_none": MONEY_FIELD,
+    "tenge_due": MONEY_FIELD,
+    "payments": MULTILINE_FIELD,
+    "audits": MULTILINE_FIELD,
+    "submissions": MULTILINE_FIELD,
+    "indicators": MULTILINE_FIELD,
+}
+"""How cells are typed that aren't a word or two, by what reads them."""
+
+
+def build_enter_organisation_command(
+    evaluation: Evaluation, edition: ScaleEdition, own_bins: Sequence[str] | None, today: date, language: Language
+) -> Offer:
+    """`own`: the organisations that a reporter has; None: any."""
+    fixed_bin = {"bin": own_bins[0]} if own_bins and len(own_bins) == 1 else {}
+    return Offer(
+        "enter-organisation",
+        api.report_row,
+        {"evaluation": evaluation.evaluation},
+        preset_fields=fixed_bin,
+        choices={"bin": dict(zip(own_bins, own_bins, strict=True))} if own_bins else {},
+        schema=_build_facts_form_schema(evaluation, edition, {}, today, language),
+        example={"bin": own_bins[0] if own_bins else EXAMPLE_BIN},
+        summary_values=fixed_bin,
+    )
+
+
+def list_organisation_commands(
+    evaluation: Evaluation, edition: ScaleEdition, organisation: ManagedOrganisation, today: date, language: Language
+) -> Iterator[Offer]:
+    path_params = {"evaluation": evaluation.evaluation, "bin": organisation.bin}
+    current_facts = {fact.key: fact for fact in organisation.scoring_input.facts}
+    detail_fields = {name: {"type": "string", "default": getattr(organisation, name)} for name in ("name", "region")}
+    yield Offer(
+        "report-facts",
+        api.report_row,
+        {"evaluation": evaluation.evaluation},
+        preset_fields={"bin": organisation.bin},
+        schema=detail_fields | _build_facts_form_schema(evaluation, edition, current_facts, today, language),
+    )
+    yield from _list_settle_commands(organisation, path_params, language)
+    yield Offer("leave-out", api.leave_out, path_params)
+    yield Offer("count-again", api.include_again, path_params)
+
+
+def _list_settle_commands(
+    organisation: ManagedOrganisation, path_params: Mapping[str, object], language: Language
+) -> Iterator[Offer]:
+    """Where reports say different things: one of them."""
+    columns = get_columns_by_fact_key(organisation.period)
+    reports_by_key: dict[str, dict[str, Fact]] = {}
+    for fact in (
+        *organisation.overruled_facts,
+        *organisation.scoring_input.facts,
+    ):  # what stands is the last to be chosen
+        reports_by_key.setdefault(fact.key, {}).setdefault(fact.content, fact)
+    for key, reports in reports_by_key.items():
+        options = [
+            {
+                "const": fact.model_dump(mode="json"),
+                "title": f"{format_fact(fact, columns[key], language)} ({format_source(fact, language)})",
+            }
+            for fact in reports.values()
+        ]
+        if len(options) > 1:
+            chosen = {"type": "object", "oneOf": options}
+            yield Offer(
+                "settle-fact",
+                api.settle,
+                path_params,
+                schema={"fact": chosen},
+                item=key,
+                summary_values={"about": columns[key].title},
+            )
+
+
+def _build_facts_form_schema(
+    evaluation: Evaluation, edition: ScaleEdition, current_facts: Mapping[str, Fact], today: date, language: Language
+) -> dict[str, Any]:
+    """A field for each column that the part asks for. `known`: what was reported before."""
+    cells = {}
+    for key, required in list_required_facts(edition, evaluation.part, evaluation.period).items():
+        previous = format_fact_columns(current_facts[key], required.columns, language) if key in current_facts else {}
+        for column in required.columns.columns:
+            cells[column.code] = _build_field_schema(column, previous.get(column.code), language)
+    return {
+        "date": {"type": "string", "format": "date", "default": today.isoformat()},
+        "cells": {"type": "object", "properties": cells},
+    }
+
+
+def _build_field_schema(column: Column, previous: str | None, language: Language) -> dict[str, Any]:
+    hint: str = getattr(column.hint, language)
+    if previous:
+        hint = f"{hint}. {load_display_names('reported')['known'].render(language, {'said': previous})}"
+    shape = FIELD_SCHEMA_BY_READER.get(column.reads, {})
+    if column.reads == "yes_or_no":
+        shape = {
+            "oneOf": [
+                {"const": word, "title": load_table_format().get_preferred_words(word)[language]}
+                for word in ("yes", "no")
+            ]
+        }
+    return {"type": "string", "title": getattr(column.heading, language), "description": hint, **shape}

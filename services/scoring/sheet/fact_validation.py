@@ -1,0 +1,79 @@
+"""Facts that can't be of this period or of this organisation, however well they are written."""
+
+from collections.abc import Iterable, Iterator
+from datetime import date
+from typing import Literal, NamedTuple
+
+from services.scoring.sheet.facts import Audits, Fact, Facts, NetResult, Organisation, Plans, Reports, Transfer
+from shared.procedure.checks import Fault
+
+MisplacementReason = Literal["other-year", "without-result", "outside-period", "after-its-date"]
+MESSAGE_BY_REASON: dict[MisplacementReason, str] = {
+    "other-year": "a net result is of the period's year or of the year before; correct year, or leave the fact out",
+    "without-result": "who didn't exist in the period has no place in its sheet; give the amount, or leave the organisation out",
+    "outside-period": "a fact tells of audits made and of what was due in the period; correct the day, or leave it out",
+    "after-its-date": "nothing in a fact happens after its own date; correct the day or the fact's date",
+}
+
+
+class Misplacement(NamedTuple):
+    """Why a fact can't be reported in a period, and the field that says so."""
+
+    reason: MisplacementReason
+    field: str
+
+
+def find_misplacement(fact: Fact, period: int) -> Misplacement | None:
+    """None for a fact that can be of this period."""
+    if isinstance(fact, NetResult) and fact.year not in (period, period - 1):
+        return Misplacement("other-year", "year")
+    if isinstance(fact, NetResult) and fact.year == period and fact.amount is None:
+        return Misplacement("without-result", "amount")
+    for field, days in _list_period_dates(fact):
+        if any(day.year != period for day in days):
+            return Misplacement("outside-period", field)
+    for field, days in _list_action_dates(fact):
+        if any(day > fact.date for day in days):
+            return Misplacement("after-its-date", field)
+    return None
+
+
+def validate_facts(facts: Facts) -> Iterator[Fault]:
+    """Every fact out of its period, and every organisation that is there twice as two different ones."""
+    first: dict[str, Organisation] = {}
+    for i, organisation in enumerate(facts.organisations):
+        earlier = first.setdefault(organisation.bin, organisation)
+        for field in ("name", "kind", "region"):
+            if getattr(earlier, field) != getattr(organisation, field):
+                message = f"{organisation.bin} is there already with another {field}; give both the same"
+                yield Fault(("organisations", i, field), message)
+        for j, fact in enumerate(organisation.facts):
+            yield from validate_fact(fact, facts.period, "organisations", i, "facts", j)
+
+
+def validate_fact(fact: Fact, period: int, *location: str | int) -> Iterator[Fault]:
+    misplacement = find_misplacement(fact, period)
+    if misplacement is not None:
+        yield Fault((*location, misplacement.field), MESSAGE_BY_REASON[misplacement.reason])
+
+
+def _list_period_dates(fact: Fact) -> Iterable[tuple[str, list[date]]]:
+    """The days, by field, that make a fact one of a period: when it was audited, or when something was due."""
+    match fact:
+        case Audits():
+            yield "audits", [audit.on for audit in fact.audits]
+        case Transfer() if fact.due_by:
+            yield "due_by", [fact.due_by]
+        case Plans() | Reports():
+            yield "submissions", [submission.due_by for submission in fact.submissions]
+
+
+def _list_action_dates(fact: Fact) -> Iterable[tuple[str, list[date]]]:
+    """The days, by field, on which something was done."""
+    match fact:
+        case Audits():
+            yield "audits", [audit.on for audit in fact.audits]
+        case Transfer():
+            yield "payments", [payment.on for payment in fact.payments]
+        case Plans() | Reports():
+            yield "submissions", [submission.given_on for submission in fact.submissions if submission.given_on]

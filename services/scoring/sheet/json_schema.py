@@ -1,0 +1,16 @@
+"""FACTS as JSON Schema, for whoever writes them by a program."""
+
+import json
+from pathlib import Path
+
+from services.scoring.sheet.facts import Facts
+from shared.procedure.editions import BUILT_IN_ACTS_DIR
+from shared.procedure.schema import DIALECT
+
+SCHEMA_PATH = BUILT_IN_ACTS_DIR / "evaluation-2022" / "facts.schema.json"
+
+
+def generate_schema_files() -> dict[Path, str]:
+    """The published file with the text that it has to have."""
+    schema = {"$schema": DIALECT, **Facts.model_json_schema(mode="validation")}
+    return {SCHEMA_PATH: json.dumps(schema, ensure_ascii=False, indent=2) + "\n"}

@@ -1,0 +1,39 @@
+"""An organisation as it is typed into a form: a row of the table, whose cells are known by the codes of their columns."""
+
+from collections.abc import Mapping
+
+from services.scoring.sheet.facts import Organisation
+from services.scoring.table.rows import get_table_spec, parse_organisation_row
+from shared.tables.check import CheckedTable, TableProblem, WrongTable
+from shared.tables.columns import Column
+from shared.tables.headings import SheetHeadings, match_headings
+from shared.tables.refusals import UnknownHeading
+from shared.tables.rows import Row
+from shared.tables.sheets import TableRow
+
+
+class _FormRow(Row):
+    def __init__(self, cells: Mapping[str, str]) -> None:
+        headings, values = TableRow(1, tuple(cells)), TableRow(2, tuple(cells.values()))
+        super().__init__(
+            None, values, SheetHeadings(get_table_spec(), headings, match_headings(headings, get_table_spec()))
+        )
+
+    def has_column(self, column: Column) -> bool:
+        """A form doesn't send what was left empty."""
+        return get_table_spec().find_column(column.code) is not None
+
+    def address(self, code: str) -> str:
+        return code
+
+
+def parse_organisation_form(cells: Mapping[str, str], period: int) -> Organisation:
+    """Raises WrongTable, each problem with its column's code in place of a cell."""
+    row = _FormRow(cells)
+    for code in cells:
+        if get_table_spec().find_column(code) is None:
+            row.add_error(code, UnknownHeading())
+    organisation = parse_organisation_row(row, period)
+    if organisation is None:
+        raise WrongTable(CheckedTable(1, tuple(TableProblem(None, *error) for error in row.errors)))
+    return organisation

@@ -1,0 +1,75 @@
+"""One question about a due instant, as a line of JSON holds it, and its answer."""
+
+from collections.abc import Callable, Mapping
+from datetime import datetime
+from typing import Any
+
+from pydantic import ValidationError
+
+from shared.calendar.calendar import Calendar, get_calendar
+from shared.calendar.deadline import compute_deadline
+from shared.calendar.reason import Locale
+from shared.calendar.rules import InvalidCalendar
+from shared.calendar.term import Term
+
+QUERY_KEYS = ("zone", "from", "term")
+ProviderCalendarLookup = Callable[[str], Calendar]
+"""The calendar of a provider by its code. Raises ValueError."""
+EXAMPLE_QUERY = '{"zone": "Asia/Almaty", "from": "2019-03-07T05:00Z", "term": {"working_days": 3}}'
+
+
+class InvalidQuery(ValueError):
+    """The question can't be answered; the text says what is wrong, where, and how to mend it."""
+
+
+def answer_query(query: Mapping[str, Any], providers: ProviderCalendarLookup, locale: Locale = "en") -> dict[str, Any]:
+    """The due instant with the offset of the zone asked for, and the sentences that explain it."""
+    keys = set(query) if isinstance(query, Mapping) else set()
+    implied_keys = {"zone"} if "provider" in keys else set()
+    if (keys | implied_keys) - {"provider"} != set(QUERY_KEYS):
+        raise InvalidQuery(
+            f"a question is an object with {', '.join(QUERY_KEYS)} and nothing else, such as {EXAMPLE_QUERY}; a provider may stand "
+            "beside the zone or in its place"
+        )
+    work_calendar, moment, term = (
+        _select_calendar(query, providers),
+        _parse_moment(query["from"]),
+        _parse_term(query["term"]),
+    )
+    try:
+        deadline = compute_deadline(moment, term, work_calendar)
+    except (ValueError, OverflowError) as error:
+        raise InvalidQuery(f"from: {error}") from None
+    because = [reason.render(locale, work_calendar.zone) for reason in deadline.because]
+    return {"due": deadline.at.astimezone(work_calendar.zone).isoformat(), "because": because}
+
+
+def _select_calendar(query: Mapping[str, Any], providers: ProviderCalendarLookup) -> Calendar:
+    key = "provider" if "provider" in query else "zone"
+    try:
+        work_calendar = providers(str(query["provider"])) if key == "provider" else get_calendar(str(query["zone"]))
+    except InvalidCalendar as error:
+        raise InvalidQuery(f"the calendar can't be read, whatever is asked: {error}") from None
+    except ValueError as error:
+        raise InvalidQuery(f"{key}: {error}") from None
+    if query.get("zone", work_calendar.zone.key) != work_calendar.zone.key:
+        raise InvalidQuery(f"zone: the provider's is {work_calendar.zone.key}; leave the zone out, or state that one")
+    return work_calendar
+
+
+def _parse_moment(value: Any) -> datetime:
+    try:
+        moment = datetime.fromisoformat(str(value))
+    except ValueError:
+        raise InvalidQuery(f"from: {value!r} is no ISO 8601 instant; write it as 2019-03-07T05:00Z") from None
+    if moment.tzinfo is None:
+        raise InvalidQuery(f"from: {value!r} has no offset; add Z for UTC or an offset such as +06:00")
+    return moment
+
+
+def _parse_term(value: Any) -> Term:
+    try:
+        return Term.model_validate(value)
+    except ValidationError as error:
+        problems = "; ".join(": ".join([".".join(map(str, ("term", *e["loc"]))), e["msg"]]) for e in error.errors())
+        raise InvalidQuery(f'{problems}; write for example {{"working_days": 3}}') from None

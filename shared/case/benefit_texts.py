@@ -1,0 +1,127 @@
+"""What a decision gives, in words: the thing, and the sum with how it was worked out, or how long a right holds."""
+
+from collections.abc import Mapping
+from datetime import date
+from decimal import Decimal
+
+from babel.dates import format_date
+
+from shared.calendar.deadline import add_months
+from shared.calendar.reason import BABEL_LOCALES, format_day
+from shared.contracts.commission import Giving, Proposed
+from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, What
+from shared.procedure.figures import round_to_tiyn
+from shared.procedure.format import Procedure
+from shared.texts.amounts import format_money
+from shared.texts.languages import LANGUAGES, Language
+from shared.texts.paragraphs import paragraph_text
+from shared.texts.texts import load_display_names
+
+TextByLanguage = dict[str, str]
+
+
+def get_benefit_definition(procedure: Procedure, proposed: Proposed) -> What:
+    assert procedure.gives, f"{procedure.code} gives nothing"
+    return procedure.gives.get_benefit(proposed.what)
+
+
+def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByLanguage]:
+    """By language: `what`, `sum`, `limit`, which says why it isn't more, `reckoning` where the act counts by a figure of the
+    year, and `months` where it is paid again and again; of a right its `last` day, and
+    `renew`, from when on one can apply again."""
+    definition = get_benefit_definition(procedure, benefit)
+    title = {"what": definition.title.by_language}
+    if benefit.renews:
+        title["what"] = {
+            language: _format_text(
+                "renews",
+                language,
+                what=title["what"][language],
+                number=benefit.renews,
+                first=format_day(benefit.first, language),
+            )
+            for language in LANGUAGES
+        }
+    if benefit.last:
+        days = {"last": benefit.last, "renew": benefit.renew}
+        return {**title, **{name: _format_day_by_language(on) for name, on in days.items() if on}}
+    every = load_display_names("giving")[benefit.every].model_dump() if benefit.every else {}
+    figures = {"count": benefit.count.replace(".", ","), "figure": format_money(benefit.figure or "0")}
+    calculation: TextByLanguage = {
+        language: f"{_format_text('counted', language, **figures)}, {_cite_paragraph(definition, language)}"
+        for language in LANGUAGES
+    }
+    values = {"sum": format_money(benefit.sum), "payments": benefit.payments}
+    form = "again" if benefit.every else "once"
+    return {
+        **title,
+        "sum": {language: _format_text(form, language, every=every.get(language), **values) for language in LANGUAGES},
+        **({"reckoning": calculation} if benefit.figure else {}),
+        **({"months": _describe_paid_months(benefit)} if benefit.every and benefit.payments else {}),
+        "limit": _describe_limit(definition, benefit),
+    }
+
+
+def calculate_max_payment(definition: What, benefit: Giving) -> str:
+    """What the act allows of one payment, in tenge."""
+    return f"{round_to_tiyn(definition.max_amount * Decimal(benefit.figure or 1)):.2f}"
+
+
+def describe_proposal(title: Mapping[str, str], unit: str, count: str) -> dict[Language, str]:
+    """What a body votes on; `unit`: mci, tenge or right."""
+    return {
+        language: _format_text(unit, language, what=title[language], count=_format_quantity(count, unit))
+        for language in LANGUAGES
+    }
+
+
+def describe_benefit_option(definition: What) -> TextByLanguage:
+    """As it is offered: with how much that is, or its limit, in MCI or tenge, and how often."""
+    unit = f"up-to-{get_benefit_unit(definition)}" if definition.up_to else get_benefit_unit(definition)
+    labels = describe_proposal(definition.title.by_language, unit, str(definition.max_amount))
+    return {
+        language: f"{labels[language]}, {_format_text(definition.every, language)}"
+        if definition.every
+        else labels[language]
+        for language in LANGUAGES
+    }
+
+
+def get_benefit_unit(definition: What) -> str:
+    return "right" if definition.valid else "mci" if definition.mci else "tenge"
+
+
+def _format_quantity(count: str, unit: str) -> str:
+    """«21,9» of MCI, «400 000,50» of tenge."""
+    return format_money(count) if unit.endswith("tenge") else count.replace(".", ",")
+
+
+def _describe_limit(definition: What, benefit: Giving) -> TextByLanguage:
+    max_payment = calculate_max_payment(definition, benefit)
+    text_code = (
+        "printed" if not definition.up_to else "decided" if Decimal(benefit.sum) < Decimal(max_payment) else "the-most"
+    )
+    return {language: _format_text(text_code, language, most=format_money(max_payment)) for language in LANGUAGES}
+
+
+def _describe_paid_months(benefit: Giving) -> TextByLanguage:
+    """From the first that is paid for to the last: a quarter's payment is for three."""
+    last = add_months(benefit.first, benefit.payments * PAYMENT_INTERVAL_MONTHS[benefit.every or "month"] - 1)
+    ends = dict.fromkeys((benefit.first, last))
+    return {
+        language: " – ".join(format_date(end, "LLLL y", locale=BABEL_LOCALES[language]) for end in ends)
+        for language in LANGUAGES
+    }
+
+
+def _format_day_by_language(on: date) -> TextByLanguage:
+    return {language: format_day(on, language) for language in LANGUAGES}
+
+
+def _format_text(code: str, language: Language, **values: object) -> str:
+    text: str = getattr(load_display_names("giving")[code], language)
+    return text.format(**values)
+
+
+def _cite_paragraph(definition: What, language: Language) -> str:
+    return paragraph_text(definition.paragraph, language) if definition.paragraph else ""

@@ -1,0 +1,104 @@
+"""How the custodian changes the terms of a case, where the procedure's data allow it: a suspension, its end, more time."""
+
+from datetime import datetime
+from typing import TypeVar
+
+from shared.calendar.term import Term
+from shared.case import refusals
+from shared.case.case import Case
+from shared.case.events import CaseEvent
+from shared.contracts.case import CaseResumed, CaseSuspended, TermExtended
+from shared.contracts.personal import Personal
+from shared.identity.tokens import Caller
+from shared.procedure.display_names import format_time_limit
+from shared.procedure.time_limit_changes import Extension, Suspension
+
+RuleT = TypeVar("RuleT", Suspension, Extension)
+
+
+def suspend_case(case: Case, caller: Caller, until: datetime, reason: str, at: datetime) -> CaseSuspended:
+    """No term runs until then; whoever has something to do may do it all the same."""
+    rule = _require_rule(case.procedure.suspension, "suspension")
+    _require_may_change(case, caller, rule, at)
+    if suspension := _find_active_suspension(case, at):
+        raise refusals.StandsAlready(until=case.format_local_time(suspension[1].until), paragraph=rule.paragraph)
+    if until <= at:
+        raise refusals.EndsBeforeItBegins(begins=case.format_local_time(at), until=case.format_local_time(until))
+    return CaseSuspended(
+        happened_at=at, rests_on=case.custody_dependencies, until=until, reason=_as_personal_data(case, reason)
+    )
+
+
+def resume_case(case: Case, caller: Caller, reason: str, at: datetime) -> CaseResumed:
+    """The case goes on before the instant that its suspension had stated."""
+    rule = _require_rule(case.procedure.suspension, "suspension")
+    _require_may_change(case, caller, rule, at)
+    suspension = _find_active_suspension(case, at)
+    if suspension is None:
+        raise refusals.NotSuspended(paragraph=rule.paragraph)
+    if at < suspension[0].at:
+        raise refusals.BeforeItsGround(
+            stated=case.format_local_time(at), ground=case.format_local_time(suspension[0].at)
+        )
+    return CaseResumed(
+        happened_at=at,
+        rests_on=case.custody_dependencies,
+        stopped_by=suspension[0].id,
+        reason=_as_personal_data(case, reason),
+    )
+
+
+def extend_time_limit(case: Case, caller: Caller, action: str, term: Term, reason: str, at: datetime) -> TermExtended:
+    """An action that is open and not yet overdue has this longer term, from the moment that it ran from before."""
+    rule = _require_rule(case.procedure.extension, "extension")
+    _require_may_change(case, caller, rule, at)
+    open_step = next((o for o in case.progress.open_steps if o.action.code == action), None)
+    deadline = case.calculate_deadline(open_step) if open_step else None
+    if open_step is None or deadline is None:
+        expected = dict.fromkeys(o.action.title for o in case.progress.open_steps)
+        action_title = next((a.title for a in case.procedure.actions if a.code == action), action)
+        raise refusals.StepNotOpenYet(step=action_title, awaited=action_title, expected=expected)
+    if at > deadline.at:
+        raise refusals.TermOver(due=case.format_local_time(deadline.at), paragraph=open_step.action.paragraph)
+    max_limit, current_limit = rule.actions.get(action), case.get_time_limit(open_step.action)
+    if max_limit is None:
+        raise refusals.NotProvidedFor(what=open_step.action.title)
+    if current_limit is None or term.unit != max_limit.unit or not current_limit.count < term.count <= max_limit.count:
+        raise refusals.NotLonger(most=format_time_limit(max_limit), paragraph=rule.paragraph)
+    return TermExtended(
+        happened_at=at,
+        rests_on=case.custody_dependencies,
+        action=action,
+        term={term.unit: term.count},
+        was_due=deadline.at,
+        reason=_as_personal_data(case, reason),
+    )
+
+
+def _require_rule(rule: RuleT | None, rule_name: str) -> RuleT:
+    if rule is None:
+        raise refusals.NotProvidedFor(what=rule_name)
+    return rule
+
+
+def _require_may_change(case: Case, caller: Caller, rule: Suspension | Extension, at: datetime) -> None:
+    caller.require_provider_role(rule.role, provider=case.registered.provider)
+    case.require_not_ended()
+    if not case.has_custody:
+        raise refusals.NotInCustody(custodian=case.progress.custodian)
+    receipt = case.registered.moments["receipt"]
+    if at < receipt:
+        raise refusals.BeforeItsGround(stated=case.format_local_time(at), ground=case.format_local_time(receipt))
+
+
+def _find_active_suspension(case: Case, at: datetime) -> tuple[CaseEvent, CaseSuspended] | None:
+    """The suspension that nobody has ended and that lasts beyond this instant."""
+    resumed_ids = {f.body.stopped_by for f in case.events.values() if isinstance(f.body, CaseResumed)}
+    suspensions = [
+        (f, f.body) for f in case.events.values() if isinstance(f.body, CaseSuspended) and f.id not in resumed_ids
+    ]
+    return next((pair for pair in suspensions if at < pair[1].until), None)
+
+
+def _as_personal_data(case: Case, text: str) -> Personal:
+    return Personal(person=case.person, text=text)

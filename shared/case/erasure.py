@@ -1,0 +1,11 @@
+"""What every service does that keeps papers of applicants, when one of them is erased."""
+
+from uuid import UUID
+
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store import documents
+from shared.kernel.store.event_store import EventRow
+
+
+async def when_somebody_is_erased_then_forget_their_documents(work: UnitOfWork, row: EventRow) -> None:
+    await documents.delete_documents(work.store.pool, UUID(row.subject))

@@ -1,0 +1,111 @@
+"""Reading cases from a service's log: rows to facts, facts and edition to a Case."""
+
+from collections.abc import Iterable, Mapping, Set
+from datetime import datetime
+from uuid import UUID
+
+from pydantic_core import from_json
+
+from shared.case import refusals
+from shared.case.case import Case
+from shared.case.events import CaseEvent
+from shared.contracts.common import CaseFact
+from shared.contracts.intake import AnyRegistered, EditionPublished
+from shared.contracts.topics import topic_of
+from shared.kernel.commands.cache import get_or_validate_event
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow, EventStore
+from shared.kernel.store.vault import KeyRing
+from shared.kernel.subscriptions.subscription import DependencyMissing
+from shared.procedure.act import Edition
+from shared.procedure.editions import PublishedEdition, parse_edition
+
+PUBLISHED_EDITIONS_SQL = "select data from events where type = 'EditionPublished' order by at, subject"
+_edition_texts: dict[str, str] = {}  # by digest: what a digest names never changes
+
+
+def parse_case_event(row: EventRow, keys: KeyRing | None) -> CaseEvent | None:
+    """The fact in a row about an application; None for a fact about something else."""
+    event_type = topic_of(row.source, row.type, row.meta).fact
+    if not issubclass(event_type, CaseFact):
+        return None
+    body = get_or_validate_event(row, keys, lambda: event_type.model_validate_json(row.data, context=keys))
+    return CaseEvent(row.id, row.source, row.version, row.type, body)
+
+
+def build_case(
+    service: str, subject: str, rows: Iterable[EventRow], keys: KeyRing | None, editions: Mapping[str, PublishedEdition]
+) -> Case:
+    """The case that these rows make. Raises Waiting while its registration or its edition hasn't come."""
+    return _build_from_events(service, subject, _parse_case_events(rows, keys), editions)
+
+
+def _parse_case_events(rows: Iterable[EventRow], keys: KeyRing | None) -> list[CaseEvent]:
+    return [event for row in rows if (event := parse_case_event(row, keys))]
+
+
+def _build_from_events(
+    service: str, subject: str, events: list[CaseEvent], editions: Mapping[str, PublishedEdition]
+) -> Case:
+    registered = next((f.body for f in events if isinstance(f.body, AnyRegistered)), None)
+    if registered is None:
+        raise DependencyMissing(subject)
+    if registered.edition not in editions:
+        raise DependencyMissing(registered.edition)
+    return Case(service, subject, events, registered, editions[registered.edition])
+
+
+async def load_editions_for_rows(store: EventStore, rows: Iterable[EventRow]) -> dict[str, PublishedEdition]:
+    """The editions named by the registrations among these rows, as far as they have come."""
+    return await load_editions(store, {_get_edition_digest(row) for row in rows if row.type == AnyRegistered.name()})
+
+
+async def load_editions(store: EventStore, digests: Set[str]) -> dict[str, PublishedEdition]:
+    """Those of these digests, as far as they have come."""
+    if missing := digests - _edition_texts.keys():
+        for row in await store.read_subjects(missing):
+            published = parse_edition(EditionPublished.model_validate_json(row.data).edition)
+            _edition_texts[published.digest] = published.text
+    return {d: parse_edition(_edition_texts[d]) for d in digests if d in _edition_texts}
+
+
+async def load_published_editions(store: EventStore) -> list[PublishedEdition]:
+    """Every edition of every procedure, as far as they have come, in the order of publication."""
+    return [
+        parse_edition(EditionPublished.model_validate_json(row.data).edition)
+        for row in await store.pool.fetch(PUBLISHED_EDITIONS_SQL)
+    ]
+
+
+async def load_edition_contents(store: EventStore, active_at: datetime | None = None) -> list[Edition]:
+    """What they say. `under_way`: only those of acts that aren't over by then."""
+    contents = [published.edition for published in await load_published_editions(store)]
+    return (
+        contents if active_at is None else [edition for edition in contents if not edition.act.has_expired(active_at)]
+    )
+
+
+async def load_case(work: UnitOfWork, application: UUID | str) -> Case:
+    """The case in this unit of work, read once. Raises UnknownApplication, Waiting."""
+    subject = str(application)
+    if subject not in work.loaded_subjects:
+        rows = await work.load_events(subject)
+        if not rows:
+            raise refusals.UnknownApplication
+        events = _parse_case_events(rows, work.keys)
+        digests = {event.body.edition for event in events if isinstance(event.body, AnyRegistered)}
+        work.loaded_subjects[subject] = _build_from_events(
+            work.service.name, subject, events, await load_editions(work.store, digests)
+        )
+    case: Case = work.loaded_subjects[subject]
+    return case
+
+
+def get_loaded_case(work: UnitOfWork, application: UUID | str) -> Case:
+    """The case that was read in this unit of work: for `publish`, which is called when an aggregate is saved and can't wait."""
+    case: Case = work.loaded_subjects[str(application)]
+    return case
+
+
+def _get_edition_digest(row: EventRow) -> str:
+    return str(from_json(row.data)["edition"])

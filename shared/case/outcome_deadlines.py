@@ -1,0 +1,61 @@
+"""Terms that hold for one outcome alone: whoever may still refuse reads from the start until when."""
+
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from shared.calendar.reason import Reason
+from shared.calendar.short_explanation import shorten_explanation
+from shared.case.case import Case
+from shared.case.progress import OpenStep
+from shared.texts.languages import Language
+from shared.texts.texts import display_name, load_display_names
+
+
+class ByOutcome(BaseModel):
+    """Until when the step can end so in time, where the act gives that outcome a term of its own."""
+
+    outcome: str = Field(examples=["refused"])
+    title: str = Field(examples=["a refusal"])
+    due: AwareDatetime
+    why: list[str] = Field(description="Why it is due then, for people", examples=[["Term: 2 working days"]])
+
+
+def build_outcome_deadlines(case: Case, open_step: OpenStep, language: Language) -> list[ByOutcome]:
+    zone = case.calendar.zone
+    return [
+        ByOutcome(
+            outcome=outcome,
+            title=display_name("outcomes", outcome, language),
+            due=deadline.at.astimezone(zone),
+            why=[r.render(language, zone) for r in shorten_explanation(deadline.because, open_step.action.paragraph)],
+        )
+        for outcome, deadline in case.calculate_outcome_deadlines(open_step).items()
+    ]
+
+
+def _get_outcome_titles(outcome: str) -> Any:
+    return load_display_names("outcomes")[outcome].model_dump()
+
+
+def _serialize_reasons(reasons: Iterable[Reason]) -> list[Any]:
+    return [{"reason": r.code, "params": r.params} for r in reasons]
+
+
+def serialize_outcome_deadlines(
+    case: Case,
+    open_step: OpenStep,
+    format_title: Callable[[str], Any] = _get_outcome_titles,
+    format_reasons: Callable[[Iterable[Reason]], list[Any]] = _serialize_reasons,
+) -> list[dict[str, Any]]:
+    """The same for a document that is read in any language: `title` and `why` say what stands there in the place of words."""
+    return [
+        {
+            "outcome": outcome,
+            "title": format_title(outcome),
+            "due": case.format_local_time(deadline.at),
+            "why": format_reasons(shorten_explanation(deadline.because, open_step.action.paragraph)),
+        }
+        for outcome, deadline in case.calculate_outcome_deadlines(open_step).items()
+    ]

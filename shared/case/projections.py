@@ -1,0 +1,42 @@
+"""What the read models of cases have in common: which facts they fold, and what a fold needs of the store."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+
+from shared.case.case import Case
+from shared.case.loading import build_case, load_editions_for_rows
+from shared.contracts.common import CaseFact
+from shared.contracts.topics import BY_TYPE
+from shared.kernel.store.event_store import EventRow, EventStore
+from shared.kernel.store.vault import KeyRing, Vault
+from shared.procedure.editions import PublishedEdition
+
+
+@dataclass(frozen=True, slots=True)
+class ProjectionContext:
+    """`keys` of personal fields. A case is built once for all views that are brought up to date together."""
+
+    keys: KeyRing
+    editions: Mapping[str, PublishedEdition]
+    _cases: dict[str, Case] = field(default_factory=dict)
+
+    def get_case(self, service: str, subject: str, rows: Sequence[EventRow]) -> Case:
+        """Raises Waiting while its registration or its edition hasn't come."""
+        if subject not in self._cases:
+            self._cases[subject] = build_case(service, subject, rows, self.keys, self.editions)
+        return self._cases[subject]
+
+
+def is_case_event(row: EventRow) -> bool:
+    return issubclass(BY_TYPE[row.source, row.type].fact, CaseFact)
+
+
+async def load_projection_context(store: EventStore, vault: Vault, rows: Sequence[EventRow]) -> ProjectionContext:
+    return ProjectionContext(
+        await vault.load_keys_for_texts(r.data for r in rows), await load_editions_for_rows(store, rows)
+    )
+
+
+async def load_editions_only(store: EventStore, _: Vault, rows: Sequence[EventRow]) -> Mapping[str, PublishedEdition]:
+    """The editions alone, for rows in which nobody's words stand."""
+    return await load_editions_for_rows(store, rows)

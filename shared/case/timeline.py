@@ -1,0 +1,140 @@
+"""A case's way: each action of the act that was done, can be done now, or is still to come; and the papers that it goes with."""
+
+from collections.abc import Callable, Mapping
+from itertools import islice, zip_longest
+from typing import Any, Literal
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from shared.calendar.deadline import deadline_on_day
+from shared.case.case import Case
+from shared.case.corrections import get_current_package
+from shared.case.progress import Progress
+from shared.contracts.intake import MaterialsSent
+from shared.contracts.schema_names import published_as
+from shared.procedure.act import Edition
+from shared.procedure.display_names import format_action_time_limits, get_display_names, participant_title
+from shared.procedure.format import Action, After, Procedure, Step
+from shared.texts.languages import Language
+
+ActionState = Literal["done", "now", "ahead"]
+
+
+@published_as("shared__case__way__Stop")
+class Stop(BaseModel):
+    """An action on the case's way. `at`: when it was done; `due`: until when it can be done now; `term`: the act's."""
+
+    action: str
+    title: str = Field(examples=["Checking the documents"])
+    who: str = Field(examples=["executor"])
+    paragraph: str | None = Field(examples=["§5.2"])
+    state: ActionState
+    at: AwareDatetime | None
+    due: AwareDatetime | None
+    term: str | None = Field(examples=["2 working days"])
+
+
+class Paper(BaseModel):
+    """A document of the package as it stands: scanned, or so many sheets on paper."""
+
+    code: str = Field(examples=["business-plan"])
+    title: str = Field(examples=["Business plan"])
+    digest: str | None = Field(description="Its scan is read by it; none: on paper")
+    media_type: str | None = Field(examples=["application/pdf"])
+    size: int | None = Field(description="Bytes")
+    sheets: int | None
+    compared: bool = Field(description="With the original, which was given back")
+
+
+NameResolver = Callable[[str, str], Any]
+"""Puts a name where it is to stand, by the kind of what has it and its code."""
+TITLE_LOOKUPS: Mapping[str, Callable[[Edition, str], Any]] = {
+    "action": lambda edition, code: _get_action(edition, code).title.by_language,
+    "term": lambda edition, code: (
+        terms.by_language if (terms := format_action_time_limits(_get_action(edition, code))) else None
+    ),
+    "who": lambda edition, code: participant_title(edition, code).by_language,
+    "document": lambda edition, code: (
+        word.title.by_language if (word := get_display_names(edition).documents.get(code)) else code
+    ),
+}
+"""What each kind is called, in the three languages."""
+
+
+def build_action_timeline(case: Case, resolve_name: NameResolver | None = None) -> list[dict[str, Any]]:
+    """Each `Stop`, in the order of the act; names in the three languages, unless `name` puts something else there. What can't
+    come any more by how earlier steps ended is left out."""
+    action_states = ((action, _get_action_state(case, action)) for action in case.procedure.actions)
+    return [
+        _build_timeline_entry(case, action, state, resolve_name or _make_title_resolver(case))
+        for action, state in action_states
+        if state
+    ]
+
+
+def list_package_documents(case: Case, resolve_name: NameResolver | None = None) -> list[dict[str, Any]]:
+    """Each `Paper` of the package, named as on the way. What came on paper has a scan once the materials were sent; later
+    documents stand behind those."""
+    sent, resolve_name = case.get_latest_event(MaterialsSent), resolve_name or _make_title_resolver(case)
+    with_scans = zip_longest(documents := get_current_package(case), sent.digests if sent else ())
+    return [
+        {**paper.model_dump(), "digest": paper.digest or scan, "title": resolve_name("document", paper.code)}
+        for paper, scan in islice(with_scans, len(documents))
+    ]
+
+
+def _make_title_resolver(case: Case) -> NameResolver:
+    return lambda kind, code: TITLE_LOOKUPS[kind](case.edition, code)
+
+
+def _get_action(edition: Edition, code: str) -> Action:
+    return next(a for a in edition.procedure.actions if a.code == code)
+
+
+def localize_names(entry: dict[str, Any], language: Language) -> dict[str, Any]:
+    """The same with its names in one language."""
+    return {name: value[language] if isinstance(value, dict) else value for name, value in entry.items()}
+
+
+def is_unreachable(procedure: Procedure, step: Step, progress: Progress) -> bool:
+    """Whether it can't come any more by how earlier steps ended."""
+    return any(_can_never_be_met(procedure, after, progress) for after in (*step.after, *step.only))
+
+
+def _can_never_be_met(procedure: Procedure, after: After, progress: Progress) -> bool:
+    step = procedure.steps[after.step][1]
+    if done := progress.get_completion_or_skip(after.step):
+        return after.outcome not in (None, done.outcome)
+    if step.only and after.outcome is None:  # where it is passed over, the case goes on
+        return any(_can_never_be_met(procedure, before, progress) for before in step.after)
+    return is_unreachable(procedure, step, progress)
+
+
+def _get_action_state(case: Case, action: Action) -> ActionState | None:
+    """By what people do; what is told by itself is no step of theirs."""
+    progress, steps = case.progress, [s for s in action.steps if not s.automatic]
+    incomplete = [s for s in steps if not progress.get_completion(s.code)]
+    if any(progress.get_open_step(s.code) for s in incomplete):
+        return "now"
+    reachable = [s for s in incomplete if not is_unreachable(case.procedure, s, progress)]
+    if reachable:
+        return None if progress.ended else "ahead"
+    return "done" if len(incomplete) < len(steps) else None
+
+
+def _build_timeline_entry(case: Case, action: Action, state: ActionState, resolve_name: NameResolver) -> dict[str, Any]:
+    done = [c.at for s in action.steps if not s.automatic and (c := case.progress.get_completion(s.code))]
+    open_step = next((o for o in case.progress.open_steps if o.action is action), None)
+    due = case.calculate_deadline(open_step) if open_step and state == "now" else None
+    if action.until and (day := case.registered.moments.get("day")):
+        due = deadline_on_day(case.calendar.local_date(day), case.calendar)
+    return {
+        "action": action.code,
+        "title": resolve_name("action", action.code),
+        "who": resolve_name("who", action.responsible_actor),
+        "paragraph": action.paragraph,
+        "state": state,
+        "at": case.format_local_time(max(done)) if state == "done" else None,
+        "due": case.format_local_time(due.at) if due and state != "done" else None,
+        "term": resolve_name("term", action.code) if action.term else None,
+    }

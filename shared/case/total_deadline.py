@@ -1,0 +1,67 @@
+"""When the whole service is due: the act's total, which stands still with the clock and while it is the applicant's turn."""
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+
+from shared.calendar.deadline import Due, Pause, compute_deadline
+from shared.calendar.explanation import format_utc
+from shared.case.case import Case, encode_deadline_reasons
+from shared.contracts.common import Because
+from shared.procedure.format import Moment
+
+APPLICANT_STEP_KIND = "bring"
+"""The kind of a step that is the applicant's own."""
+
+
+def calculate_total_deadline(case: Case, receipt: datetime, pauses: Sequence[Pause] = ()) -> Due | None:
+    """None where the act states no total that runs from the receipt. `stops`: when it stood still."""
+    total = case.procedure.total
+    if total is None or total.runs_from != Moment(moment="receipt"):
+        return None
+    return compute_deadline(receipt, total.term, case.calendar, pauses)
+
+
+def get_current_total_deadline(case: Case) -> tuple[datetime | None, tuple[Because, ...]]:
+    """When the service is due and why: as registered, or worked out anew, and said so, where the clock has stood still since or
+    the calendar is another one."""
+    registration = case.registered
+    calendar_version = next(
+        (b.params["version"] for b in registration.total_because if b.code == "calendar"), case.calendar.version
+    )
+    calendar_changed = calendar_version != case.calendar.version
+    pauses = _collect_pauses(case)
+    if not (calendar_changed or pauses) or not (
+        deadline := calculate_total_deadline(case, registration.moments["receipt"], pauses)
+    ):
+        return registration.total_due, registration.total_because
+    if not calendar_changed or registration.total_due in (None, deadline.at):
+        return deadline.at, encode_deadline_reasons(deadline)
+    recomputed_reason = Because(
+        code="recomputed", params={"was": format_utc(registration.total_due), "version": calendar_version}
+    )
+    return deadline.at, (*encode_deadline_reasons(deadline), recomputed_reason)
+
+
+def _collect_pauses(case: Case) -> tuple[Pause, ...]:
+    return tuple(
+        sorted([*case.progress.pauses, *_iter_applicant_pauses(case)], key=lambda pause: (pause.start, pause.end))
+    )
+
+
+def _iter_applicant_pauses(case: Case) -> Iterator[Pause]:
+    """From when the applicant had to bring something until they did, at the longest until their own term was over."""
+    for step in case.get_steps_of_kind(APPLICANT_STEP_KIND):
+        if done := case.progress.get_completion(step.code):
+            step_done = done.events[-1].step
+            since, until = (
+                (step_done.since, step_done.due and min(step_done.due, step_done.happened_at))
+                if step_done
+                else (None, None)
+            )
+        elif open_step := case.progress.get_open_step(step.code):
+            deadline = case.calculate_deadline(open_step)
+            since, until = open_step.since, deadline.at if deadline else None
+        else:
+            continue
+        if since and until and since < until:
+            yield Pause(start=since, end=until)

@@ -1,0 +1,84 @@
+"""The papers by which one official tells the applicant what was decided: a reasoned refusal, or the decision to grant."""
+
+from datetime import datetime
+from typing import Any
+
+from shared.case.benefit_texts import describe_benefit
+from shared.case.case import Case
+from shared.contracts.commission import Giving
+from shared.documents.rendering import PdfDocument
+from shared.documents.values import (
+    applicant_values,
+    bilingual,
+    build_signature_line,
+    format_case_date,
+    format_document_date,
+)
+from shared.procedure.display_names import form_field_title, get_display_names, participant_title
+from shared.texts.amounts import format_money
+
+
+def build_refusal(
+    case: Case, kind: str, ground: str, reasons: str | None, official: str | None, at: datetime, specimen: bool
+) -> PdfDocument:
+    """`kind`: of the step in which it is refused; `official`: who refuses, `at` this instant."""
+    grounds = {ground.code: ground.title for ground in case.procedure.refusal_grounds}
+    values = {**_common_values(case, kind, reasons, official, at), "ground": bilingual(grounds[ground])}
+    return PdfDocument("refusal", case.edition, _local_date(case, at), values, specimen)
+
+
+def build_decision(
+    case: Case,
+    reasons: str | None,
+    gives: Giving | None,
+    in_kind: str | None,
+    official: str | None,
+    at: datetime,
+    specimen: bool,
+) -> PdfDocument:
+    """`in_kind`: the goods that are given for the money."""
+    values = {
+        **_common_values(case, "determine", reasons, official, at),
+        "project": case.corrected_fields.get("project.title") or case.registered.project.title,
+        "answers": [
+            {
+                "title": bilingual(form_field_title(case.edition, name)),
+                "text": case.corrected_fields.get(f"project.{name}") or text,
+            }
+            for name, text in sorted(case.registered.project.other.items())
+        ],
+        "gives": describe_benefit(case.procedure, gives) if gives else None,
+        "in_kind": in_kind,
+        "list": _list_values(case, gives) if gives and gives.people else None,
+    }
+    return PdfDocument("decision", case.edition, _local_date(case, at), values, specimen)
+
+
+def _list_values(case: Case, gives: Giving) -> dict[str, Any]:
+    """What the approval of a list comes to."""
+    return {
+        "for_day": format_case_date(case, case.registered.moments["day"]),
+        "people": gives.people,
+        "total": format_money(gives.total),
+    }
+
+
+def _common_values(case: Case, kind: str, reasons: str | None, official: str | None, at: datetime) -> dict[str, Any]:
+    step = case.get_current_step(kind)
+    role = bilingual(participant_title(case.edition, case.get_step_performer(step)))
+    return {
+        "number": case.registered.number,
+        "application": case.registered.number,
+        "day": format_case_date(case, at),
+        "applicant": applicant_values(case),
+        "received": format_document_date(case, case.registered.moments["receipt"]),
+        "service": bilingual(get_display_names(case.edition).service),
+        "reasons": reasons,
+        "signers": [{"name": official, "role": role}],
+        "signed": [build_signature_line(case, official, role, at)],
+        **({"provider": role} if case.get_step_performer(step) != step.role else {}),
+    }
+
+
+def _local_date(case: Case, at: datetime) -> Any:
+    return at.astimezone(case.calendar.zone).date()

@@ -1,0 +1,144 @@
+"""Papers that are kept as they were drawn to be signed, each with the code by which it is found."""
+
+import asyncio
+import hashlib
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+from shared.case.case import Case
+from shared.contracts.canonical import canonical
+from shared.contracts.canonical import digest_of as digest_of_text
+from shared.contracts.personal import Personal
+from shared.documents.codes import IssuedDocument, derive_document_code, hash_document_code
+from shared.documents.pdf_merge import append_sheet
+from shared.documents.published import load_document_settings
+from shared.documents.rendering import PdfDocument, render_pdf
+from shared.documents.requisites import find_requisites
+from shared.documents.values import merge_signature_proofs
+from shared.eds.command_signer import CommandSigner
+from shared.eds.proofs import load_proofs
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.vault import derive_provider_key_id
+from shared.procedure.kinds import APPLICANT, PARTY_ROLES
+from shared.refusal import Refused, Unavailable
+from shared.texts.texts import display_name
+
+
+class Replaced(Refused):
+    """The paper was drawn anew after a correction, and that one stands."""
+
+    status = 410
+    param_names = ("day",)
+
+
+def document_location(*parts: object, version: int = 1) -> str:
+    """Where a code leads. A paper that is drawn anew is another one, with a code of its own."""
+    return "/".join(map(str, parts)) + (f"#{version}" if version > 1 else "")
+
+
+def require_latest_version(version: int | None, issue_dates: Sequence[date]) -> None:
+    """`days`: on which the paper was drawn. Raises Replaced."""
+    if version and version < len(issue_dates):
+        raise Replaced(day=issue_dates[version])
+
+
+class StoredDocument(NamedTuple):
+    """The paper's digest, and the code by which it is found: its owner's to know."""
+
+    digest: str
+    code: Personal
+
+
+@dataclass(frozen=True, slots=True)
+class DocumentIssuer:
+    """Draws what a command has people sign, before the command writes anything. `pen`: takes the command's signature;
+    `specimens`: whether it is a demonstration."""
+
+    pen: CommandSigner
+    specimens: bool = False
+
+    async def render(self, work: UnitOfWork, document: PdfDocument, location: str) -> bytes:
+        """As it would be kept now."""
+        published, code = (
+            await load_document_settings(work, document.edition.act.code),
+            derive_document_code(self.pen.secret, location),
+        )
+        return await asyncio.to_thread(render_pdf, replace(document, code=code, templates=published.templates))
+
+    async def store(
+        self, work: UnitOfWork, owner: UUID, document: PdfDocument | bytes, location: str
+    ) -> StoredDocument:
+        """`owner`: under whose key it is kept. `paper`: its bytes, where it was drawn before."""
+        code = derive_document_code(self.pen.secret, location)
+        if self.pen.use == "trial":
+            return StoredDocument("0" * 64, Personal(person=owner, text=code))
+        await work.load_person_keys([owner])
+        if not work.keys.has_key(owner):  # intake makes a provider's when it starts
+            raise Unavailable
+        content = document if isinstance(document, bytes) else await self.render(work, document, location)
+        file_digest = hashlib.sha256(content).hexdigest()
+        work.add_document(owner, content)
+        work.save(IssuedDocument(hash_document_code(self.pen.secret, code), location, file_digest, owner))
+        return StoredDocument(file_digest, Personal(person=owner, text=code))
+
+    async def store_and_sign(
+        self, work: UnitOfWork, case: Case, document: PdfDocument, location: str, signature: str | None
+    ) -> StoredDocument:
+        """The applicant's paper that one official draws and signs at once. By certificate it is kept without the hour of signing,
+        so that it is the same file when its text is asked for and when the signature comes."""
+        if self.pen.uses_certificate(signature):
+            document = replace(document, values={**document.values, "signed": ()})
+        stored = await self.store(work, case.person, document, location)
+        await self.sign(work, case, signature, _text_to_sign(location, stored.digest))
+        return stored
+
+    async def sign(self, work: UnitOfWork, case: Case, signature: str | None, *texts: str) -> None:
+        """As whoever acts in this unit of work: the applicant, or an official, whose signature outlasts their own erasure. The
+        head and the financial agency sign for the organisation that the requisites name. Raises what `Pen.sign` does."""
+        if not self.pen.uses_certificate(signature):
+            return
+        provider, organisation = case.registered.provider, None
+        party = next((party for party, role in PARTY_ROLES.items() if role == work.actor.role), None)
+        if party and party != APPLICANT and work.actor.provider == provider:
+            published = await load_document_settings(work, case.edition.act.code)
+            organisation = find_requisites(case.edition, party, published.requisites).bin
+        owner = case.person if party == APPLICANT else derive_provider_key_id(provider)
+        await self.pen.sign(work, signature, owner, *texts, organisation=organisation)
+
+
+def _text_to_sign(location: str, file_digest: str) -> str:
+    """What is signed of a paper that has no text of its own."""
+    return canonical({"paper": location, "file": file_digest})
+
+
+async def add_signature_proofs(work: UnitOfWork, document: PdfDocument, issued: IssuedDocument | None) -> PdfDocument:
+    """With the signatures by certificate that it has."""
+    text = document.signed_text or (_text_to_sign(issued.place, issued.file) if issued and issued.file else None)
+    if text and (proofs := await load_proofs(work, digest_of_text(text))):
+        signed = merge_signature_proofs(document.edition, document.values.get("signed", ()), proofs)
+        return replace(document, values={**document.values, "signed": signed}, signed_text=text)
+    return document
+
+
+def without_signatures(document: PdfDocument) -> PdfDocument:
+    """As it is to be signed, where people sign a text that tells the same."""
+    return replace(document, values={**document.values, "signed": ()}) if document.signed_text else document
+
+
+def append_signature_sheet(file: bytes, document: PdfDocument) -> bytes:
+    """Once anybody has signed, behind the paper a sheet that tells who, and encloses the signed text. Older texts don't name
+    the paper's file."""
+    if not (document.signed_text and document.values["signed"]):
+        return file
+    values = {
+        "number": document.number,
+        "about": {language: display_name("papers", document.kind, language) for language in ("kk", "ru")},
+        "text": list(document.signed_text.encode()),
+        "digest": digest_of_text(document.signed_text),
+        "names_file": hashlib.sha256(file).hexdigest() in document.signed_text,
+        "signed": document.values["signed"],
+    }
+    return append_sheet(file, render_pdf(replace(document, kind="signatures", values=values)))

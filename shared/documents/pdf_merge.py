@@ -1,0 +1,70 @@
+"""A signed paper as people get it: the very file that was signed, and behind it the sheet that tells who signed.
+
+Screen readers read both, so the sheet's structure is joined to the paper's (ISO 32000-1, 14.7).
+"""
+
+import re
+from io import BytesIO
+from typing import Any
+
+from pypdf import PdfReader, PdfWriter
+from pypdf.generic import NameObject, NumberObject
+
+from shared.documents.revisions import build_revision
+
+TABLE_HEADER_ID_PATTERN = re.compile(rb"\(U(\d+x\d+y\d+)\)")
+"""By which the cells of a table name their captions; both files count their tables from the first on."""
+
+
+def append_sheet(document: bytes, sheet: bytes) -> bytes:
+    """The file begins with the bytes of `paper`, and encloses what `sheet` does."""
+    writer = PdfWriter(_NamedBytesIO(document), incremental=True)
+    root: Any = writer.root_object
+    added: Any = PdfReader(BytesIO(TABLE_HEADER_ID_PATTERN.sub(rb"(V\1)", sheet))).root_object.clone(writer)
+    _join_pages(root, added, int(root["/StructTreeRoot"]["/ParentTreeNextKey"]))
+    _join_structure(root, added)
+    for key in ("/Names", "/AF"):
+        if key in added:
+            root[NameObject(key)] = added.raw_get(key)
+    return document + build_revision(
+        document, {ref.idnum: _serialise_object(ref.get_object()) for ref in writer.list_objects_in_increment()}
+    )
+
+
+def _join_pages(root: Any, added: Any, first: int) -> None:
+    """`first`: the number from which on the sheet's pages are found in the joined structure."""
+    pages = root["/Pages"]
+    for page in added["/Pages"]["/Kids"]:
+        page.get_object()[NameObject("/Parent")] = root.raw_get("/Pages")
+        for part, number in ((page, "/StructParents"), *((note, "/StructParent") for note in page.get("/Annots", ()))):
+            part.get_object()[NameObject(number)] = NumberObject(first + int(part.get_object()[number]))
+        pages["/Kids"].append(page)
+    pages[NameObject("/Count")] = NumberObject(len(pages["/Kids"]))
+
+
+def _join_structure(root: Any, added: Any) -> None:
+    tree, new = root["/StructTreeRoot"], added["/StructTreeRoot"]
+    first = int(tree["/ParentTreeNextKey"])
+    for part in new["/K"]:
+        part.get_object()[NameObject("/P")] = root.raw_get("/StructTreeRoot")
+        tree["/K"].append(part)
+    numbers = new["/ParentTree"]["/Nums"]
+    for number, parts in zip(numbers[::2], numbers[1::2], strict=True):
+        tree["/ParentTree"]["/Nums"].extend([NumberObject(first + int(number)), parts])
+    tree[NameObject("/ParentTreeNextKey")] = NumberObject(first + int(new["/ParentTreeNextKey"]))
+    if "/IDTree" in tree and "/IDTree" in new:
+        tree["/IDTree"]["/Names"].extend(new["/IDTree"]["/Names"])
+    elif "/IDTree" in new:
+        tree[NameObject("/IDTree")] = new.raw_get("/IDTree")
+
+
+def _serialise_object(part: Any) -> bytes:
+    buffer = BytesIO()
+    part.write_to_stream(buffer)
+    return buffer.getvalue()
+
+
+class _NamedBytesIO(BytesIO):
+    """The writer asks its source for a name."""
+
+    name = ""

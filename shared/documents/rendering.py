@@ -1,0 +1,115 @@
+"""Papers as PDF: a template of text, set in the house's look, from values that are never taken for markup.
+
+PDF/A, so that it can be kept; the same paper is the same bytes on every machine.
+
+Why: docs/decisions/0021-render-with-typst-and-leather.md
+"""
+
+import json
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import UTC, date, datetime, time
+from io import BytesIO
+from pathlib import Path
+from typing import Any
+
+import segno
+from typst import Compiler, TypstError
+
+from shared.address import get_public_address
+from shared.documents.fonts import load_fonts, replace_unprintable
+from shared.documents.templates import BUILT_IN_TEMPLATES_DIR, Template, find_template
+from shared.procedure.act import Edition
+from shared.procedure.editions import FileFault, InvalidRegulation
+from shared.texts.sentences import translate
+
+PACKAGE_IMPORT_PATTERN = re.compile(r"""["']@""")
+"""typst would ask the internet for it, and has no switch against that."""
+ERROR_POSITION_PATTERN = re.compile(r"┌─ \S+\.typ:(\d+):(\d+)")
+
+
+@dataclass(frozen=True, slots=True)
+class PdfDocument:
+    """A paper of one case. `kind` names its template; `said`: the values that the template tells; `drawn`: the legal day;
+    `specimen`: of a demonstration, which says so on each page; `code`: by which whoever holds it finds it; `signed_text`:
+    what people sign, where that names this paper; `templates`: those that were published with the act, by their place there."""
+
+    kind: str
+    edition: Edition
+    issued_on: date
+    values: dict[str, Any]
+    specimen: bool = False
+    code: str | None = None
+    signed_text: str | None = None
+    templates: Mapping[str, str] = field(default_factory=dict)
+
+    @property
+    def number(self) -> str | None:
+        """Its own; of a protocol's annex that of the protocol."""
+        number: str | None = self.values["number"]
+        return number
+
+
+def render_pdf(document: PdfDocument, template: Template | None = None) -> bytes:
+    """The PDF. Takes tens of milliseconds of CPU: not for the event loop. Raises InvalidRegulation, with file and line, where
+    the template can't be set. `template`: the one that holds on that day, where none is given."""
+    path, text = template or find_template(document.edition, document.kind, document.issued_on, document.templates)
+    if PACKAGE_IMPORT_PATTERN.search(text):
+        message = translate("a template may import only house.typ: remove the package")
+        raise InvalidRegulation([FileFault(path, None, "", message)])
+    try:
+        pdf = _create_compiler(text, _template_inputs_json(document)).compile(
+            format="pdf", pdf_standards=["a-3a", "ua-1"], timestamp=datetime.combine(document.issued_on, time(), UTC)
+        )
+    except TypstError as error:
+        raise InvalidRegulation([_to_file_fault(path, error)]) from None
+    assert isinstance(pdf, bytes)
+    return pdf
+
+
+def _to_file_fault(path: Path, error: TypstError) -> FileFault:
+    """typst says in English what it stumbled over."""
+    position = ERROR_POSITION_PATTERN.search(error.diagnostic)
+    return FileFault(
+        path,
+        int(position[1]) if position else None,
+        f"column {int(position[2]) + 1}" if position else "",
+        error.message,
+    )
+
+
+def _create_compiler(template: str, inputs_json: str) -> Compiler:
+    """It reads the house's words and no other file, and has no network."""
+    return Compiler(
+        template.encode(),
+        root=BUILT_IN_TEMPLATES_DIR,
+        font_paths=load_fonts(),
+        ignore_system_fonts=True,
+        sys_inputs={"said": inputs_json},
+    )
+
+
+def _template_inputs_json(document: PdfDocument) -> str:
+    provider, issued_on = document.edition.procedure.provider.title, document.issued_on
+    common = {
+        "provider": provider.by_language,
+        "drawn": {"year": issued_on.year, "month": issued_on.month, "day": issued_on.day},
+        "specimen": document.specimen,
+        "signed": (),
+        **_lookup_values(document.code),
+    }
+    return json.dumps({**common, **replace_unprintable(document.values)}, ensure_ascii=False)
+
+
+def _lookup_values(code: str | None) -> dict[str, str | None]:
+    """Where the paper is found, also as a drawing for phones."""
+    base_url = get_public_address()
+    link = base_url and (f"{base_url}/papers/{code}" if code else f"{base_url}/papers")
+    return {"address": base_url, "code": code, "link": link, "qr": _render_qr_svg(link) if link and code else None}
+
+
+def _render_qr_svg(link: str) -> str:
+    svg = BytesIO()
+    segno.make_qr(link, error="m").save(svg, kind="svg", border=0, xmldecl=False, svgclass=None, lineclass=None)
+    return svg.getvalue().decode()

@@ -1,0 +1,38 @@
+"""What is added behind a finished PDF, which stays to the byte as it was (ISO 32000-1, 7.5.6)."""
+
+import re
+from collections.abc import Mapping
+
+TRAILER_PATTERN = re.compile(
+    rb"trailer\s*<<\s*/Size (\d+)(.*?)(/Prev \d+)?>>\s*startxref\s+(\d+)\s+%%EOF\s*$", re.DOTALL
+)
+TRAILER_SEARCH_BYTES = 2_000
+"""Bytes from the end of a file in which its last revision says where its objects are."""
+
+
+class UnrecognisedTrailer(Exception):
+    """The file doesn't end as those that we write."""
+
+
+def next_object_number(pdf: bytes) -> int:
+    """The number that no object of the file has yet. Raises NotOurs."""
+    return int(_find_trailer(pdf)[1])
+
+
+def build_revision(pdf: bytes, objects: Mapping[int, bytes]) -> bytes:
+    """What one more revision adds: these objects by number, new ones or in the place of earlier ones. Raises NotOurs."""
+    trailer = _find_trailer(pdf)
+    body, table = b"\n", b"xref\n0 1\n0000000000 65535 f\r\n"
+    for number, content in sorted(objects.items()):
+        table += b"%d 1\n%010d 00000 n\r\n" % (number, len(pdf) + len(body))
+        body += b"%d 0 obj\n%b\nendobj\n" % (number, content)
+    size = max(int(trailer[1]), max(objects) + 1)
+    end = b"trailer\n<</Size %d%b/Prev %d>>\nstartxref\n%d\n%%%%EOF"
+    return body + table + end % (size, trailer[2], int(trailer[4]), len(pdf) + len(body))
+
+
+def _find_trailer(pdf: bytes) -> re.Match[bytes]:
+    match = TRAILER_PATTERN.search(pdf, max(len(pdf) - TRAILER_SEARCH_BYTES, 0))
+    if match is None:
+        raise UnrecognisedTrailer
+    return match

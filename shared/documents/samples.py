@@ -1,0 +1,137 @@
+"""A sample of each paper, by which templates are tried before anybody needs them."""
+
+from collections.abc import Iterable, Iterator
+from datetime import date
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from shared.case.benefit_texts import describe_benefit
+from shared.contracts.commission import Giving
+from shared.documents.rendering import PdfDocument, render_pdf
+from shared.documents.requisites import ACT_REQUISITES_FILE, read_act_requisites, read_operator_requisites
+from shared.documents.templates import DOCUMENT_KINDS, list_act_templates
+from shared.documents.values import bilingual
+from shared.procedure.act import Edition
+from shared.procedure.benefits import MCI, What
+from shared.procedure.checks import Fault
+from shared.procedure.display_names import form_field_title, get_display_names, participant_title
+from shared.procedure.editions import FileFault, InvalidRegulation, find_all_act_folders, locate_fault, read_act_code
+from shared.procedure.figures import get_figure
+from shared.texts.sentences import translate
+
+SAMPLE_DATE = date(2019, 12, 19)
+SAMPLE_NUMBER_PREFIX = "KRG"
+"""Begins the samples' numbers."""
+STEP_KIND_BY_REPORT = {"report": "report", "income": "compute-income"}
+"""By the kind of a paper, that of the step in which it is drawn."""
+
+
+def build_sample(edition: Edition, kind: str) -> PdfDocument:
+    """As this procedure gives it."""
+    values, overrides = _load_sample_values()[kind], _procedure_values(edition, kind)
+    prefix = edition.procedure.provider.number_prefix
+    numbers = {
+        name: values[name].replace(SAMPLE_NUMBER_PREFIX, prefix)
+        for name in ("number", "application")
+        if values.get(name)
+    }
+    return PdfDocument(
+        kind,
+        edition,
+        SAMPLE_DATE,
+        values | numbers | {name: overrides[name] for name in overrides if name in values},
+        specimen=True,
+    )
+
+
+def _procedure_values(edition: Edition, kind: str) -> dict[str, Any]:
+    """What the procedure's data say in the place of the sample's values, so that a template is tried with what it will get."""
+    procedure, words = edition.procedure, get_display_names(edition)
+    documents = [bilingual(word.title) for word in words.documents.values()]
+    received = [{"title": title, "sheets": 2, "compared": bool(procedure.originals)} for title in documents]
+    values: dict[str, Any] = {
+        "service": bilingual(words.service),
+        "procedure": bilingual(words.short),
+        "documents": received if kind == "receipt" else documents,
+    }
+    if procedure.refusal_grounds:
+        values["ground"] = bilingual(procedure.refusal_grounds[0].title)
+    if kind == "decision":
+        field_names = sorted(procedure.form.project.get("properties", {}).keys() - {"title", "amount"})
+        values["answers"] = [{"title": bilingual(form_field_title(edition, name)), "text": "…"} for name in field_names]
+        values["gives"] = procedure.gives and describe_benefit(procedure, _sample_grant(procedure.gives.what[0]))
+    if kind == "notice" and not (procedure.gives and any(not benefit.valid for benefit in procedure.gives.what)):
+        values["given"] = []
+    if procedure.body is None or procedure.gives:
+        values["project"] = words.short.kk
+    for action, step in reversed(procedure.steps.values()):
+        if step.kind == STEP_KIND_BY_REPORT.get(kind):
+            author = participant_title(edition, step.fixed_office or "provider")
+            values |= {"about": bilingual(action.title), "provider": bilingual(author)}
+    return values
+
+
+def _sample_grant(benefit: What) -> Giving:
+    """All of it; of a right any days."""
+    mci_value = get_figure(MCI, SAMPLE_DATE).tenge if benefit.mci else None
+    payment, payments = benefit.max_amount * (mci_value or 1), benefit.times or 1
+    return Giving(
+        what=benefit.code,
+        count=str(benefit.max_amount),
+        figure=str(mci_value) if mci_value else None,
+        sum=f"{payment:.2f}",
+        total=f"{payment * payments:.2f}",
+        payments=payments,
+        every=benefit.every,
+        first=SAMPLE_DATE,
+        last=date(2020, 12, 18) if benefit.valid else None,
+        renew=date(2020, 11, 19) if benefit.renew else None,
+    )
+
+
+def check_templates_render(editions: Iterable[Edition]) -> None:
+    """Before anybody needs them. Raises InvalidRegulation for templates that can't be set, and for requisites."""
+    all_editions = list(editions)
+    read_operator_requisites()
+    faults = [
+        fault
+        for act in find_all_act_folders()
+        for fault in check_act_documents(act, [e for e in all_editions if e.act.code == read_act_code(act)])
+    ]
+    if faults:
+        raise InvalidRegulation(faults)
+
+
+def check_act_documents(act: Path, editions: Iterable[Edition]) -> Iterator[FileFault]:
+    """What is wrong with the requisites and templates in an act's folder; of each template a sample is drawn."""
+    all_editions = list(editions)
+    yield from _check_requisites(act, {edition.procedure.provider.code for edition in all_editions})
+    for edition in all_editions:
+        for kind, template in list_act_templates(act, edition.procedure.code):
+            if kind not in DOCUMENT_KINDS:
+                message = "there is no document {kind}; available: {known}"
+                yield FileFault(template.path, None, "", translate(message, kind=kind, known=DOCUMENT_KINDS))
+                continue
+            try:
+                render_pdf(build_sample(edition, kind), template)
+            except InvalidRegulation as error:
+                yield from error.errors
+
+
+def _check_requisites(act: Path, providers: set[str]) -> Iterator[FileFault]:
+    try:
+        unknown = read_act_requisites(act).providers.keys() - providers
+    except InvalidRegulation as error:
+        yield from error.errors
+        return
+    for code in sorted(unknown) if providers else ():
+        message = translate("no procedure of the act has this provider; there are: {known}", known=sorted(providers))
+        yield locate_fault(act / ACT_REQUISITES_FILE, Fault(("providers", code), message))
+
+
+@cache
+def _load_sample_values() -> dict[str, Any]:
+    return dict(yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8")))

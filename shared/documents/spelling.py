@@ -1,0 +1,76 @@
+"""Days and sums as officials write them, in Kazakh and in Russian."""
+
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+from typing import Any, Literal
+
+import yaml
+
+DocumentLanguage = Literal["kk", "ru"]
+"""The languages of papers."""
+
+WORDS: dict[str, dict[str, Any]] = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8"))
+KAZAKH_WORDS = WORDS["kk"]
+RUSSIAN_WORDS = WORDS["ru"]
+MAX_SPELLED_NUMBER = 10**12 - 1
+
+
+def spell_date(at: date, language: DocumentLanguage) -> str:
+    """«2019 жылғы 25 желтоқсан», «25 декабря 2019 года»."""
+    month = WORDS[language]["months"][at.month - 1]
+    return f"{at.year} жылғы {at.day} {month}" if language == "kk" else f"{at.day} {month} {at.year} года"
+
+
+def spell_document_date(at: date, language: DocumentLanguage) -> str:
+    """Beside the number of a paper: «2019 жылғы 25 желтоқсандағы», «от 25 декабря 2019 года»."""
+    if language == "kk":
+        return f"{at.year} жылғы {at.day} {KAZAKH_WORDS['of_months'][at.month - 1]}"
+    return f"от {spell_date(at, language)}"
+
+
+def spell_amount(amount: str, language: DocumentLanguage) -> str:
+    """«3 000 000 (үш миллион) теңге 00 тиын». ValueError beyond what is written in words."""
+    whole, _, part = f"{Decimal(amount):.2f}".partition(".")
+    digits = f"{int(whole):,}".replace(",", "\N{NO-BREAK SPACE}")
+    unit = "теңге" if language == "kk" else "тенге"
+    return f"{digits} ({spell_number(int(whole), language)}) {unit} {part}\N{NO-BREAK SPACE}тиын"
+
+
+def spell_number(number: int, language: DocumentLanguage) -> str:
+    """A whole number. In Kazakh a hundred is «бір жүз», which leaves no room before it for another figure."""
+    if not 0 <= number <= MAX_SPELLED_NUMBER:
+        raise ValueError(f"{number} isn't written in words")
+    if number == 0:
+        return "нөл" if language == "kk" else "ноль"
+    groups = [(power, number // 1000**power % 1000) for power in (3, 2, 1, 0)]
+    spell_group = _spell_group_in_kazakh if language == "kk" else _spell_group_in_russian
+    return " ".join(spell_group(group, power) for power, group in groups if group)
+
+
+def _spell_group_in_kazakh(group: int, power: int) -> str:
+    hundreds = (KAZAKH_WORDS["ones"][group // 100], "жүз") if group >= 100 else ()
+    return _join_words(
+        *hundreds,
+        KAZAKH_WORDS["tens"][group // 10 % 10],
+        KAZAKH_WORDS["ones"][group % 10],
+        KAZAKH_WORDS["thousands"][power],
+    )
+
+
+def _spell_group_in_russian(group: int, power: int) -> str:
+    rest = group % 100
+    tens, ones = (
+        ("", RUSSIAN_WORDS["ones"][rest])
+        if rest < 20
+        else (RUSSIAN_WORDS["tens"][rest // 10], RUSSIAN_WORDS["ones"][rest % 10])
+    )
+    if power == 1:
+        ones = RUSSIAN_WORDS["feminine"].get(ones, ones)
+    last = 0 if 11 <= rest <= 14 else rest % 10
+    form = 0 if last == 1 else 1 if last in (2, 3, 4) else 2
+    return _join_words(RUSSIAN_WORDS["hundreds"][group // 100], tens, ones, RUSSIAN_WORDS["thousands"][power][form])
+
+
+def _join_words(*words: str) -> str:
+    return " ".join(filter(None, words))

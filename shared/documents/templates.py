@@ -1,0 +1,87 @@
+"""The text of each paper: the house's, or a region's own, which lies in its act's folder or was published with the act.
+
+`papers/contract.typ` there is for all procedures of the act, `papers/<procedure>/contract.typ` for one, and
+`contract.2020-02-12.typ` holds from that day on.
+"""
+
+import os
+import re
+from collections.abc import Iterable, Mapping
+from datetime import date
+from functools import cache
+from pathlib import Path
+from typing import NamedTuple
+
+from shared.procedure.act import Edition
+from shared.procedure.editions import FileFault, InvalidRegulation, find_all_act_folders, read_act_code
+from shared.texts.sentences import translate
+
+BUILT_IN_TEMPLATES_DIR = Path(__file__).parent / "forms"
+DOCUMENT_KINDS = tuple(sorted(path.stem for path in BUILT_IN_TEMPLATES_DIR.glob("*.typ") if path.stem != "house"))
+ACT_TEMPLATES_DIR = Path("papers")
+TEMPLATE_NAME_PATTERN = re.compile(r"(?P<kind>[a-z-]+)(\.(?P<since>\d{4}-\d\d-\d\d))?")
+
+
+class Template(NamedTuple):
+    path: Path
+    text: str
+
+
+def find_template(edition: Edition, kind: str, day: date, published: Mapping[str, str]) -> Template:
+    """The one that holds on this day, the narrowest first; what was published with the act goes before its folder."""
+    subfolders, act_folder = (
+        (ACT_TEMPLATES_DIR / edition.procedure.code, ACT_TEMPLATES_DIR),
+        find_act_folder(edition.act.code),
+    )
+    for subfolder in subfolders:
+        if template_path := _newest_valid_template(
+            (path for path in map(Path, published) if path.parent == subfolder), kind, day
+        ):
+            return Template(template_path, published[str(template_path)])
+    act_dirs = [act_folder / place for place in subfolders] if act_folder else []
+    template_path = next(
+        path
+        for folder in (*act_dirs, BUILT_IN_TEMPLATES_DIR)
+        if (path := _newest_valid_template(folder.glob("*.typ"), kind, day))
+    )
+    return Template(template_path, template_path.read_text(encoding="utf-8"))
+
+
+def list_act_templates(act: Path, procedure: str) -> list[tuple[str, Template]]:
+    """Those of this act's folder that are for this procedure, by the kind of paper, of every day."""
+    paths = sorted([*act.glob("papers/*.typ"), *act.glob(f"papers/{procedure}/*.typ")])
+    kinds = [
+        (path, match["kind"] if (match := TEMPLATE_NAME_PATTERN.fullmatch(path.stem)) else path.stem) for path in paths
+    ]
+    return [(kind, _read_template(path)) for path, kind in kinds]
+
+
+def _read_template(path: Path) -> Template:
+    """Raises InvalidRegulation."""
+    try:
+        return Template(path, path.read_text(encoding="utf-8"))
+    except UnicodeDecodeError:
+        raise InvalidRegulation(
+            [FileFault(path, None, "", translate("the text isn't in UTF-8; save it again as UTF-8"))]
+        ) from None
+
+
+def find_act_folder(act: str) -> Path | None:
+    """Where the act of this code lies, if it does."""
+    return _act_folders_by_code(os.environ.get("REGLAMENT_REGULATIONS", "")).get(act)
+
+
+def _newest_valid_template(paths: Iterable[Path], kind: str, day: date) -> Path | None:
+    """Of this kind, the one that began last."""
+    candidates = [
+        (match["since"] or "", path)
+        for path in paths
+        if (match := TEMPLATE_NAME_PATTERN.fullmatch(path.stem)) and match["kind"] == kind
+    ]
+    return max((candidate for candidate in candidates if candidate[0] <= day.isoformat()), default=(None, None))[1]
+
+
+@cache
+def _act_folders_by_code(_regulations_setting: str) -> dict[str, Path]:
+    """`_own`: the folders named beside the product's, which make another answer."""
+    return {read_act_code(folder): folder for folder in find_all_act_folders()}

@@ -1,0 +1,120 @@
+"""What papers tell, as templates take it: each value in Kazakh and in Russian, ready to be set."""
+
+from collections.abc import Sequence
+from datetime import date, datetime
+from typing import Any, Literal
+from uuid import UUID
+
+from shared.case.case import Case
+from shared.case.officials import UNKNOWN_NAME
+from shared.documents.spelling import spell_amount, spell_date, spell_document_date
+from shared.eds.evidence import Evidence
+from shared.eds.proofs import SignatureProof
+from shared.procedure.act import Edition
+from shared.procedure.basics import Names
+from shared.procedure.display_names import participant_title
+
+BilingualText = dict[str, str]
+SigningMethod = Literal["account", "dissent", "scan", "refused"]
+"""How somebody signed: in the system, there with a dissenting opinion, on paper, or not at all, for a recorded reason."""
+ID_NUMBER_LABELS = {"legal-entity": {"kk": "БСН", "ru": "БИН"}, "entrepreneur": {"kk": "ЖСН", "ru": "ИИН"}}
+ID_NUMBER_LABELS["citizen"] = ID_NUMBER_LABELS["entrepreneur"]
+
+
+def bilingual(names: Names) -> BilingualText:
+    return {"kk": names.kk, "ru": names.ru}
+
+
+def format_case_date(case: Case, at: datetime) -> BilingualText:
+    return format_local_date(at.astimezone(case.calendar.zone).date())
+
+
+def format_local_date(local: date) -> BilingualText:
+    return {"kk": spell_date(local, "kk"), "ru": spell_date(local, "ru")}
+
+
+def format_case_datetime(case: Case, at: datetime) -> BilingualText:
+    return _format_local_datetime(at.astimezone(case.calendar.zone))
+
+
+def _format_local_datetime(local: datetime) -> BilingualText:
+    return {language: f"{text}, {local:%H:%M}" for language, text in format_local_date(local.date()).items()}
+
+
+def format_document_date(case: Case, at: datetime) -> BilingualText:
+    """Before or after the number of a paper of that day."""
+    local = at.astimezone(case.calendar.zone).date()
+    return {"kk": spell_document_date(local, "kk"), "ru": spell_document_date(local, "ru")}
+
+
+def format_amount_in_words(amount: str) -> BilingualText:
+    return {"kk": spell_amount(amount, "kk"), "ru": spell_amount(amount, "ru")}
+
+
+def build_signature_line(
+    case: Case,
+    name: str | None,
+    role: BilingualText | str,
+    at: datetime,
+    method: SigningMethod = "account",
+    dissent: str | None = None,
+    account: UUID | None = None,
+) -> dict[str, Any]:
+    """`role`: in which somebody signed; the code of a seat in a body. `by`: their account, where several sign."""
+    values = {"name": name or UNKNOWN_NAME, "role": role, "at": format_case_datetime(case, at), "dissent": dissent}
+    return {**values, "way": method, "by": account and str(account)}
+
+
+def merge_signature_proofs(
+    edition: Edition, signed: Sequence[dict[str, Any]], proofs: Sequence[SignatureProof]
+) -> list[dict[str, Any]]:
+    """Those who signed, each with the proof where it was by certificate. Where a paper names nobody, the certificate does."""
+    lines = [dict(line) for line in signed]
+    for proof in proofs:
+        evidence = proof.evidence
+        proof_values = _certificate_values(evidence) if evidence else None
+        line = next(
+            (
+                candidate
+                for candidate in lines
+                if candidate["by"] in (None, str(proof.by)) and candidate["way"] != "scan"
+            ),
+            None,
+        )
+        if line is None:
+            role, at = (
+                bilingual(participant_title(edition, proof.role)),
+                _format_local_datetime(proof.at.astimezone(edition.provider_calendar.zone)),
+            )
+            line = {
+                "name": proof_values["holder"].title() if proof_values else UNKNOWN_NAME,
+                "role": role,
+                "at": at,
+                "by": str(proof.by),
+                "way": "eds",
+            }
+            lines.append(line)
+        line |= {"way": "eds-dissent" if line["way"] == "dissent" else "eds", "proof": proof_values}
+    return lines
+
+
+def _certificate_values(evidence: Evidence) -> dict[str, Any]:
+    """What tells the certificate from others, and the files by which anybody can check the signature."""
+    certificate, issuer = evidence.certificates
+    return {
+        "holder": certificate.holder.name,
+        "certificate": f"{certificate.serial:X}",
+        "issuer": issuer.holder.name,
+        "files": {extension: list(content) for extension, content in evidence.as_files()},
+    }
+
+
+def applicant_values(case: Case) -> dict[str, Any]:
+    """As corrected since the registration."""
+    applicant, corrected = case.registered.applicant, case.corrected_fields
+    kind, number = ID_NUMBER_LABELS[applicant.kind], applicant.number.text or UNKNOWN_NAME
+    return {
+        "name": corrected.get("applicant.name", applicant.name.text) or UNKNOWN_NAME,
+        "number": {language: f"{kind[language]} {number}" for language in kind},
+        "contact": corrected.get("applicant.email", applicant.email.text) or UNKNOWN_NAME,
+    }

@@ -1,0 +1,84 @@
+"""What a command's signature goes through: whose it has to be, whether it holds, and what is kept of it."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal
+from uuid import UUID
+
+from shared.contracts.canonical import digest_of
+from shared.contracts.personal import Personal
+from shared.eds.certificates import CertificateHolder
+from shared.eds.evidence import build_cover_text
+from shared.eds.notary import SignatureVerifier
+from shared.eds.proofs import SignatureProof, store_proof
+from shared.eds.refusals import CertificateNotForSigning, OtherBin, OtherIin, SignatureNeeded
+from shared.identity.digests import compute_holder_digest
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.refusal import Unavailable
+
+SigningMode = Literal["earnest", "trial", "text"]
+
+
+@dataclass(frozen=True, slots=True)
+class CommandSigner:
+    """`holder`: what stands for the number of who signs. `use`: in earnest; for a command that is only tried, which needs no
+    signature; or to learn what would be signed."""
+
+    notary: SignatureVerifier
+    secret: bytes
+    holder: str | None = None
+    use: SigningMode = "earnest"
+
+    def uses_certificate(self, signature: str | None) -> bool:
+        """Whether a command that brings this signature, or none, is to be signed so."""
+        required = self.use == "text" or self.notary.trust.signatures == "eds"
+        return self.use != "trial" and (required or signature is not None)
+
+    async def sign(
+        self,
+        work: UnitOfWork,
+        signature: str | None,
+        owner: UUID,
+        *texts: str,
+        organisation: str | None = None,
+        dissent: str | None = None,
+        received_at: datetime | None = None,
+    ) -> None:
+        """Keep what proves that they signed these texts, sealed under the owner's key, unless they sign by their account alone.
+        It tells the text, so it is asked after every rule. `organisation`: the BIN for which they sign, where that is known;
+        `came`: when, if not now. Raises SignatureNeeded, and whatever is wrong with the signature."""
+        if not self.uses_certificate(signature):
+            return
+        cover, at = build_cover_text(texts, dissent), received_at or work.now
+        if self.use == "text" or signature is None:
+            raise SignatureNeeded().with_text(cover or texts[0], organisation)
+        signed = await self.notary.verify(cover or texts[0], signature, at)
+        self._require_expected_signer(signed.holder, organisation)
+        evidence = (await self.notary.collect_evidence(signed, work.now)).model_copy(update={"text": cover})
+        await work.load_person_keys([owner])
+        if not work.keys.has_key(owner):  # intake makes a provider's when it starts
+            raise Unavailable
+        personal_evidence = Personal(person=owner, text=evidence.model_dump_json(exclude_none=True))
+        for text in texts:
+            await store_proof(
+                work,
+                digest_of(text),
+                SignatureProof(by=work.actor.account, role=work.actor.role, at=at, kept=personal_evidence),
+            )
+
+    def _require_expected_signer(self, holder: CertificateHolder, organisation: str | None) -> None:
+        require_certificate_matches_account(holder, self.secret, self.holder)
+        if organisation and holder.bin != organisation:
+            raise OtherBin(bin=organisation)
+        if organisation and not holder.signs_for_organisation:
+            raise CertificateNotForSigning
+
+
+def require_certificate_matches_account(holder: CertificateHolder, secret: bytes, account_digest: str | None) -> None:
+    """`account`: what stands for the IIN or BIN of an account. Raises OtherIin, CertificateNotForSigning."""
+    if holder.iin and compute_holder_digest(secret, holder.iin) == account_digest:
+        return
+    if not holder.bin or compute_holder_digest(secret, holder.bin) != account_digest:
+        raise OtherIin
+    if not holder.signs_for_organisation:
+        raise CertificateNotForSigning

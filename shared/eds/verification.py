@@ -1,0 +1,168 @@
+"""Whether a signature holds: one way for RSA and GOST. Nothing is fetched here: what the authority says is given.
+
+First the signature itself, its certificate and who issued that; then, with the authority's answer, whether it was revoked.
+"""
+
+import hashlib
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+from typing import Any, NamedTuple
+
+from asn1crypto import cms, ocsp
+
+from shared.eds.certificates import PARSE_ERRORS, Certificate, CertificateHolder, decode_to_der, hash_name_of
+from shared.eds.refusals import (
+    CertificateExpired,
+    CertificateNotForSigning,
+    CertificateNotYetValid,
+    CertificateRevoked,
+    ChainUntrusted,
+    RevocationUnknown,
+    SignatureBroken,
+)
+from shared.eds.streebog import streebog
+
+MAX_OCSP_RESPONSE_AGE = timedelta(minutes=10)
+"""How old an answer of the authority may be."""
+
+
+class VerifiedSignature(NamedTuple):
+    """A signature that holds but for what the authority says. `question`: what it is asked."""
+
+    signature: bytes
+    certificate: Certificate
+    issuer: Certificate
+    ocsp_request: bytes
+
+    @property
+    def holder(self) -> CertificateHolder:
+        return self.certificate.holder
+
+
+def decode_signature(signature: str | bytes) -> bytes:
+    """From PEM, as NCALayer gives it, or base 64 alone; from a file as it is. Raises SignatureBroken."""
+    try:
+        return decode_to_der(signature.encode("ascii") if isinstance(signature, str) else signature)[0]
+    except ValueError as error:
+        raise SignatureBroken from error
+
+
+def verify_cms_signature(
+    text: bytes, signature: bytes, issuers: Iterable[Certificate], at: datetime
+) -> VerifiedSignature:
+    """What this signature (CMS) says of this text, as of this instant. Raises SignatureBroken, ChainUntrusted,
+    CertificateNotYetValid, CertificateExpired, CertificateNotForSigning."""
+    try:
+        certificate = _verify_signer(text, signature)
+        issuer = next((issuer for issuer in issuers if issuer.is_issuer_of(certificate)), None)
+        (since, until), allows_signing = certificate.validity_period, certificate.allows_signing
+    except PARSE_ERRORS as error:
+        raise SignatureBroken from error
+    if issuer is None:
+        raise ChainUntrusted
+    if at < since:
+        raise CertificateNotYetValid(since=since.date())
+    if at > until:
+        raise CertificateExpired(until=until.date())
+    if not issuer.is_valid_at(at):
+        raise ChainUntrusted
+    if not allows_signing:
+        raise CertificateNotForSigning
+    return VerifiedSignature(signature, certificate, issuer, build_ocsp_request(certificate, issuer))
+
+
+def require_not_revoked(certificate: Certificate, issuer: Certificate, ocsp_response: bytes, at: datetime) -> None:
+    """The answer is about this certificate, of that moment, and the issuer's or its responder's. Raises CertificateRevoked,
+    RevocationUnknown."""
+    try:
+        status = _ocsp_status(certificate, issuer, ocsp_response, at)
+    except PARSE_ERRORS as error:  # it is the answer that is broken, not the signature
+        raise RevocationUnknown from error
+    if status == "revoked":
+        raise CertificateRevoked
+    if status != "good":
+        raise RevocationUnknown
+
+
+def is_ocsp_response(content: bytes) -> bool:
+    """Whether an authority said this, be it that it doesn't know, and not some web server."""
+    try:
+        return bool(ocsp.OCSPResponse.load(content, strict=True)["response_status"].native)
+    except PARSE_ERRORS:
+        return False
+
+
+def ocsp_produced_at(ocsp_response: bytes) -> datetime:
+    """When the authority gave it."""
+    at: datetime = ocsp.OCSPResponse.load(ocsp_response).response_data["produced_at"].native
+    return at
+
+
+def extract_signer_certificate(signature: bytes) -> Certificate:
+    """The certificate by which it claims to be made."""
+    content = cms.ContentInfo.load(signature, strict=True)["content"]
+    return _find_certificate(content["certificates"], content["signer_infos"][0]["sid"])
+
+
+def _verify_signer(text: bytes, signature: bytes) -> Certificate:
+    """Whose signature of this text it is. Raises SignatureBroken."""
+    certificate = extract_signer_certificate(signature)
+    [info] = cms.ContentInfo.load(signature, strict=True)["content"]["signer_infos"]
+    attributes = {entry["type"].native: entry["values"] for entry in info["signed_attrs"]}
+    [digest] = attributes["message_digest"]
+    hash_name = hash_name_of(info["signature_algorithm"], info["digest_algorithm"]["algorithm"].native)
+    text_digest = streebog(text) if certificate.is_gost else hashlib.new(hash_name, text).digest()
+    signed_attributes = info["signed_attrs"].untag().dump()
+    if digest.native != text_digest or not certificate.verify_signature(
+        signed_attributes, info["signature"].native, hash_name
+    ):
+        raise SignatureBroken
+    return certificate
+
+
+def _find_certificate(embedded: Any, sid: Any) -> Certificate:
+    for entry in embedded:
+        candidate = entry.chosen
+        if sid.name == "issuer_and_serial_number":
+            matches = (
+                candidate.issuer == sid.chosen["issuer"]
+                and candidate.serial_number == sid.chosen["serial_number"].native
+            )
+        else:
+            matches = candidate.key_identifier == sid.native
+        if matches:
+            return Certificate(candidate.dump())
+    raise SignatureBroken
+
+
+def build_ocsp_request(certificate: Certificate, issuer: Certificate) -> bytes:
+    """As the authority's protocol names a certificate (RFC 6960, 4.1.1)."""
+    cert_id = {
+        "hash_algorithm": {"algorithm": "sha1"},
+        "issuer_name_hash": hashlib.sha1(issuer.asn1.subject.dump()).digest(),  # noqa: S324 - a name, no proof
+        "issuer_key_hash": hashlib.sha1(issuer.public_key_bytes).digest(),  # noqa: S324
+        "serial_number": certificate.serial,
+    }
+    return bytes(ocsp.OCSPRequest({"tbs_request": {"request_list": [{"req_cert": cert_id}]}}).dump())
+
+
+def _ocsp_status(certificate: Certificate, issuer: Certificate, ocsp_response: bytes, at: datetime) -> str:
+    """good, revoked or unknown."""
+    response = ocsp.OCSPResponse.load(ocsp_response, strict=True)
+    basic, data = response.basic_ocsp_response, response.response_data
+    embedded = [Certificate(entry.dump()) for entry in basic["certs"] or ()]
+    responders = [
+        issuer,
+        *(
+            entry
+            for entry in embedded
+            if entry.is_ocsp_responder and entry.is_valid_at(at) and issuer.is_issuer_of(entry)
+        ),
+    ]
+    content, signature, digest = data.dump(), basic["signature"].native, hash_name_of(basic["signature_algorithm"])
+    if abs(at - data["produced_at"].native) > MAX_OCSP_RESPONSE_AGE or not any(
+        r.verify_signature(content, signature, digest) for r in responders
+    ):
+        return "unknown"
+    matching = (entry for entry in data["responses"] if entry["cert_id"]["serial_number"].native == certificate.serial)
+    return str(next((entry["cert_status"].name for entry in matching), "unknown"))

@@ -1,0 +1,99 @@
+"""What a service waits for, since when: sources not heard of, readers behind, versions that stay missing, transactions;
+and what it lacks since it was restored."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
+from typing import Annotated
+
+from pydantic import Field
+
+from shared.contracts.topics import READERS
+from shared.kernel.postgres.connections import ALLOW_SEQSCAN_SQL
+from shared.kernel.store.event_store import PUBLIC_EVENTS_FILTER, START_POSITION, EventStore
+from shared.kernel.store.restore_guard import COUNT_MISSING_EVENTS_SQL
+from shared.kernel.subscriptions.subscription import find_checkpoint
+
+DELAY_THRESHOLD = timedelta(seconds=5)
+"""What is younger is under way."""
+SELECT_NEXT_EVENT_TIME_SQL = (
+    "select at from events where (tx, position) > ($1, $2) and tx < pg_snapshot_xmin(pg_current_snapshot())"
+    f" and {PUBLIC_EVENTS_FILTER} order by tx, position limit 1"
+)
+SELECT_WATERMARKS_SQL = "select source, at from watermarks"
+SELECT_VERSION_GAPS_SQL = """select stream, version, before, at, subject from (
+    select stream, version, subject, at, lag(version, 1, 0) over (partition by stream order by version) as before
+    from events where origin is not null
+  ) f where version > before + 1 and at < $1 order by at limit 1000"""
+# The one that holds back every reader of this cluster: nothing younger than it is read.
+SELECT_OLDEST_TRANSACTION_SQL = """select pid, usename as role, application_name as application, xact_start as since, state
+  from pg_stat_activity where backend_xid is not null and pid <> pg_backend_pid()
+  order by age(backend_xid) desc limit 1"""
+
+
+@dataclass(frozen=True, slots=True)
+class Late:
+    """Something that doesn't come or doesn't go on: a source not heard of, a reader behind, a version that is missing, or
+    facts of its own that a restored log lacks (`name` says how many), so that no command is taken."""
+
+    kind: Annotated[str, Field(examples=["source", "reader", "gap", "log"])]
+    name: str
+    subject: str | None
+    since: Annotated[datetime | None, Field(description="None: never")]
+
+
+@dataclass(frozen=True, slots=True)
+class Transaction:
+    """The oldest open writing transaction of the cluster: readers see nothing that is younger."""
+
+    pid: int
+    role: str | None
+    application: str
+    since: datetime | None
+    state: str | None
+
+
+async def find_delays(store: EventStore, subscriptions: Iterable[str]) -> list[Late]:
+    """Everything that is late by more than PATIENCE."""
+    limit = datetime.now(UTC) - DELAY_THRESHOLD
+    delays = [
+        *await _find_restore_loss(store),
+        *await _list_source_delays(store),
+        *[await _find_subscription_delay(store, name) for name in subscriptions],
+        *await _find_version_gaps(store, limit),
+    ]
+    return [entry for entry in delays if entry and (entry.since is None or entry.since < limit)]
+
+
+async def find_oldest_transaction(store: EventStore) -> Transaction | None:
+    """`since` and `state` are known of the service's own sessions alone, unless its role may read others'."""
+    row = await store.pool.fetchrow(SELECT_OLDEST_TRANSACTION_SQL)
+    return Transaction(row["pid"], row["role"], row["application"], row["since"], row["state"]) if row else None
+
+
+async def _find_restore_loss(store: EventStore) -> list[Late]:
+    """How many facts of its own only neighbours have."""
+    missing = await store.pool.fetchval(COUNT_MISSING_EVENTS_SQL)
+    return [Late("log", str(missing), None, None)] if missing else []
+
+
+async def _list_source_delays(store: EventStore) -> list[Late]:
+    watermarks = {r["source"]: r["at"] for r in await store.pool.fetch(SELECT_WATERMARKS_SQL)}
+    return [
+        Late("source", source, None, watermarks.get(source))
+        for source, readers in READERS.items()
+        if store.service in readers
+    ]
+
+
+async def _find_subscription_delay(store: EventStore, name: str) -> Late | None:
+    """By the first fact that it hasn't read."""
+    row = await store.pool.fetchrow(SELECT_NEXT_EVENT_TIME_SQL, *(await find_checkpoint(store, name) or START_POSITION))
+    return Late("reader", name, None, row["at"]) if row else None
+
+
+async def _find_version_gaps(store: EventStore, before: datetime) -> list[Late]:
+    async with store.pool.acquire() as connection, connection.transaction():
+        await connection.execute(ALLOW_SEQSCAN_SQL)
+        rows = await connection.fetch(SELECT_VERSION_GAPS_SQL, before)
+    return [Late("gap", f"{r['stream']}@{r['before'] + 1}", r["subject"], r["at"]) for r in rows]

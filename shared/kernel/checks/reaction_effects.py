@@ -1,0 +1,119 @@
+"""Every reaction's effect there once: none written twice, none that is still to be written."""
+
+import asyncio
+from collections.abc import AsyncIterator, Iterable, Sequence
+from contextlib import asynccontextmanager
+
+import asyncpg
+
+from shared.kernel.checks.catch_up import wait_until_caught_up
+from shared.kernel.checks.finding import CHECK_TIMEOUT_SECONDS, Wrong
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.node import Node
+from shared.kernel.postgres.connections import ALLOW_SEQSCAN_SQL
+from shared.kernel.projections.projection import SELECT_SUBJECTS_PAGE_SQL
+from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore
+from shared.kernel.subscriptions import held_events
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, DependencyMissing, find_checkpoint
+
+# A reaction writes all that it writes in one transaction.
+SELECT_DUPLICATE_EFFECTS_SQL = """select cause, count(distinct tx) as times from (
+    select tx, meta::jsonb ->> 'cause' as cause from events where origin is null and meta like '%"cause"%'
+  ) written group by cause having count(distinct tx) > 1 order by cause limit 1000"""
+DISABLE_TRANSACTION_TIMEOUT_SQL = "set local transaction_timeout = 0"
+RECHECK_ATTEMPTS = 3
+RECHECK_DELAY_SECONDS = 0.5
+
+
+async def find_duplicate_effects(store: EventStore) -> list[Wrong]:
+    """The facts that were reacted to more than once.
+
+    A restored log has forgotten which facts were written in one transaction: of what is older, nothing is found.
+    """
+    async with store.pool.acquire() as connection, connection.transaction():
+        await connection.execute(DISABLE_TRANSACTION_TIMEOUT_SQL)
+        await connection.execute(ALLOW_SEQSCAN_SQL)
+        rows = await connection.fetch(SELECT_DUPLICATE_EFFECTS_SQL, timeout=CHECK_TIMEOUT_SECONDS)
+    return [Wrong("effect", r["cause"], f"it was reacted to {r['times']} times") for r in rows]
+
+
+async def find_missing_effects(node: Node, after: str, limit: int) -> tuple[list[Wrong], str | None]:
+    """What reactions to the next subjects' facts have still to write, and where to go on; None at the end.
+
+    A reaction that is asked again, on a store that takes nothing, has nothing to do once its effect is there.
+    """
+    reactor = node.reactor.name
+    subjects = (
+        [r["subject"] for r in await node.store.pool.fetch(SELECT_SUBJECTS_PAGE_SQL, after, limit)]
+        if node.reactions
+        else []
+    )
+    last = subjects[-1] if len(subjects) == limit else None
+    if subjects and not await wait_until_caught_up(node.store, reactor):
+        return [Wrong("effect", reactor, "it is behind its log")], None
+    held_subjects = {
+        h.subject for h in await held_events.list_held(node.store, include_deferred=True) if h.subscription == reactor
+    }
+    async with _open_read_only_store(node) as read_only_store:
+        problems = await _find_pending_by_subject(
+            node, read_only_store, [s for s in subjects if s not in held_subjects]
+        )
+        for _ in range(RECHECK_ATTEMPTS):
+            if problems:
+                await asyncio.sleep(RECHECK_DELAY_SECONDS)  # it may be about to happen
+                problems = await _find_pending_by_subject(node, read_only_store, sorted(problems))
+    return [*await _report_dead_letters(node, subjects), *(d for wrong in problems.values() for d in wrong)], last
+
+
+async def _report_dead_letters(node: Node, subjects: Sequence[str]) -> list[Wrong]:
+    dead_letters = [
+        h
+        for h in await held_events.list_held(node.store)
+        if h.subscription == node.reactor.name and h.subject in set(subjects)
+    ]
+    return [Wrong("effect", str(h.event_id), f"its reaction is parked: {h.error}") for h in dead_letters]
+
+
+async def _find_pending_by_subject(node: Node, store: EventStore, subjects: Iterable[str]) -> dict[str, list[Wrong]]:
+    problems_by_subject = {subject: await _rerun_reactions(node, store, subject) for subject in subjects}
+    return {subject: wrong for subject, wrong in problems_by_subject.items() if wrong}
+
+
+async def _rerun_reactions(node: Node, store: EventStore, subject: str) -> list[Wrong]:
+    """Each reaction with the last fact that it takes: what it does depends on the case as it stands."""
+    rows = sorted(await store.read_subjects([subject]), key=lambda r: r.global_position)
+    if rows and rows[-1].global_position > (await find_checkpoint(store, node.reactor.name) or START_POSITION):
+        return []
+    last = {node.reactions[row.type]: row for row in rows if row.type in node.reactions}
+    results = [(row, await _describe_pending_effect(node, store, row)) for row in last.values()]
+    return [Wrong("effect", str(row.id), f"{row.type}: {message}") for row, message in results if message]
+
+
+async def _describe_pending_effect(node: Node, store: EventStore, row: EventRow) -> str:
+    work = UnitOfWork(store, node.service, node.vault, await node.clock.now(), cause=row.id)
+    try:
+        await node.reactions[row.type](work, row)
+    except asyncpg.ReadOnlySQLTransactionError:
+        return ""  # it deletes bytes, and can't be asked without doing so
+    except TRANSIENT_ERRORS:
+        raise
+    except DependencyMissing:
+        return ""
+    except Exception as error:
+        return f"its reaction fails: {held_events.describe_error(error)}"
+    return (
+        f"its reaction has still to write {', '.join(r.type for r in work.pending_rows)}" if work.pending_rows else ""
+    )
+
+
+@asynccontextmanager
+async def _open_read_only_store(node: Node) -> AsyncIterator[EventStore]:
+    """The service's log over connections that can't write."""
+    separator = "&" if "?" in node.store.dsn else "?"
+    store = await EventStore(
+        node.store.service, f"{node.store.dsn}{separator}default_transaction_read_only=on", pool_size=2
+    ).open()
+    try:
+        yield store
+    finally:
+        await store.close()

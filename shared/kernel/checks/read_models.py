@@ -1,0 +1,50 @@
+"""Read models equal to what their facts say now: live rows beside a fresh fold, subject by subject."""
+
+import asyncio
+from collections.abc import Sequence
+
+from shared.kernel.checks.catch_up import wait_until_caught_up
+from shared.kernel.checks.finding import Wrong
+from shared.kernel.projections.projection import Projector
+
+SELECT_PROJECTED_SUBJECTS_SQL = (
+    "select distinct subject from views.{view} where subject > $1 and ($2::text is null or subject <= $2)"
+)
+SELECT_DIFFERING_SUBJECTS_SQL = """with fold as (select subject, to_jsonb(n) as row from jsonb_populate_recordset(null::views.{view}, $1::jsonb) n),
+  live as (select subject, to_jsonb(l) as row from views.{view} l where subject = any($2::text[]))
+select distinct subject from (
+  (select * from fold except all select * from live) union all (select * from live except all select * from fold)
+) differing"""
+RECHECK_ATTEMPTS = 5
+RECHECK_DELAY_SECONDS = 0.2
+
+
+async def check_read_model(projector: Projector, after: str, limit: int) -> tuple[list[Wrong], str | None]:
+    """What differs among the next subjects, and where to go on; None at the end."""
+    pool, view = projector.store.pool, projector.projection.name
+    stored_subjects = await projector.list_subjects(after, limit)
+    last = stored_subjects[-1] if len(stored_subjects) == limit else None
+    projected_subjects = {
+        r["subject"] for r in await pool.fetch(SELECT_PROJECTED_SUBJECTS_SQL.format(view=view), after, last)
+    }
+    differences = await _find_differences(projector, sorted(projected_subjects.union(stored_subjects)))
+    for _ in range(RECHECK_ATTEMPTS):
+        if not differences:
+            break
+        await asyncio.sleep(RECHECK_DELAY_SECONDS)  # what was being caught up is no difference
+        if not await wait_until_caught_up(projector.store, view, projector.projection.event_filter):
+            return [Wrong("view", view, "it is behind its log")], None
+        differences = await _find_differences(projector, sorted(differences))
+    return [Wrong("view", f"{view}/{subject}", message) for subject, message in sorted(differences.items())], last
+
+
+async def _find_differences(projector: Projector, subjects: Sequence[str]) -> dict[str, str]:
+    """By subject, what is wrong. One that waits for a fact keeps what it had."""
+    json_rows, holds = await projector.read_and_fold(subjects)
+    query = SELECT_DIFFERING_SUBJECTS_SQL.format(view=projector.projection.name)
+    differing_rows = await projector.store.pool.fetch(query, f"[{','.join(json_rows)}]", list(subjects))
+    failed = {h.subject: f"it can't be folded: {h.error}" for h in holds if h.error}
+    held_subjects = {h.subject for h in holds}
+    return {
+        r["subject"]: "it isn't what its facts say" for r in differing_rows if r["subject"] not in held_subjects
+    } | failed

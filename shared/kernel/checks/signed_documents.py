@@ -1,0 +1,22 @@
+"""Every paper there that somebody signed, unless it was their own and they were erased."""
+
+from shared.kernel.checks.finding import CHECK_TIMEOUT_SECONDS, Wrong
+from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.vault import Vault
+
+SELECT_MISSING_FILES_SQL = """select place, owner from (
+    select data::jsonb ->> 'place' as place, data::jsonb ->> 'file' as file, (data::jsonb ->> 'owner')::uuid as owner
+    from events where type = 'paper.issued'
+  ) issued where file is not null and not exists(select from documents where person = owner and digest = file)
+  and place > $1 order by place limit $2"""
+
+
+async def find_missing_documents(
+    store: EventStore, vault: Vault, after: str, limit: int
+) -> tuple[list[Wrong], str | None]:
+    """Of the next papers whose file isn't there, and where to go on; None at the end."""
+    async with store.pool.acquire() as connection:
+        rows = await connection.fetch(SELECT_MISSING_FILES_SQL, after, limit, timeout=CHECK_TIMEOUT_SECONDS)
+    owner_keys = await vault.load_keys(row["owner"] for row in rows)
+    problems = [Wrong("paper", row["place"], "its file is missing") for row in rows if owner_keys.has_key(row["owner"])]
+    return problems, rows[-1]["place"] if len(rows) == limit else None

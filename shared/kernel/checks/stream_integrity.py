@@ -1,0 +1,59 @@
+"""Streams whole: own ones without gaps and in the log's order, and the chain of hashes unbroken, copies included."""
+
+import json
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
+
+from shared.kernel.checks.finding import Wrong
+from shared.kernel.store.append_sql import EVENT_COLUMNS
+from shared.kernel.store.event_store import EventRow, EventStore, GlobalPosition
+from shared.kernel.store.hash_chain import GENESIS_HASH, compute_event_hash
+
+SELECT_EVENTS_PAGE_SQL = f"select tx, position, {EVENT_COLUMNS} from events where (stream, version) > ($1, $2) order by stream, version limit $3"
+
+
+class ChainLink(NamedTuple):
+    """The last fact looked at: what the next one of its stream is chained to, and stands behind in the log."""
+
+    stream: str = ""
+    version: int = 0
+    hash: str = GENESIS_HASH
+    tx: int = 0
+    position: int = 0
+
+
+async def check_streams(store: EventStore, after: ChainLink, limit: int) -> tuple[list[Wrong], ChainLink | None]:
+    """What is wrong with the next facts by stream and version, and where to go on; None at the end."""
+    rows = await store.pool.fetch(SELECT_EVENTS_PAGE_SQL, after.stream, after.version, limit)
+    problems = list(find_stream_problems(rows, after))
+    return problems, _build_link(rows[-1]) if len(rows) == limit else None
+
+
+def find_stream_problems(rows: Iterable[EventRow], last: ChainLink | None = None) -> Iterator[Wrong]:
+    """What is wrong with facts that come by stream and version; `last` stood before the first of them."""
+    last = last or ChainLink()
+    for row in rows:
+        before = last if last.stream == row.stream else ChainLink(row.stream)
+        last = _build_link(row)
+        for message in _describe_problems(row, before):
+            yield Wrong("stream", f"{row.stream}@{row.version}", message)
+
+
+def _describe_problems(row: EventRow, before: ChainLink) -> Iterator[str]:
+    follows = row.version == before.version + 1
+    if not follows and row.origin is None:
+        yield f"it comes after version {before.version}"
+    if follows and not _has_valid_hash(row, before.hash):
+        yield "it isn't as it was written"
+    if row.origin is None and row.global_position <= GlobalPosition(before.tx, before.position):
+        yield "it stands before an earlier version in the log"
+
+
+def _has_valid_hash(row: EventRow, previous_hash: str) -> bool:
+    meta = json.loads(row.meta)
+    stored_hash = meta.pop("hash", None)
+    return bool(stored_hash == compute_event_hash(previous_hash, row, meta))
+
+
+def _build_link(row: EventRow) -> ChainLink:
+    return ChainLink(row.stream, row.version, json.loads(row.meta).get("hash", GENESIS_HASH), *row.global_position)

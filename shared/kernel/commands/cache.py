@@ -1,0 +1,144 @@
+"""Facts that were read lately, and aggregates read or written: what stands in a log never changes, so it is validated once.
+
+What is personal in one was opened, and is given only to who holds the same keys now: of somebody erased nobody reads anything.
+All are forgotten at the news of an erasure, and what nobody reads within a minute, whatever news reaches a process.
+"""
+
+from collections.abc import Callable, Iterable, Sequence
+from contextvars import ContextVar
+from functools import cache
+from threading import Thread
+from time import sleep
+from typing import Any, NamedTuple, TypeVar, cast
+from uuid import UUID
+
+from shared.kernel.commands.aggregate import A, Aggregate, DomainEvent, replay_events
+from shared.kernel.commands.snapshot import AggregateSnapshot
+from shared.kernel.store.event_store import EventRow, NewEventRow
+from shared.kernel.store.vault import KeyRing, extract_person_ids
+
+T = TypeVar("T")
+# Seconds, and facts (of some 13 KB), after which what is kept is old; twice as much and it is gone.
+GENERATION_SECONDS = 30.0
+MAX_GENERATION_SIZE = 1_000
+NO_KEYS = KeyRing({})
+BYPASS_CACHE = ContextVar("once", default=False)
+"""Whether each fact is read once here, as a rebuild does: none is kept, nor takes the place of those that others read."""
+
+
+class _CachedEvent(NamedTuple):
+    """`keys`: what it was opened with."""
+
+    keys: KeyRing
+    event: Any
+
+
+# Facts by their ids, aggregates by their streams.
+_current_generation = dict[UUID | str, Any]()
+_previous_generation = dict[UUID | str, Any]()
+
+
+def get_or_validate_event(row: EventRow, keys: KeyRing | None, validate: Callable[[], T]) -> T:
+    """The fact in this row; `validate` makes it of what is written there. All readers share it, so nobody may change it."""
+    if BYPASS_CACHE.get():
+        return validate()
+    caller_keys, cached = keys or NO_KEYS, _get_cached_event(row)
+    if cached is None or not caller_keys.contains_all(cached.keys):
+        event, person_ids = validate(), extract_person_ids([row.data])
+        if not all(map(caller_keys.has_key, person_ids)):
+            evict(row.id)
+            return event
+        cached = _CachedEvent(caller_keys.subset(person_ids), event)
+    _put_entry(row.id, cached)
+    return cast("T", cached.event)
+
+
+def find_person_ids(rows: Iterable[EventRow]) -> set[UUID]:
+    """Everyone whose sealed values stand in these facts."""
+    person_ids, texts = set[UUID](), []
+    for row in rows:
+        if cached := _get_cached_event(row):
+            person_ids |= cached.keys.persons
+        else:
+            texts.append(row.data)
+    return person_ids | extract_person_ids(texts)
+
+
+def get_snapshot(stream: str) -> AggregateSnapshot | None:
+    return _current_generation.get(stream) or _previous_generation.get(stream)
+
+
+def build_aggregate(
+    cls: type[A],
+    snapshot: AggregateSnapshot | None,
+    rows: Sequence[EventRow],
+    keys: KeyRing,
+    parse_event: Callable[[EventRow], DomainEvent],
+) -> A | None:
+    """As these rows leave it, the caller's to change: all of its stream, or those that the `kept` one goes on with."""
+    if not (cls.is_cached and rows) or (BYPASS_CACHE.get() and not snapshot):
+        return replay_events(cls, map(parse_event, rows))
+    if snapshot is None or len(rows) > 1:
+        before, newer, person_ids = (
+            (snapshot.copy(), rows[1:], snapshot.persons) if snapshot else (None, rows, frozenset[UUID]())
+        )
+        person_ids = find_person_ids(newer) | person_ids
+        snapshot = AggregateSnapshot(
+            cast("A", replay_events(cls, map(parse_event, newer), before)),
+            rows[-1].id,
+            person_ids,
+            keys.subset(person_ids),
+        )
+    _put_entry(rows[0].stream, snapshot)
+    return cast("A", snapshot.copy())
+
+
+def store_committed_aggregate(aggregate: Aggregate, rows: Sequence[NewEventRow], keys: KeyRing) -> None:
+    """These facts have made it so, and are in the log: the next command goes on with it. Nobody may change it any more."""
+    snapshot, person_ids = get_snapshot(aggregate.id), extract_person_ids(row.data for row in rows)
+    if snapshot and snapshot.aggregate.version == rows[0].version - 1:
+        person_ids |= snapshot.persons
+    elif rows[0].version > 1:
+        return
+    _put_entry(aggregate.id, AggregateSnapshot(aggregate, rows[-1].id, person_ids, keys.subset(person_ids)))
+
+
+def evict(cache_key: UUID | str) -> None:
+    _current_generation.pop(cache_key, None)
+    _previous_generation.pop(cache_key, None)
+
+
+def clear_cache() -> None:
+    _current_generation.clear()
+    _previous_generation.clear()
+
+
+def rotate_generations() -> None:
+    """What wasn't read since the last time is forgotten."""
+    global _current_generation, _previous_generation
+    _current_generation, _previous_generation = {}, _current_generation
+
+
+def _get_cached_event(row: EventRow) -> _CachedEvent | None:
+    return _current_generation.get(row.id) or _previous_generation.get(row.id)
+
+
+def _put_entry(cache_key: UUID | str, entry: _CachedEvent | AggregateSnapshot) -> None:
+    _start_rotation_thread()
+    if len(_current_generation) >= MAX_GENERATION_SIZE:
+        rotate_generations()
+    _current_generation[cache_key] = entry
+
+
+@cache
+def _start_rotation_thread() -> Thread:
+    """A thread, since there are processes without a loop, or with several."""
+
+    def rotate_forever() -> None:
+        while True:
+            sleep(GENERATION_SECONDS)
+            rotate_generations()
+
+    thread = Thread(target=rotate_forever, name="lately", daemon=True)
+    thread.start()
+    return thread

@@ -1,0 +1,324 @@
+"""The unit of work of one command or reaction: everything is read before anything is written, all in one commit.
+
+Handlers load, decide and save; what is saved is translated into public facts by the service's `publish` and written in
+the same transaction.
+"""
+
+import json
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
+from functools import partial
+from itertools import chain
+from typing import Any, Protocol, TypeVar, cast
+from uuid import UUID, uuid4
+
+from pydantic_core import from_json
+
+from shared.contracts.common import CaseFact, PublicFact
+from shared.identity.roles import Role
+from shared.kernel.commands import cache
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent, EventRegistry, build_envelope
+from shared.kernel.commands.idempotency import IdempotencyKey, read_unless_duplicate
+from shared.kernel.commands.snapshot import AggregateSnapshot
+from shared.kernel.store import documents
+from shared.kernel.store.event_store import AppendBatch, EventRow, EventStore, IdempotencyRecord, NewEventRow
+from shared.kernel.store.hash_chain import StreamHead, compute_event_hash, get_stream_head
+from shared.kernel.store.prefetch import PrefetchHint
+from shared.kernel.store.size_limit import check_event_size
+from shared.kernel.store.stream_locks import StreamLock
+from shared.kernel.store.vault import KeyRing, Vault
+from shared.refusal import NotFound
+from shared.telemetry.spans import is_recording_spans, link_event_spans
+from shared.telemetry.tracing import current_traceparent
+
+A = TypeVar("A", bound=Aggregate)
+P = TypeVar("P", bound=PublicFact)
+
+
+@dataclass(frozen=True, slots=True)
+class EventActor:
+    """Who acts: account, in which role, for which provider, on behalf of whom. Written beside every fact."""
+
+    account: UUID | None
+    role: Role
+    provider: str | None = None
+    on_behalf: UUID | None = None
+
+
+SYSTEM_ACTOR = EventActor(None, Role.SYSTEM)
+
+
+class SubjectNotRead(Exception):
+    """A fact was recorded about a subject as if it were new, but it isn't."""
+
+
+class EventObserver(Protocol):
+    """Something read in this unit of work that wants to know what the unit of work itself records about its subject."""
+
+    def add_event(self, event_id: UUID, version: int, event: PublicFact) -> None: ...
+
+
+EventTranslator = Callable[[DomainEvent, Any, "UnitOfWork"], Iterable[tuple[str, PublicFact]]]
+
+
+@dataclass(frozen=True, slots=True)
+class ServiceDefinition:
+    """What makes one service: its name, the stored names of its private facts, and how it translates them."""
+
+    name: str
+    event_registry: EventRegistry
+    publish: EventTranslator
+
+
+@dataclass(slots=True)
+class UnitOfWork:
+    """`now`: legal time, read once. `cause`: the fact that is reacted to. `key`: the command's, until it was asked whether it
+    came before. `seen`: what was read, by subject."""
+
+    store: EventStore
+    service: ServiceDefinition
+    vault: Vault
+    now: datetime
+    actor: EventActor = SYSTEM_ACTOR
+    correlation: str = ""
+    cause: UUID | None = None
+    idempotency_key: IdempotencyKey | None = None
+    loaded_subjects: dict[str, Any] = field(default_factory=dict)
+    pending_rows: list[NewEventRow] = field(default_factory=list)
+    _pending_documents: list[tuple[UUID, bytes]] = field(default_factory=list)
+    _stream_heads: dict[str, StreamHead] = field(default_factory=dict)
+    _keys: KeyRing = field(default_factory=lambda: KeyRing({}))
+    _aggregates: dict[str, Aggregate | None] = field(default_factory=dict)
+    _rows_for_tracing: dict[UUID, EventRow] = field(default_factory=dict)
+    _prefetched: dict[str, list[EventRow]] = field(default_factory=dict)
+    _snapshots: dict[str, AggregateSnapshot] = field(default_factory=dict)
+    _stream_locks: set[StreamLock] = field(default_factory=set)
+    _assumed_new_streams: set[str] = field(default_factory=set)
+    _first_stream: str = ""
+    _prefetch_hint: PrefetchHint = field(default_factory=PrefetchHint)
+
+    # -- reading
+
+    async def find(self, cls: type[A], stream: str) -> A | None:
+        """The aggregate of this stream, or None when nothing has happened to it."""
+        if stream in self._aggregates:
+            return cast("A | None", self._aggregates[stream])
+        if stream not in self._prefetched:
+            hint = self._take_prefetch_hint(stream)
+            await self.prefetch(hint.subjects, [stream, *hint.streams])
+        self._prefetch_hint.streams.append(stream)
+        rows = self._prefetched.pop(stream)
+        self._remember_head(stream, rows)
+        aggregate = cache.build_aggregate(
+            cls, self._snapshots.pop(stream, None), rows, self._keys, partial(self._get_domain_event, cls)
+        )
+        self._aggregates[stream] = aggregate
+        return aggregate
+
+    async def load(self, cls: type[A], stream: str) -> A:
+        """The aggregate of this stream. Raises NotFound."""
+        if (aggregate := await self.find(cls, stream)) is None:
+            raise NotFound
+        return aggregate
+
+    async def prefetch(self, subjects: Iterable[str], streams: Iterable[str] = ()) -> None:
+        """Read the facts about these subjects, and these aggregates' own, at once: whoever asks for them next, one by one,
+        is given these."""
+        new_subjects = [
+            subject for subject in subjects if subject not in self.loaded_subjects and subject not in self._prefetched
+        ]
+        new_streams = [
+            stream for stream in streams if stream not in self._aggregates and stream not in self._prefetched
+        ]
+        if new_subjects or new_streams:
+            await self._fetch(new_subjects, new_streams)
+
+    async def require_not_duplicate(self) -> None:
+        """Raises Repeated, KeyReused. Who has read something was told then."""
+        if self.idempotency_key:
+            await self._fetch([], [])
+
+    async def _fetch(self, subjects: list[str], streams: list[str]) -> None:
+        key, self.idempotency_key = self.idempotency_key, None
+        snapshots = {stream: snapshot for stream in streams if (snapshot := cache.get_snapshot(stream))}
+        since = {stream: snapshots[stream].aggregate.version if stream in snapshots else 1 for stream in streams}
+        rows = await read_unless_duplicate(self.store, key, subjects, since)
+        person_ids = cache.find_person_ids(chain(*rows.values()))
+        await self.load_person_keys(person_ids.union(*(snapshot.persons for snapshot in snapshots.values())))
+        self._prefetched |= rows
+        for stream, snapshot in snapshots.items():
+            if snapshot.is_valid_for(self._prefetched[stream], self._keys):
+                self._snapshots[stream] = snapshot
+            else:
+                cache.evict(stream)
+                await self._fetch([], [stream])
+
+    async def load_events(self, subject: str) -> list[EventRow]:
+        """Every public fact about the subject that this service knows; own ones can be added to at the version read."""
+        if subject not in self._prefetched:
+            await self._fetch([subject], [])
+        self._prefetch_hint.subjects.append(subject)
+        rows = self._prefetched.pop(subject)
+        if is_recording_spans():
+            self._rows_for_tracing |= {r.id: r for r in rows}
+        own_stream = self._get_public_stream(subject)
+        self._remember_head(own_stream, [row for row in rows if row.stream == own_stream])
+        return rows
+
+    def parse_event(self, cls: type[P], row: EventRow) -> P:
+        """A public fact with its personal fields opened, as far as the vault has the keys."""
+        return cache.get_or_validate_event(
+            row, self._keys, lambda: cls.model_validate_json(row.data, context=self._keys)
+        )
+
+    async def prepare_to_record(self, subject: str) -> None:
+        """Something is to be recorded about this subject: it will stand behind what is known of it now."""
+        await self.load_events(subject)
+
+    async def load_person_keys(self, persons: Iterable[UUID]) -> None:
+        """Read the keys of persons about whom something will be written for the first time here."""
+        if unknown := set(persons).difference(self._keys.persons):
+            self._keys = self._keys.merge(await self.vault.load_keys(unknown))
+
+    async def create_person_key(self, person: UUID) -> None:
+        """Somebody new gets a key, under which what is written here about them is sealed."""
+        self._keys = self._keys.merge(await self.vault.create_key(person))
+
+    @property
+    def keys(self) -> KeyRing:
+        return self._keys
+
+    # -- writing
+
+    def lock_version(self, aggregate: Aggregate) -> None:
+        """What is written here rests on this aggregate as it was read: it commits only if nobody has changed it meanwhile.
+        The aggregate is one whose writers wait (`stood_on`)."""
+        self._stream_locks.add(StreamLock(aggregate.id, self._stream_heads[aggregate.id].version))
+
+    def save(self, aggregate: Aggregate) -> None:
+        """Take the aggregate's new events, and the public facts that they mean."""
+        self._aggregates[aggregate.id] = aggregate
+        if aggregate.is_lockable and aggregate.pending_events:
+            self._stream_locks.add(StreamLock(aggregate.id, None))
+        for event in cast("Sequence[DomainEvent]", aggregate.collect_events()):
+            self._queue_row(aggregate.id, None, *self._serialize_domain_event(event))
+            for subject, stored_event in self.service.publish(event, aggregate, self):
+                self.record(subject, stored_event)
+
+    def record(self, subject: str, event: PublicFact) -> UUID:
+        """Write a public fact about the subject; returns its id. Unless the subject is new, its facts must have been read."""
+        stream = self._get_public_stream(subject)
+        if stream not in self._stream_heads:
+            self._assumed_new_streams.add(stream)
+        data = event.model_dump_json(context=self._keys)
+        check_event_size(data)
+        row = self._queue_row(stream, subject, event.name(), data, event.version)
+        link_event_spans(
+            self._rows_for_tracing[i] for i in get_causal_dependencies(event) if i in self._rows_for_tracing
+        )
+        if subject in self.loaded_subjects:
+            cast("EventObserver", self.loaded_subjects[subject]).add_event(row.id, row.version, event)
+        return row.id
+
+    def add_document(self, person: UUID, document: bytes) -> None:
+        """Of this person, kept before anything is written that names it. Nobody reads what is kept in vain, and it is deleted
+        with the person's others."""
+        self._pending_documents.append((person, document))
+
+    async def commit(self, idempotency_record: IdempotencyRecord | None = None) -> None:
+        """All of it or nothing. Raises Conflict: run the handler again in a new unit of work."""
+        for person, document in self._pending_documents:
+            await documents.store_document(self.store.pool, self._keys, person, document)
+        cacheable = [aggregate for aggregate in self._aggregates.values() if aggregate and aggregate.is_cached]
+        for stream in filter(
+            None, (self._first_stream, *(a.id for a in cacheable if a.id not in self._prefetch_hint.streams))
+        ):
+            self.store.prefetch_hints.remember(stream, self._prefetch_hint)
+        if self.pending_rows or idempotency_record:
+            await self.store.append(self.build_batch(idempotency_record))
+        for aggregate in cacheable:
+            if not aggregate.pending_events and (
+                rows := [row for row in self.pending_rows if row.stream == aggregate.id]
+            ):
+                cache.store_committed_aggregate(aggregate, rows, self._keys)
+
+    async def require_subjects_read(self) -> None:
+        """Raises Unread where something was recorded as if about a new subject: to decide again wouldn't help."""
+        if self._assumed_new_streams and (
+            existing_stream := await self.store.find_existing_stream(self._assumed_new_streams)
+        ):
+            raise SubjectNotRead(f"{existing_stream} isn't new: `await work.about(subject)` before recording")
+
+    def has_changes(self, row_count_before: int) -> bool:
+        """Whether anything was decided here since so many rows were written: saved, or done to what is loaded."""
+        return len(self.pending_rows) > row_count_before or any(
+            a.pending_events for a in self._aggregates.values() if a
+        )
+
+    def build_batch(self, idempotency_record: IdempotencyRecord | None = None) -> AppendBatch:
+        return AppendBatch(
+            tuple(self.pending_rows),
+            (idempotency_record,) if idempotency_record else (),
+            tuple(sorted(self._stream_locks, key=str)),
+        )
+
+    def build_consistency_token(self) -> str:
+        """The last public fact written, as `service:subject@version`; empty when there is none."""
+        return next((f"{r.stream}@{r.version}" for r in reversed(self.pending_rows) if r.subject), "")
+
+    # -- inside
+
+    def _take_prefetch_hint(self, stream: str) -> PrefetchHint:
+        """What is likely to be needed too, where this is the first that is read."""
+        if self._first_stream:
+            return PrefetchHint()
+        self._first_stream = stream
+        return self.store.prefetch_hints.get_hint(stream)
+
+    def _get_public_stream(self, subject: str) -> str:
+        return f"{self.service.name}:{subject}"
+
+    def _get_domain_event(self, cls: type[Aggregate], row: EventRow) -> DomainEvent:
+        return cache.get_or_validate_event(row, self._keys, lambda: self._parse_domain_event(cls, row))
+
+    def _parse_domain_event(self, cls: type[Aggregate], row: EventRow) -> DomainEvent:
+        envelope_fields = build_envelope(cls, row.stream, row.version, row.at)
+        return self.service.event_registry.load(
+            row.type, from_json(row.meta)["class_version"], row.data, envelope_fields, self._keys
+        )
+
+    def _serialize_domain_event(self, event: DomainEvent) -> tuple[str, str, int]:
+        registry = self.service.event_registry
+        return registry.names[type(event)], registry.dump(event, self._keys), event.class_version
+
+    def _remember_head(self, stream: str, rows: Sequence[EventRow]) -> None:
+        """The first reading counts: what is written goes behind what was decided on, or it is a conflict."""
+        self._stream_heads.setdefault(stream, get_stream_head(rows))
+
+    def _queue_row(
+        self, stream: str, subject: str | None, event_type: str, data: str, class_version: int
+    ) -> NewEventRow:
+        head = self._stream_heads.setdefault(stream, StreamHead())
+        row = NewEventRow(uuid4(), stream, head.version + 1, subject, event_type, data, "", datetime.now(UTC))
+        meta = {
+            "class_version": class_version,
+            "account": str(self.actor.account) if self.actor.account else None,
+            "role": self.actor.role,
+            "provider": self.actor.provider,
+            "on_behalf": str(self.actor.on_behalf) if self.actor.on_behalf else None,
+            "correlation": self.correlation,
+            "cause": str(self.cause) if self.cause else None,
+            "traceparent": current_traceparent(),
+        }
+        present_meta = {k: v for k, v in meta.items() if v is not None}
+        event_hash = compute_event_hash(head.hash, row, present_meta)
+        stored = row._replace(meta=json.dumps({**present_meta, "hash": event_hash}))
+        self._stream_heads[stream] = StreamHead(stored.version, event_hash)
+        self.pending_rows.append(stored)
+        return stored
+
+
+def get_causal_dependencies(event: PublicFact) -> tuple[UUID, ...]:
+    """The facts that a fact counts with."""
+    return event.grounds if isinstance(event, CaseFact) else ()

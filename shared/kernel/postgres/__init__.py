@@ -1,0 +1,1 @@
+"""PostgreSQL access: connections, the connection pool and text collation."""

@@ -1,0 +1,157 @@
+"""Sessions that are handed from one user to the next. asyncpg's own pool makes a task and two timers for each use, which costs as
+much as a statement."""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Iterable
+from contextlib import suppress
+from time import monotonic
+from types import TracebackType
+from typing import Any, Generic, TypeAlias, TypeVar
+
+import asyncpg
+
+R = TypeVar("R", bound=asyncpg.Record)
+
+# Seconds after which a session that nobody needed is ended, and for which the server's answer to that is waited for.
+MAX_IDLE_SECONDS = 300.0
+CLOSE_TIMEOUT_SECONDS = 10.0
+
+
+class Pool(Generic[R]):
+    """Up to `size` sessions, made when they are needed. One whose user was interrupted, or that was lost, is ended."""
+
+    def __init__(self, size: int, connect: "Callable[[], Awaitable[asyncpg.Connection[R]]]") -> None:
+        self._size, self._connect = size, connect
+        self._slots = asyncio.Semaphore(size)
+        self._idle: list[tuple[float, asyncpg.Connection[R]]] = []
+        self._in_use: set[asyncpg.Connection[R]] = set()
+        self._close_tasks = set[asyncio.Task[None]]()
+        self._closing = False
+
+    def acquire(self) -> "_ConnectionLease[R]":
+        """`async with` gives a session that nobody else uses meanwhile."""
+        return _ConnectionLease(self)
+
+    async def fetch(self, query: str, *args: object) -> list[R]:
+        async with self.acquire() as connection:
+            return await connection.fetch(query, *args)
+
+    async def fetchrow(self, query: str, *args: object) -> R | None:
+        async with self.acquire() as connection:
+            return await connection.fetchrow(query, *args)
+
+    async def fetchval(self, query: str, *args: object) -> Any:
+        async with self.acquire() as connection:
+            return await connection.fetchval(query, *args)
+
+    async def execute(self, query: str, *args: object) -> str:
+        async with self.acquire() as connection:
+            return await connection.execute(query, *args)
+
+    async def executemany(self, query: str, args: Iterable[tuple[object, ...]]) -> None:
+        async with self.acquire() as connection:
+            await connection.executemany(query, args)
+
+    def is_closing(self) -> bool:
+        return self._closing
+
+    async def close(self) -> None:
+        """Whoever has a session finishes with it first; whoever waits for one is refused."""
+        self._closing = True
+        for _ in range(self._size):
+            await self._slots.acquire()
+        while self._idle:
+            self._close_in_background(self._idle.pop()[1])
+        await asyncio.gather(*self._close_tasks)
+        for _ in range(self._size):
+            self._slots.release()
+
+    def terminate(self) -> None:
+        """Every session falls, whatever it is doing."""
+        self._closing = True
+        for connection in (*self._in_use, *(c for _, c in self._idle)):
+            connection.terminate()
+
+    async def checkout(self) -> "asyncpg.Connection[R]":
+        await self._slots.acquire()
+        try:
+            connection = self._pop_idle_connection() or await self._connect()
+        except BaseException:
+            self._slots.release()
+            raise
+        self._in_use.add(connection)
+        return connection
+
+    def release(self, connection: "asyncpg.Connection[R]", error: BaseException | None) -> None:
+        """Never waits, so that nothing can come between a session and its next user."""
+        self._in_use.discard(connection)
+        if isinstance(error, TimeoutError) or (isinstance(error, Exception) and connection.is_closed()):
+            self._discard_idle_connections()
+        if not connection.is_closed():
+            if _is_reusable_after(error):
+                self._idle.append((monotonic(), connection))
+            else:
+                self._close_in_background(connection)
+        if self._idle and self._idle[0][0] < monotonic() - MAX_IDLE_SECONDS:
+            self._close_in_background(self._idle.pop(0)[1])
+        self._slots.release()
+
+    def _discard_idle_connections(self) -> None:
+        """Close all idle connections, because another one timed out or broke.
+
+        After a failover they are probably dead too, and each would make one more request wait for the full timeout.
+        """
+        while self._idle:
+            _, connection = self._idle.pop()
+            connection.terminate()
+
+    def _pop_idle_connection(self) -> "asyncpg.Connection[R] | None":
+        """The session that was used last, while the server's caches are warm."""
+        if self._closing:
+            raise asyncpg.InterfaceError("the pool is closed")
+        while self._idle:
+            _, connection = self._idle.pop()
+            if not connection.is_closed():
+                return connection
+        return None
+
+    def _close_in_background(self, connection: "asyncpg.Connection[R]") -> None:
+        self._close_tasks.add(close_task := asyncio.create_task(_close_quietly(connection)))
+        close_task.add_done_callback(self._close_tasks.discard)
+
+
+DbPool: TypeAlias = Pool[Any]
+"""A connection pool with any record class."""
+DbConnection: TypeAlias = "asyncpg.Connection[Any]"
+"""One connection with any record class. Use it where statements must share a transaction."""
+Queryable: TypeAlias = "DbPool | DbConnection"
+"""A pool or a connection, for a function that only runs single statements."""
+
+
+class _ConnectionLease(Generic[R]):
+    """A session from its taking to its return."""
+
+    __slots__ = ("connection", "pool")
+
+    def __init__(self, pool: Pool[R]) -> None:
+        self.pool = pool
+
+    async def __aenter__(self) -> "asyncpg.Connection[R]":
+        self.connection = await self.pool.checkout()
+        return self.connection
+
+    async def __aexit__(self, _: object, error: BaseException | None, __: TracebackType | None) -> None:
+        self.pool.release(self.connection, error)
+
+
+def _is_reusable_after(error: BaseException | None) -> bool:
+    """After an interruption the server may still be at work on the statement."""
+    return error is None or (
+        isinstance(error, Exception)
+        and not isinstance(error, OSError | asyncpg.InterfaceError | asyncpg.InternalClientError)
+    )
+
+
+async def _close_quietly(connection: "asyncpg.Connection[Any]") -> None:
+    with suppress(OSError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError):
+        await connection.close(timeout=CLOSE_TIMEOUT_SECONDS)

@@ -1,0 +1,164 @@
+"""Read models: rows folded from all facts about a subject, dropped and rebuilt at any time from the service's own log.
+
+Why: docs/decisions/0006-keep-read-models-in-a-separate-schema.md
+"""
+
+import asyncio
+import hashlib
+from collections.abc import Awaitable, Callable, Iterable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from shared.contracts.intake import ApplicantErased
+from shared.kernel.postgres.pool import DbConnection
+from shared.kernel.projections.fold import FoldFunction, JsonRows, fold_subject
+from shared.kernel.store.event_store import PUBLIC_EVENTS_FILTER, EventRow, EventStore
+from shared.kernel.store.vault import Vault
+from shared.kernel.subscriptions import held_events
+from shared.kernel.subscriptions.held_events import HoldRequest
+
+PRIVATE_EVENTS_FILTER = "subject is null"
+SELECT_VALID_UUIDS_SQL = "select person::uuid from unnest($1::text[]) person where pg_input_is_valid(person, 'uuid')"
+SELECT_STREAMS_PAGE_SQL = """with recursive s as (
+  (select stream from events where stream > $1 and stream < $3 order by stream limit 1)
+  union all
+  select (select stream from events where stream > s.stream and stream < $3 order by stream limit 1) from s
+  where s.stream is not null
+) select stream as subject from s where stream is not null limit $2"""
+SELECT_SUBJECTS_PAGE_SQL = """with recursive s as (
+  (select subject from events where subject > $1 order by subject limit 1)
+  union all
+  select (select subject from events where subject > s.subject order by subject limit 1) from s
+  where s.subject is not null
+) select subject from s where subject is not null limit $2"""
+INSERT_ROWS_SQL = "insert into {table} select * from json_populate_recordset(null::{table}, {rows}::json)"
+
+ReadModelRows = list[dict[str, Any]]
+EventsBySubject = dict[str, list[EventRow]]
+"""Subjects with their facts."""
+ContextLoader = Callable[[EventStore, Vault, Sequence[EventRow]], Awaitable[Any]]
+
+
+async def prepare_nothing(_log: EventStore, _vault: Vault, _rows: Sequence[EventRow]) -> None:
+    """For folds that need the facts alone."""
+
+
+@dataclass(frozen=True, slots=True)
+class Projection:
+    """One read model.
+
+    `table`: its DDL, with {table} for the name and a column `subject`; {name} is for its indexes. `person`: the uuid column
+    that names whose data a row holds, if it holds any. `prepare` reads what folds need (keys, editions) once for many
+    subjects; `fold` is pure and may raise Waiting. `concerns`: which facts are about its subjects. `fold_version`: one
+    more whenever the fold says something else in the same columns; the next start then builds the view anew. So it does
+    when `made_with`, which names what else goes into the rows, says something else. `of`: where the subjects are a service's
+    own private streams, their kind (`organisation` for `organisation:…`).
+    """
+
+    name: str
+    table_ddl: str
+    is_relevant: Callable[[EventRow], bool]
+    prepare: ContextLoader
+    fold: FoldFunction
+    person_column: str | None = None
+    fold_version: int = 1
+    inputs_version: Callable[[], str] | None = None
+    stream_kind: str | None = None
+
+    @property
+    def event_filter(self) -> str:
+        """Which rows of the log its follower reads: of the private ones all, so that it never reads past them again."""
+        return PRIVATE_EVENTS_FILTER if self.stream_kind else PUBLIC_EVENTS_FILTER
+
+    def get_subject(self, row: EventRow) -> str:
+        """What the row is about; empty when it is nothing that this view has."""
+        if self.stream_kind is None:
+            return row.subject or ""
+        return row.stream if row.subject is None and row.stream.startswith(f"{self.stream_kind}:") else ""
+
+    @property
+    def fingerprint(self) -> str:
+        """Names what the rows mean: rows of another form aren't shown."""
+        inputs_version = f"\n{self.inputs_version()}" if self.inputs_version else ""
+        return hashlib.sha256(f"{self.fold_version}\n{self.table_ddl}{inputs_version}".encode()).hexdigest()
+
+
+@dataclass(frozen=True, slots=True)
+class FoldInput:
+    """Subjects with their facts, and what their folds need."""
+
+    events_by_subject: EventsBySubject
+    context: Any
+
+
+@dataclass(frozen=True, slots=True)
+class Projector:
+    """One view kept up to date in one service's store."""
+
+    projection: Projection
+    store: EventStore
+    vault: Vault
+
+    async def write_rows(self, table: str, json_rows: JsonRows, holds: list[HoldRequest]) -> None:
+        """Put these rows into the table, and what couldn't be folded beside them."""
+        async with self.store.pool.acquire() as connection, connection.transaction():
+            await _insert_rows(connection, table, json_rows)
+            await held_events.save_holds(connection, table, holds)
+
+    async def list_subjects(self, after: str, limit: int) -> list[str]:
+        """The next subjects that the log knows, in their order."""
+        if (kind := self.projection.stream_kind) is None:
+            return [r["subject"] for r in await self.store.pool.fetch(SELECT_SUBJECTS_PAGE_SQL, after, limit)]
+        rows = await self.store.pool.fetch(SELECT_STREAMS_PAGE_SQL, max(after, f"{kind}:"), limit, f"{kind};")
+        return [r["subject"] for r in rows]
+
+    async def read_and_fold(self, subjects: Iterable[str]) -> tuple[JsonRows, list[HoldRequest]]:
+        """The rows of these subjects as JSON, from all their facts as they are now, and what can't be folded."""
+        return await self.fold(await self.load_fold_input(subjects))
+
+    async def load_fold_input(self, subjects: Iterable[str]) -> FoldInput:
+        events_by_subject = self.filter_relevant(await self.load_events(subjects))
+        return FoldInput(events_by_subject, await self.load_context(events_by_subject, self.projection.prepare))
+
+    async def load_events(self, subjects: Iterable[str]) -> EventsBySubject:
+        """All facts about these subjects."""
+        events_by_subject: EventsBySubject = {}
+        for row in await (
+            self.store.read_streams(subjects) if self.projection.stream_kind else self.store.read_subjects(subjects)
+        ):
+            events_by_subject.setdefault(row.subject or row.stream, []).append(row)
+        return events_by_subject
+
+    def filter_relevant(self, stored_events: EventsBySubject) -> EventsBySubject:
+        """Those of the subjects that this view has."""
+        return {
+            s: rows
+            for s, rows in stored_events.items()
+            if any(self.projection.get_subject(r) and self.projection.is_relevant(r) for r in rows)
+        }
+
+    async def load_context(self, events_by_subject: EventsBySubject, prepare: ContextLoader) -> Any:
+        return await prepare(self.store, self.vault, [r for rows in events_by_subject.values() for r in rows])
+
+    async def fold(self, fold_input: FoldInput) -> tuple[JsonRows, list[HoldRequest]]:
+        json_rows: JsonRows = []
+        holds: list[HoldRequest] = []
+        for subject, rows in sorted(fold_input.events_by_subject.items()):
+            await asyncio.sleep(0)  # folding many takes seconds, and others wait for this loop
+            subject_rows, hold = fold_subject(self.projection.fold, subject, rows, fold_input.context)
+            json_rows += subject_rows
+            holds += [hold] if hold else []
+        return json_rows, holds
+
+    async def find_erased_subjects(self, rows: Iterable[EventRow]) -> set[str]:
+        """The subjects that hold data of whoever was erased by these facts."""
+        erased_ids = [r.subject for r in rows if r.type == ApplicantErased.name() and r.subject]
+        if self.projection.person_column is None or not erased_ids:
+            return set()
+        query = f"select distinct subject from views.{self.projection.name} where {self.projection.person_column} in ({SELECT_VALID_UUIDS_SQL})"
+        return {r["subject"] for r in await self.store.pool.fetch(query, erased_ids)}
+
+
+async def _insert_rows(connection: DbConnection, table: str, json_rows: JsonRows) -> None:
+    if json_rows:
+        await connection.execute(INSERT_ROWS_SQL.format(table=table, rows="$1"), f"[{','.join(json_rows)}]")

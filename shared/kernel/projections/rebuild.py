@@ -1,0 +1,136 @@
+"""Building a read model anew: by subject into a table beside the live one, which takes its place at the end, so that
+readers never see a half."""
+
+import asyncio
+import os
+from collections import deque
+from collections.abc import AsyncIterator
+from concurrent.futures import ProcessPoolExecutor
+from contextlib import asynccontextmanager
+
+from shared.kernel.commands.cache import BYPASS_CACHE
+from shared.kernel.postgres import connections
+from shared.kernel.postgres.collation import enforce_code_point_collation
+from shared.kernel.projections.fold import fold_in_worker, start_fold_workers, to_picklable
+from shared.kernel.projections.projection import Projector
+from shared.kernel.runtime.cancellation import cancel_and_wait
+
+SELECT_FINGERPRINT_SQL = "select form from views where name = $1"
+TRY_REBUILD_LOCK_SQL = "select pg_try_advisory_lock(7162003, hashtext($1))"
+SAVE_FINGERPRINT_SQL = (
+    "insert into views(name, form) values($1, $2) on conflict (name) do update set form = excluded.form"
+)
+SET_CHECKPOINT_SQL = (
+    "insert into cursors(name, tx, position) values($1, $2, $3)"
+    " on conflict (name) do update set tx = excluded.tx, position = excluded.position"
+)
+DELETE_HELD_SQL = "delete from held where reader = $1"
+REASSIGN_HELD_SQL = "update held set reader = $1 where reader = $2"
+SUBJECTS_PER_CHUNK = 200
+MAX_CONCURRENT_QUERIES = 3
+"""Questions to the database: whoever reads and writes meanwhile needs connections too."""
+WORKER_THRESHOLD_ROWS = 2_000
+"""Rows that are folded sooner than other processes have begun."""
+
+
+async def ensure_built(projector: Projector) -> None:
+    """Build the table where it is missing or has another form. Two at once: one waits."""
+    async with _rebuild_lock(projector):
+        if not await is_built(projector):
+            await _build(projector)
+
+
+async def is_built(projector: Projector) -> bool:
+    """Whether the live table is there in this form."""
+    return bool(
+        await projector.store.pool.fetchval(SELECT_FINGERPRINT_SQL, projector.projection.name)
+        == projector.projection.fingerprint
+    )
+
+
+async def rebuild_read_model(projector: Projector) -> int:
+    """Fold every subject anew beside the live table and switch; returns the number of rows."""
+    async with _rebuild_lock(projector):
+        return await _build(projector)
+
+
+async def _build(projector: Projector) -> int:
+    """Beside the live table; what the follower does meanwhile, it does again from the head noted first."""
+    projection, store = projector.projection, projector.store
+    name, shadow_table = projection.name, f"views_next.{projection.name}"
+    head = await store.get_head_position()
+    await store.pool.execute(f"drop table if exists {shadow_table}")
+    await store.pool.execute(projection.table_ddl.format(table=shadow_table, name=name))
+    await enforce_code_point_collation(store.pool, "views_next", name)
+    await store.pool.execute(DELETE_HELD_SQL, shadow_table)
+    count = await _fill_shadow_table(projector, shadow_table)
+    # else lists are planned as if it were empty, until the server looks by itself
+    await store.pool.execute(f"analyze {shadow_table}")
+    async with store.pool.acquire() as connection, connection.transaction():
+        await connection.execute(f"drop table if exists views.{name}")
+        await connection.execute(f"alter table {shadow_table} set schema views")
+        await connection.execute(DELETE_HELD_SQL, name)
+        await connection.execute(REASSIGN_HELD_SQL, name, shadow_table)
+        await connection.execute(SAVE_FINGERPRINT_SQL, name, projection.fingerprint)
+        await connection.execute(SET_CHECKPOINT_SQL, name, *head)
+    store.notify_commit(has_new_events=False)
+    return count
+
+
+async def _fill_shadow_table(projector: Projector, shadow_table: str) -> int:
+    """While some subjects are folded the database writes those before and reads those after them. Where there are many, other
+    processes fold."""
+    count, last, cores = 0, "", len(os.sched_getaffinity(0))
+    query_slots, tasks = asyncio.Semaphore(MAX_CONCURRENT_QUERIES), deque[asyncio.Task[int]]()
+    workers: ProcessPoolExecutor | None = None
+    try:
+        while subjects := await projector.list_subjects(last, SUBJECTS_PER_CHUNK):
+            last = subjects[-1]
+            tasks.append(asyncio.create_task(_process_chunk(projector, shadow_table, subjects, query_slots, workers)))
+            if len(tasks) > (cores + 1 if workers else 2):
+                count += await tasks.popleft()
+            if count > WORKER_THRESHOLD_ROWS and cores > 1 and not workers:
+                workers = start_fold_workers(cores)
+        while tasks:
+            count += await tasks.popleft()
+    finally:
+        await cancel_and_wait(*tasks)
+        if workers:
+            workers.shutdown(wait=False, cancel_futures=True)
+    return count
+
+
+async def _process_chunk(
+    projector: Projector,
+    shadow_table: str,
+    subjects: list[str],
+    query_slots: asyncio.Semaphore,
+    workers: ProcessPoolExecutor | None,
+) -> int:
+    """Read, fold and write these, in a task of its own; returns the number of rows."""
+    BYPASS_CACHE.set(True)
+    async with query_slots:
+        fold_input = await projector.load_fold_input(subjects)
+    if workers:
+        future = workers.submit(
+            fold_in_worker, projector.projection.fold, to_picklable(fold_input.events_by_subject), fold_input.context
+        )
+        # Shielded, since a pool that breaks stumbles over what was cancelled.
+        json_rows, holds = await asyncio.shield(asyncio.wrap_future(future))
+    else:
+        json_rows, holds = await projector.fold(fold_input)
+    async with query_slots:
+        await projector.write_rows(shadow_table, json_rows, holds)
+    return len(json_rows)
+
+
+@asynccontextmanager
+async def _rebuild_lock(projector: Projector) -> AsyncIterator[None]:
+    """Nobody else builds this view meanwhile. The lock has a connection of its own and falls with it."""
+    connection = await connections.connect(projector.store.dsn)
+    try:
+        while not await connection.fetchval(TRY_REBUILD_LOCK_SQL, projector.projection.name):  # noqa: ASYNC110 - a waiting statement is timed out
+            await asyncio.sleep(0.1)
+        yield
+    finally:
+        await connection.close()

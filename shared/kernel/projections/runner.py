@@ -1,0 +1,209 @@
+"""What follows a fact in a service, by one reading of it: first all read models are brought up to date, committed at once with
+their cursors, then come the reactions.
+
+Why: docs/decisions/0026-share-one-subscription-per-service.md
+"""
+
+import functools
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import ExitStack, nullcontext
+from dataclasses import dataclass, replace
+from typing import Any
+
+from shared.contracts.intake import ApplicantErased
+from shared.kernel.commands import cache as cache_module
+from shared.kernel.projections.fold import JsonRows
+from shared.kernel.projections.projection import INSERT_ROWS_SQL, ContextLoader, EventsBySubject, FoldInput, Projector
+from shared.kernel.projections.rebuild import ensure_built
+from shared.kernel.runtime import failpoints
+from shared.kernel.store.event_store import NOTIFY_ERASURE, EventRow, EventStore
+from shared.kernel.subscriptions import held_events
+from shared.kernel.subscriptions.held_events import HeldEvent, HoldRequest
+from shared.kernel.subscriptions.reactions import Reactor
+from shared.kernel.subscriptions.subscription import (
+    CheckpointMoved,
+    SubscriptionBatch,
+    commit_batch,
+    get_or_create_checkpoint,
+    run_subscriptions,
+)
+from shared.telemetry.spans import trace_each_event
+
+MOVE_CHECKPOINTS_SQL = """with ready as (
+  select from cursors now join cursors seen on now.name = seen.name and now.xmin = seen.xmin
+  where now.name = any($1::text[]) and now.tx = $2 and now.position = $3 for update of now
+), moved as (
+  update cursors set tx = $4, position = $5
+  where name = any($1::text[]) and (select count(*) from ready) = cardinality($1::text[]) returning true
+), released as (
+  delete from held using unnest($6::text[], $7::text[]) folded(reader, subject)
+  where (held.reader, held.subject) = (folded.reader, folded.subject) and exists(select from moved)
+)"""
+"""All cursors or none, and then nothing else either. Whoever wrote these rows since this statement began has left another
+version of a cursor (`xmin`), if only with the same place in it."""
+REPLACE_ROWS_SQL = """, gone_{view} as (
+  delete from views.{view} where subject = any(${gone}::text[]) and exists(select from moved) returning true
+), come_{view} as (
+  {insert} where exists(select from moved) and (select count(*) from gone_{view}) >= 0
+)"""
+"""The count makes the old rows go before the new ones come."""
+
+
+@dataclass(frozen=True, slots=True)
+class _ReadModelChange:
+    """What takes the place of these subjects' rows in one view."""
+
+    projection_name: str
+    deleted_subjects: list[str]
+    json_rows: JsonRows
+    folded_subjects: list[str]
+    holds: list[HoldRequest]
+
+
+async def run_projections(projectors: Sequence[Projector], reactor: Reactor | None = None) -> None:
+    """Keep these up to date, all of which read the same part of one log, and then react to it. What one of them fails with
+    ends it for all."""
+    store, by_name = projectors[0].store, {p.projection.name: p for p in projectors}
+    for projector in projectors:
+        await ensure_built(projector)
+
+    async def process_batch(batch: SubscriptionBatch) -> None:
+        held_back = (
+            await held_events.find_affected(store, batch.names, held_events.get_dependency_keys(batch.rows))
+            if batch.has_held_events
+            else []
+        )
+        reacting = reactor and reactor.name in batch.names and reactor.has_work(batch.rows, held_back)
+        names = [name for name in batch.names if name in by_name or not reacting]
+        if names:
+            active_projectors = [by_name[name] for name in names if name in by_name]
+            await _apply_batch(store, active_projectors, replace(batch, names=names), held_back)
+        if reactor and reacting:
+            effect = await reactor.react(batch.rows, held_back)
+            await commit_batch(store, replace(batch, names=[reactor.name]), effect)
+        if any(row.type == ApplicantErased.name() for row in batch.rows):
+            cache_module.clear_cache()
+            store.pending_notifications.add(NOTIFY_ERASURE)
+            store.notify_commit(has_new_events=False)
+
+    names = [*by_name, *([reactor.name] if reactor else [])]
+    await run_subscriptions(store, names, process_batch, event_filter=projectors[0].projection.event_filter)
+
+
+async def _apply_batch(
+    store: EventStore, projectors: Sequence[Projector], batch: SubscriptionBatch, held_back: Sequence[HeldEvent]
+) -> None:
+    """Show in these what the facts say. The cursors of others go along that have nothing to do with them."""
+    with ExitStack() as spans:
+        for projector in projectors:
+            spans.enter_context(trace_each_event(f"view {projector.projection.name}", batch.rows))
+        changes = await _compute_changes(projectors, batch.rows, held_back)
+        await _commit_changes(store, batch, changes)
+    if changes:
+        store.notify_commit(has_new_events=False)
+
+
+async def refold_subject(projector: Projector, subject: str) -> None:
+    """Put the subject's rows anew. Raises Moved: try again."""
+    store, name = projector.store, projector.projection.name
+    after = await get_or_create_checkpoint(store, name)
+    await _commit_changes(
+        store,
+        SubscriptionBatch([name], after, after, []),
+        await _fold_subjects([projector], {name: {subject}}, {name: set()}),
+    )
+
+
+async def _compute_changes(
+    projectors: Sequence[Projector], rows: Sequence[EventRow], held_back: Sequence[HeldEvent]
+) -> list[_ReadModelChange]:
+    subjects_by_projection, erased_by_projection = dict[str, set[str]](), dict[str, set[str]]()
+    for projector in projectors:
+        view = projector.projection
+        erased_by_projection[view.name] = await projector.find_erased_subjects(rows)
+        subjects_by_projection[view.name] = erased_by_projection[view.name] | {
+            h.subject for h in held_back if h.subscription == view.name
+        }
+        subjects_by_projection[view.name] |= {
+            subject for r in rows if (subject := view.get_subject(r)) and view.is_relevant(r)
+        }
+    return await _fold_subjects(
+        [p for p in projectors if subjects_by_projection[p.projection.name]],
+        subjects_by_projection,
+        erased_by_projection,
+    )
+
+
+async def _fold_subjects(
+    projectors: Sequence[Projector],
+    subjects_by_projection: Mapping[str, set[str]],
+    erased_by_projection: Mapping[str, set[str]],
+) -> list[_ReadModelChange]:
+    """One that can't be folded keeps what it had, unless it is the data of someone erased."""
+    if not projectors:
+        return []
+    stored_events = await projectors[0].load_events(set().union(*subjects_by_projection.values()))
+    events_per_projector = [
+        p.filter_relevant(
+            {s: stored_events[s] for s in subjects_by_projection[p.projection.name] if s in stored_events}
+        )
+        for p in projectors
+    ]
+    contexts = await _load_fold_contexts(projectors, events_per_projector)
+    changes = list[_ReadModelChange]()
+    for projector, events_by_subject in zip(projectors, events_per_projector, strict=True):
+        name = projector.projection.name
+        json_rows, holds = await projector.fold(FoldInput(events_by_subject, contexts[projector.projection.prepare]))
+        folded_subjects = subjects_by_projection[name] - {h.subject for h in holds}
+        changes.append(
+            _ReadModelChange(
+                name, sorted(folded_subjects | erased_by_projection[name]), json_rows, sorted(folded_subjects), holds
+            )
+        )
+    return changes
+
+
+async def _load_fold_contexts(
+    projectors: Sequence[Projector], events_per_projector: Iterable[EventsBySubject]
+) -> dict[ContextLoader, Any]:
+    """What folds need is read once for all views that need the same."""
+    subjects = dict[ContextLoader, EventsBySubject]()
+    for projector, events_by_subject in zip(projectors, events_per_projector, strict=True):
+        subjects.setdefault(projector.projection.prepare, {}).update(events_by_subject)
+    return {
+        prepare: await projectors[0].load_context(events_by_subject, prepare)
+        for prepare, events_by_subject in subjects.items()
+    }
+
+
+async def _commit_changes(store: EventStore, batch: SubscriptionBatch, changes: Sequence[_ReadModelChange]) -> None:
+    """Rows and cursors in one statement. Raises Moved."""
+    released = [(c.projection_name, subject) for c in changes for subject in c.folded_subjects]
+    subscriptions, subjects = [r[0] for r in released], [r[1] for r in released]
+    rows = [part for c in changes for part in (c.deleted_subjects, f"[{','.join(c.json_rows)}]")]
+    statement, has_holds = _build_commit_sql(tuple(c.projection_name for c in changes)), any(c.holds for c in changes)
+    failpoints.reached("follower: before effect")
+    async with store.pool.acquire() as connection, connection.transaction() if has_holds else nullcontext():
+        if not await connection.fetchval(
+            statement, batch.names, *batch.after, *batch.last, subscriptions, subjects, *rows
+        ):
+            raise CheckpointMoved
+        for change in changes:
+            await held_events.save_holds(connection, change.projection_name, change.holds)
+        failpoints.reached("follower: before commit")
+    failpoints.reached("follower: committed")
+
+
+@functools.cache
+def _build_commit_sql(projection_names: tuple[str, ...]) -> str:
+    parts = [MOVE_CHECKPOINTS_SQL]
+    for number, view in enumerate(projection_names):
+        subjects_param, rows_param = 8 + 2 * number, 9 + 2 * number
+        parts.append(
+            REPLACE_ROWS_SQL.format(
+                view=view,
+                gone=subjects_param,
+                insert=INSERT_ROWS_SQL.format(table=f"views.{view}", rows=f"${rows_param}"),
+            )
+        )
+    return f"{''.join(parts)} select exists(select from moved)"

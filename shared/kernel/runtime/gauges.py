@@ -1,0 +1,85 @@
+"""Gauges that the store has to be asked for, read every few seconds with queries that stay cheap, never at a scrape."""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Iterable
+from dataclasses import dataclass
+from time import monotonic
+
+from shared.kernel.runtime.cancellation import raise_if_cancelled
+from shared.kernel.store import restore_guard
+from shared.kernel.store.event_store import START_POSITION, EventStore
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, find_checkpoint
+from shared.telemetry import metrics
+
+REFRESH_INTERVAL_SECONDS = 5.0
+SELECT_SUBSCRIPTION_LAG_SQL = (
+    "select count(*) as facts, extract(epoch from now() - min(at))::float8 as seconds from ("
+    "select at from events where (tx, position) > ($1, $2) and %s order by tx, position limit 10000) later"
+)
+COUNT_HELD_EVENTS_SQL = "select count(*) filter (where error is not null) as parked, count(*) filter (where awaits <> '{}') as waiting from held"
+COUNT_DEAD_LETTER_RECORDS_SQL = "select count(*) from parked_records"
+SELECT_SOURCE_LAG_SQL = "select source, extract(epoch from now() - at)::float8 as seconds from watermarks"
+SELECT_OLDEST_TRANSACTION_SQL = (
+    "select pg_snapshot_xmin(now) as oldest, pg_snapshot_xmin(now) < pg_snapshot_xmax(now) as open"
+    " from pg_current_snapshot() now"
+)
+
+GaugeUpdater = Callable[[], Awaitable[None]]
+
+
+@dataclass(slots=True)
+class OldestTransactionTracker:
+    """The oldest writing transaction of the cluster, by its number alone: other roles' sessions aren't shown to a service."""
+
+    store: EventStore
+    transaction_id: int = 0
+    since: float = 0.0
+
+    async def update_gauge(self) -> None:
+        """Sets for how long it has been seen to hide what was committed after it; 0 as long as nothing was."""
+        [row], now = await self.store.pool.fetch(SELECT_OLDEST_TRANSACTION_SQL), monotonic()
+        if not row["open"] or row["oldest"] != self.transaction_id:
+            self.transaction_id, self.since = row["oldest"], now
+        metrics.OLDEST_TRANSACTION_SECONDS.labels(self.store.service).set(now - self.since)
+
+
+async def refresh_gauges_forever(store: EventStore, extra_updaters: Iterable[GaugeUpdater] = ()) -> None:
+    """Read everything, again and again; trouble of the store passes."""
+    updaters = [
+        lambda: _update_held_gauges(store),
+        lambda: _update_source_lag(store),
+        lambda: _update_subscription_lag(store),
+        OldestTransactionTracker(store).update_gauge,
+        *extra_updaters,
+    ]
+    while True:
+        try:
+            for update in updaters:
+                await update()
+            metrics.mark_gauges_refreshed(store.service)
+        except TRANSIENT_ERRORS:
+            raise_if_cancelled()
+        await asyncio.sleep(REFRESH_INTERVAL_SECONDS)
+
+
+async def _update_held_gauges(store: EventStore) -> None:
+    [counts] = await store.pool.fetch(COUNT_HELD_EVENTS_SQL)
+    metrics.DEAD_LETTER_EVENTS.labels(store.service).set(counts["parked"])
+    metrics.DEFERRED_EVENTS.labels(store.service).set(counts["waiting"])
+    metrics.DEAD_LETTER_RECORDS.labels(store.service).set(await store.pool.fetchval(COUNT_DEAD_LETTER_RECORDS_SQL))
+    metrics.MISSING_EVENTS.labels(store.service).set(await store.pool.fetchval(restore_guard.COUNT_MISSING_EVENTS_SQL))
+
+
+async def _update_source_lag(store: EventStore) -> None:
+    for row in await store.pool.fetch(SELECT_SOURCE_LAG_SQL):
+        metrics.SOURCE_LAG_SECONDS.labels(store.service, row["source"]).set(row["seconds"])
+
+
+async def _update_subscription_lag(source: EventStore) -> None:
+    """How far those who follow this log in this process are behind; one that is beginning again counts too."""
+    for (service, kind), (target, name, event_filter) in list(source.subscriptions.items()):
+        [lag] = await source.pool.fetch(
+            SELECT_SUBSCRIPTION_LAG_SQL % event_filter, *(await find_checkpoint(target, name) or START_POSITION)
+        )
+        metrics.SUBSCRIPTION_LAG_EVENTS.labels(service, source.service, kind).set(lag["facts"])
+        metrics.SUBSCRIPTION_LAG_SECONDS.labels(service, source.service, kind).set(lag["seconds"] or 0)

@@ -1,0 +1,42 @@
+"""Openings of a person's data by others: recorded apart from the facts, read by the auditor."""
+
+from collections.abc import Iterable
+from datetime import datetime
+from typing import Annotated
+from uuid import UUID
+
+from pydantic import BaseModel, Field
+
+from shared.kernel.postgres.pool import DbPool
+from shared.pagination import Page, decode_cursor, encode_cursor
+
+INSERT_ACCESS_SQL = "insert into openings(account, subject, route) values($1, $2, $3)"
+LIST_ACCESSES_SQL = (
+    "select position, at, account, subject, route from openings"
+    " where position > $1 and ($2::text[] is null or subject = any($2)) order by position limit $3"
+)
+
+AccessLogPosition = Annotated[int, Field(ge=0, lt=2**63)]
+
+
+class Opening(BaseModel):
+    """Who looked at whose data, when (system time) and through which route."""
+
+    at: datetime
+    account: UUID
+    subject: str = Field(description="The application, or the account itself")
+    route: str = Field(examples=["/api/intake/v1/applications/{application}"])
+
+
+async def record_access(pool: DbPool, account: UUID, subjects: Iterable[UUID], route: str) -> None:
+    """Before the data about these subjects are handed out."""
+    await pool.executemany(INSERT_ACCESS_SQL, [(account, str(subject), route) for subject in subjects])
+
+
+async def list_accesses(pool: DbPool, subjects: Iterable[UUID] | None, cursor: str | None, limit: int) -> Page[Opening]:
+    """Openings, oldest first; of these subjects, where any are named."""
+    after = decode_cursor(cursor, tuple[AccessLogPosition])[0] if cursor else 0
+    subject_ids = None if subjects is None else [*map(str, subjects)]
+    rows = await pool.fetch(LIST_ACCESSES_SQL, after, subject_ids, limit + 1)
+    items = [Opening(at=r["at"], account=r["account"], subject=r["subject"], route=r["route"]) for r in rows[:limit]]
+    return Page(items=items, next=encode_cursor(rows[limit - 1]["position"]) if len(rows) > limit else None)

@@ -1,0 +1,52 @@
+"""The one statement by which facts enter a log, with the answers of their commands."""
+
+from collections.abc import Sequence
+from functools import cache
+from itertools import chain, count
+from typing import Any
+
+EVENT_COLUMNS = "id, stream, version, subject, type, data, meta, at, origin"
+UNNEST_EVENTS_SQL = (
+    "select * from unnest($1::uuid[], $2::text[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[],"
+    " $8::timestamptz[], $9::text[])"
+)
+UNNEST_IDEMPOTENCY_RECORDS_SQL = "select * from unnest($10::text[], $11::text[], $12::text[], $13::int[], $14::text[])"
+WITH_IDEMPOTENCY_RECORDS_SQL = "with answered as (insert into answers(scope, key, body, status, result) %s) "
+INSERT_EVENTS_SQL = f"insert into events({EVENT_COLUMNS}) %s"
+EVENT_COLUMN_COUNT = UNNEST_EVENTS_SQL.count("$")
+RECORD_COLUMN_COUNT = UNNEST_IDEMPOTENCY_RECORDS_SQL.count("$")
+MAX_INLINE_EVENTS = 8
+"""So many facts go as plain values. Arrays cost both sides more, but are one statement for any number."""
+SqlValues = tuple[Any, ...]
+
+
+def build_append_query(rows: Sequence[SqlValues], idempotency_records: Sequence[SqlValues]) -> SqlValues:
+    """The statement and its arguments."""
+    if 0 < len(rows) <= MAX_INLINE_EVENTS and len(idempotency_records) <= 1:
+        return _build_inline_sql(len(rows), bool(idempotency_records)), *chain(*rows, *idempotency_records)
+    return (
+        WITH_IDEMPOTENCY_RECORDS_SQL % UNNEST_IDEMPOTENCY_RECORDS_SQL + INSERT_EVENTS_SQL % UNNEST_EVENTS_SQL,
+        *_transpose_to_columns(rows, EVENT_COLUMN_COUNT),
+        *_transpose_to_columns(idempotency_records, RECORD_COLUMN_COUNT),
+    )
+
+
+@cache
+def _build_inline_sql(event_count: int, has_idempotency_record: bool) -> str:
+    numbers = count(1)
+
+    def build_placeholders(width: int) -> str:
+        return "(" + ", ".join(f"${next(numbers)}" for _ in range(width)) + ")"
+
+    insert_events = INSERT_EVENTS_SQL % (
+        "values " + ", ".join(build_placeholders(EVENT_COLUMN_COUNT) for _ in range(event_count))
+    )
+    return (
+        WITH_IDEMPOTENCY_RECORDS_SQL % ("values " + build_placeholders(RECORD_COLUMN_COUNT)) + insert_events
+        if has_idempotency_record
+        else insert_events
+    )
+
+
+def _transpose_to_columns(rows: Sequence[SqlValues], width: int) -> list[list[Any]]:
+    return [list(c) for c in zip(*rows, strict=True)] if rows else [[] for _ in range(width)]

@@ -1,0 +1,90 @@
+"""Document bytes: sealed under their person's key and kept by the service that took them, named by their SHA-256."""
+
+import asyncio
+import hashlib
+import re
+from typing import NamedTuple
+from uuid import UUID
+
+from shared.kernel.postgres.pool import DbPool
+from shared.kernel.store.vault import KeyRing
+from shared.refusal import NotFound, Refused, TooLarge
+
+INSERT_DOCUMENT_SQL = (
+    "insert into documents(person, digest, media_type, size, sealed) values($1, $2, $3, $4, $5) on conflict do nothing"
+)
+SELECT_DOCUMENT_SQL = "select media_type, sealed from documents where person = $1 and digest = $2"
+SELECT_DOCUMENT_INFO_SQL = (
+    "select digest, media_type, size from documents where person = $1 and digest = any($2::text[])"
+)
+DELETE_DOCUMENTS_SQL = "delete from documents where person = $1"
+
+MAX_DOCUMENT_MEGABYTES = 20
+MEDIA_TYPE_BY_MAGIC_BYTES = {
+    rb"\xff\xd8\xff": "image/jpeg",
+    rb"\x89PNG\r\n\x1a\n": "image/png",
+    rb"(?s:.{0,1019})%PDF-": "application/pdf",
+}
+"""How each begins. Readers take a PDF with something before it, such as an empty line, within its first 1024 bytes."""
+
+
+class UnknownFormat(Refused):
+    """The bytes are no PDF, JPEG or PNG, whatever the file is called."""
+
+    status = 422
+    field = "/file"
+
+
+class StoredDocument(NamedTuple):
+    """A document that is in the store; `size` in bytes."""
+
+    digest: str
+    media_type: str
+    size: int
+
+
+class DocumentContent(NamedTuple):
+    media_type: str
+    content: bytes
+
+
+def detect_media_type(content: bytes) -> str:
+    """What the first bytes say. Raises UnknownFormat, TooLarge (over 20 MB)."""
+    if len(content) > MAX_DOCUMENT_MEGABYTES * 1_000_000:
+        raise TooLarge(megabytes=MAX_DOCUMENT_MEGABYTES)
+    for signature, media_type in MEDIA_TYPE_BY_MAGIC_BYTES.items():
+        if re.match(signature, content):
+            return media_type
+    raise UnknownFormat
+
+
+async def store_document(pool: DbPool, keys: KeyRing, person: UUID, content: bytes) -> StoredDocument:
+    """Keep a person's document; the same bytes again change nothing. Raises UnknownFormat, TooLarge."""
+    document = StoredDocument("", detect_media_type(content), len(content))
+    digest, encrypted = await asyncio.to_thread(_hash_and_encrypt, keys, person, content)
+    await pool.execute(INSERT_DOCUMENT_SQL, person, digest, document.media_type, document.size, encrypted)
+    return document._replace(digest=digest)
+
+
+async def find_stored_documents(pool: DbPool, person: UUID, digests: list[str]) -> dict[str, StoredDocument]:
+    """Which of these the store has of this person, by digest."""
+    rows = await pool.fetch(SELECT_DOCUMENT_INFO_SQL, person, digests) if digests else []
+    return {r["digest"]: StoredDocument(r["digest"], r["media_type"], r["size"]) for r in rows}
+
+
+async def load_document(pool: DbPool, keys: KeyRing, person: UUID, digest: str) -> DocumentContent:
+    """A document's bytes. Raises NotFound, also when the person was erased."""
+    row = await pool.fetchrow(SELECT_DOCUMENT_SQL, person, digest)
+    content = await asyncio.to_thread(keys.decrypt_bytes, person, row["sealed"]) if row else None
+    if row is None or content is None:
+        raise NotFound
+    return DocumentContent(row["media_type"], content)
+
+
+async def delete_documents(pool: DbPool, person: UUID) -> None:
+    """Delete every document of a person."""
+    await pool.execute(DELETE_DOCUMENTS_SQL, person)
+
+
+def _hash_and_encrypt(keys: KeyRing, person: UUID, content: bytes) -> tuple[str, bytes]:
+    return hashlib.sha256(content).hexdigest(), keys.encrypt_bytes(person, content)

@@ -1,0 +1,311 @@
+"""The log of one service: append, read. What the database can refuse, it refuses: nothing updates or deletes.
+
+Readers take only transactions older than every open one, ordered by (tx, position): a plain sequence loses facts.
+"""
+
+import asyncio
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from itertools import compress
+from operator import itemgetter
+from typing import Any, NamedTuple
+from uuid import UUID
+
+import asyncpg
+
+from shared.kernel.postgres.connections import open_pool
+from shared.kernel.postgres.pool import Queryable
+from shared.kernel.runtime import failpoints
+from shared.kernel.store.append_sql import build_append_query
+from shared.kernel.store.group_commit import GroupCommit
+from shared.kernel.store.prefetch import PrefetchHints
+from shared.kernel.store.read_batching import ReadBatcher
+from shared.kernel.store.read_sql import READ_SUBJECTS_SQL, SELECT_EVENTS_SQL, build_read_query
+from shared.kernel.store.stream_locks import StreamLock, lock_and_check_versions, transaction_for_locks
+from shared.telemetry.metrics import APPEND_SECONDS
+from shared.telemetry.spans import start_child_span
+
+READ_AFTER_POSITION_SQL = (
+    f"{SELECT_EVENTS_SQL} where (tx, position) > ($1, $2)"
+    " and tx < pg_snapshot_xmin(pg_current_snapshot()) and %s order by tx, position limit $3"
+)
+ALL_EVENTS_FILTER = "true"
+PUBLIC_EVENTS_FILTER = "subject is not null"
+OWN_PUBLIC_EVENTS_FILTER = "subject is not null and origin is null"
+READ_STREAM_SQL = f"{SELECT_EVENTS_SQL} where stream = $1 order by version"
+READ_STREAMS_SQL = f"{SELECT_EVENTS_SQL} where stream = any((select $1::text[])::text[]) order by version"
+FIND_EXISTING_STREAM_SQL = "select stream from events where stream = any($1::text[]) and version = 1 limit 1"
+READ_AT_POSITIONS_SQL = f"{SELECT_EVENTS_SQL} where (tx, position) in (select * from unnest($1::xid8[], $2::bigint[]))"
+SELECT_HEAD_POSITION_SQL = (
+    "select tx, position from events where tx < pg_snapshot_xmin(pg_current_snapshot()) and %s"
+    " order by tx desc, position desc limit 1"
+)
+# What this process may have news of: facts, read models alone, somebody's erasure.
+NOTIFY_EVENTS = "facts"
+NOTIFY_READ_MODELS = "views"
+NOTIFY_ERASURE = "erased"
+
+
+class Conflict(Exception):
+    """Somebody else appended first: read and decide again. `stream`: the first that was to be written, where that is known."""
+
+    stream: str | None = None
+
+
+class OutcomeUnknown(Exception):
+    """The connection went while a commit was under way: it may have happened or not."""
+
+
+CONFLICT_ERRORS = (asyncpg.UniqueViolationError, asyncpg.SerializationError, asyncpg.DeadlockDetectedError)
+CONNECTION_ERRORS = (
+    OSError,
+    asyncpg.InterfaceError,
+    asyncpg.InternalClientError,  # how asyncpg sometimes tells that the server has just ended the session
+    asyncpg.PostgresConnectionError,
+    asyncpg.OperatorInterventionError,
+)
+
+
+class GlobalPosition(NamedTuple):
+    """Where a fact stands in this service's log. Never leaves the service except inside opaque cursors."""
+
+    tx: int
+    position: int
+
+
+START_POSITION = GlobalPosition(0, 0)
+
+
+def _column_property(name: str) -> Any:
+    """Each fact is read many times: `__getattr__` would cost seven times as much."""
+    return property(itemgetter(name))
+
+
+class EventRow(asyncpg.Record):
+    """A fact as it stands in the log."""
+
+    tx: int = _column_property("tx")
+    position: int = _column_property("position")
+    id: UUID = _column_property("id")
+    stream: str = _column_property("stream")
+    version: int = _column_property("version")
+    subject: str | None = _column_property("subject")
+    type: str = _column_property("type")
+    data: str = _column_property("data")
+    meta: str = _column_property("meta")
+    at: datetime = _column_property("at")
+    origin: str | None = _column_property("origin")
+
+    @property
+    def global_position(self) -> GlobalPosition:
+        return GlobalPosition(self.tx, self.position)
+
+    @property
+    def source(self) -> str:
+        """The service whose fact it is, by its public stream `<service>:<subject>`."""
+        return self.stream.partition(":")[0]
+
+
+class NewEventRow(NamedTuple):
+    """A fact to be appended, in the order of COLUMNS."""
+
+    id: UUID
+    stream: str
+    version: int
+    subject: str | None
+    type: str
+    data: str
+    meta: str
+    at: datetime
+    origin: str | None = None
+
+
+class IdempotencyRecord(NamedTuple):
+    """What a command with an Idempotency-Key was answered: status and the id of its result."""
+
+    scope: str
+    key: str
+    body_digest: str
+    status: int
+    result: str
+
+
+class ReadRequest(NamedTuple):
+    """What a command reads at once: every public fact about these subjects, these private streams from these versions on, and
+    what it was answered if it came before under this scope and key."""
+
+    subjects: Sequence[str]
+    streams: Mapping[str, int]
+    key: tuple[str, str] | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class AppendBatch:
+    """What one command writes, all of it or nothing, and what else it was decided on."""
+
+    rows: tuple[NewEventRow, ...]
+    idempotency_records: tuple[IdempotencyRecord, ...] = ()
+    stream_locks: tuple[StreamLock, ...] = ()
+
+
+async def append_batches(connection: Queryable, batches: Sequence[AppendBatch]) -> None:
+    """Write in one statement, sorted so that writers don't lock each other out; with grounds, within a transaction.
+
+    Raises Conflict."""
+    rows = sorted((r for b in batches for r in b.rows), key=lambda r: (r.stream, r.version))
+    idempotency_records, stream_locks = (
+        sorted(a for b in batches for a in b.idempotency_records),
+        [g for b in batches for g in b.stream_locks],
+    )
+    try:
+        if stream_locks and not await lock_and_check_versions(connection, stream_locks):
+            raise Conflict
+        await connection.execute(*build_append_query(rows, idempotency_records))
+    except CONFLICT_ERRORS:
+        raise Conflict from None
+
+
+class EventStore:
+    """One service's store: its pool, its log, and the bells that wake those who follow it, or who read what it says.
+
+    `followers` of this process, by service and kind: in which log the cursor is kept, its name, which facts they take.
+    """
+
+    def __init__(self, service: str, dsn: str, pool_size: int = 8) -> None:
+        self.service, self.dsn, self.pool_size = service, dsn, pool_size
+        self.subscription_wakeups, self.reader_wakeups = set[asyncio.Event](), set[asyncio.Event]()
+        self.own_event_wakeups = set[asyncio.Event]()  # of those who take no copies
+        self.subscriptions: dict[tuple[str, str], tuple[EventStore, str, str]] = {}
+        self.commit_signal, self.pending_notifications = asyncio.Event(), set[str]()
+        self.prefetch_hints = PrefetchHints()
+        self._read_batcher = ReadBatcher(self._fetch_batch)
+        self._append_timer = APPEND_SECONDS.labels(service)
+        self.group_commit = GroupCommit(self._commit_group)
+
+    async def open(self, **settings: str) -> "EventStore":
+        default_settings = {"search_path": "public, views", "application_name": self.service}
+        self.pool = await open_pool(self.dsn, self.pool_size, EventRow, **default_settings, **settings)
+        return self
+
+    async def close(self) -> None:
+        await self.group_commit.drain()
+        await self.pool.close()
+
+    def notify_commit(self, has_new_events: bool = True, only_copies: bool = False) -> None:
+        """This process committed facts, or read models alone: wake who waits, here and, where bells ring between, elsewhere."""
+        self.pending_notifications.add(NOTIFY_EVENTS if has_new_events else NOTIFY_READ_MODELS)
+        self.commit_signal.set()
+        self.wake_waiters(has_new_events, only_copies)
+
+    def wake_waiters(self, has_new_events: bool = True, only_copies: bool = False) -> None:
+        """Something was committed: wake this process's followers if it was facts, and in any case who waits for answers."""
+        subscription_wakeups = (
+            (self.subscription_wakeups if only_copies else self.subscription_wakeups | self.own_event_wakeups)
+            if has_new_events
+            else set()
+        )
+        for wakeup in subscription_wakeups | self.reader_wakeups:
+            wakeup.set()
+
+    async def append(self, batch: AppendBatch) -> None:
+        """Commit one command's facts, with those of others that come at the same time.
+
+        Raises Conflict, or OutcomeUnknown when the connection was lost under way.
+        """
+        with start_child_span("append"), self._append_timer.time():
+            await self.group_commit.write(batch)
+
+    async def _commit_group(self, group: list[AppendBatch]) -> list[Exception | None]:
+        """Of rivals for a place in a stream the first is written, and the others decide again."""
+        claimed_versions, is_winner = set[tuple[str, int]](), list[bool]()
+        for batch in group:
+            versions = [(row.stream, row.version) for row in batch.rows]
+            is_winner.append(claimed_versions.isdisjoint(versions))
+            claimed_versions.update(versions if is_winner[-1] else ())
+        errors = iter(await self._commit_or_bisect([*compress(group, is_winner)]))
+        self.notify_commit()
+        return [next(errors) if tried else Conflict() for tried in is_winner]
+
+    async def _commit_or_bisect(self, batches: list[AppendBatch]) -> list[Exception | None]:
+        """One statement for all. Where it failed for sure, by halves: one that can't be written hinders no other."""
+        error, half = await self._commit(batches), len(batches) // 2
+        if error and half and not isinstance(error, OutcomeUnknown):
+            return await self._commit_or_bisect(batches[:half]) + await self._commit_or_bisect(batches[half:])
+        return [error] * len(batches)
+
+    async def _commit(self, batches: list[AppendBatch]) -> Exception | None:
+        try:
+            failpoints.reached("append: before commit")
+            async with transaction_for_locks(self.pool, [g for b in batches for g in b.stream_locks]) as connection:
+                await append_batches(connection, batches)
+            failpoints.reached("append: committed")
+        except CONNECTION_ERRORS as lost:
+            return OutcomeUnknown(type(lost).__name__)
+        except Exception as error:
+            return error
+        return None
+
+    async def read_after(
+        self, after: GlobalPosition, event_filter: str = ALL_EVENTS_FILTER, limit: int = 500
+    ) -> list[EventRow]:
+        return await self.pool.fetch(READ_AFTER_POSITION_SQL % event_filter, *after, limit)
+
+    async def read_stream(self, stream: str) -> list[EventRow]:
+        return await self.pool.fetch(READ_STREAM_SQL, stream)
+
+    async def read_streams(self, streams: Iterable[str]) -> list[EventRow]:
+        return await self.pool.fetch(READ_STREAMS_SQL, list(streams))
+
+    async def read_subjects(self, subjects: Iterable[str]) -> list[EventRow]:
+        """Every public fact about these subjects that this service knows, in no order."""
+        return await self.pool.fetch(READ_SUBJECTS_SQL, list(subjects))
+
+    async def read_for_command(
+        self, read_request: ReadRequest
+    ) -> tuple[dict[str, list[EventRow]], IdempotencyRecord | None]:
+        """The facts of each subject and stream, by version, and the answer."""
+        matches, idempotency_records = await self._read_batcher.read(read_request)
+        rows = {subject: [*matches.get(subject, ())] for subject in read_request.subjects}
+        for stream, since in read_request.streams.items():
+            rows[stream] = [row for row in matches.get(stream, ()) if row.version >= since]
+        return rows, idempotency_records.get(read_request.key) if read_request.key else None
+
+    async def _fetch_batch(
+        self, read_requests: Sequence[ReadRequest]
+    ) -> tuple[dict[str, list[EventRow]], dict[tuple[str, str], IdempotencyRecord]]:
+        subjects: set[str] = set()
+        since: dict[str, int] = {}
+        for read_request in read_requests:
+            subjects.update(read_request.subjects)
+            for stream, version in read_request.streams.items():
+                since[stream] = min(version, since.get(stream, version))
+        matches = await self.pool.fetch(
+            *build_read_query(subjects, since, [read_request.key for read_request in read_requests if read_request.key])
+        )
+        rows: dict[str, list[EventRow]] = {}
+        idempotency_records: dict[tuple[str, str], IdempotencyRecord] = {}
+        for row in sorted(matches, key=itemgetter("version")):
+            if row.id is None:
+                idempotency_records[row.stream, row.type] = IdempotencyRecord(
+                    row.stream, row.type, row.meta, row.version, row.data
+                )
+            else:
+                rows.setdefault(row.subject or row.stream, []).append(row)
+        return rows, idempotency_records
+
+    async def find_existing_stream(self, streams: Iterable[str]) -> str | None:
+        """One of these in which there is something."""
+        existing_stream: str | None = await self.pool.fetchval(FIND_EXISTING_STREAM_SQL, list(streams))
+        return existing_stream
+
+    async def read_at_positions(self, positions: Sequence[GlobalPosition]) -> list[EventRow]:
+        return (
+            await self.pool.fetch(READ_AT_POSITIONS_SQL, [p.tx for p in positions], [p.position for p in positions])
+            if positions
+            else []
+        )
+
+    async def get_head_position(self, event_filter: str = ALL_EVENTS_FILTER) -> GlobalPosition:
+        row = await self.pool.fetchrow(SELECT_HEAD_POSITION_SQL % event_filter)
+        return row.global_position if row else START_POSITION

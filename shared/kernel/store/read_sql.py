@@ -1,0 +1,65 @@
+"""The one statement by which commands read: facts about subjects, streams from a version on, and earlier answers.
+
+Answers come as if they were facts without an id, so that one reading brings both.
+"""
+
+from collections.abc import Collection, Mapping
+from functools import cache
+from itertools import chain
+
+from shared.kernel.store.append_sql import EVENT_COLUMNS, SqlValues
+
+SELECT_EVENTS_SQL = f"select tx, position, {EVENT_COLUMNS} from events"
+SELECT_IDEMPOTENCY_RECORDS_SQL = (
+    "select null, null, null, scope, status, null, key, result, body, null, null from answers"
+)
+# An array comes by a select of its own: where the server sees how short it is, it plans the statement anew each time.
+READ_SUBJECTS_SQL = f"{SELECT_EVENTS_SQL} where subject = any((select $1::text[])::text[])"
+READ_WITH_ARRAYS_SQL = f"""{READ_SUBJECTS_SQL}
+  union all select e.* from (select unnest((select $2::text[])), unnest((select $3::int[]))) s(name, since),
+    lateral ({SELECT_EVENTS_SQL} where stream = name and version >= since offset 0) e
+  union all {SELECT_IDEMPOTENCY_RECORDS_SQL} where scope = any((select $4::text[])::text[]) and key = any((select $5::text[])::text[])
+  limit $6"""
+"""The limit is always null: a plan for any limit seems cheaper to the server than one for none, so it keeps that plan as the
+log grows."""
+MAX_INLINE_VALUES = 2
+"""So many subjects, and streams, go as plain values. Arrays cost both sides more, but are one statement for any number."""
+
+
+def build_read_query(
+    subjects: Collection[str], first_versions: Mapping[str, int], keys: Collection[tuple[str, str]]
+) -> SqlValues:
+    """The statement and its arguments; no subject is named twice."""
+    if (
+        (subjects or first_versions)
+        and len(subjects) <= MAX_INLINE_VALUES
+        and len(first_versions) <= MAX_INLINE_VALUES
+        and len(keys) <= 1
+    ):
+        return (
+            _build_inline_sql(len(subjects), len(first_versions), len(keys)),
+            *subjects,
+            *chain(*first_versions.items(), *keys),
+            None,
+        )
+    return (
+        READ_WITH_ARRAYS_SQL,
+        [*subjects],
+        [*first_versions],
+        [*first_versions.values()],
+        [scope for scope, _ in keys],
+        [key for _, key in keys],
+        None,
+    )
+
+
+@cache
+def _build_inline_sql(subject_count: int, stream_count: int, key_count: int) -> str:
+    parts = [f"{SELECT_EVENTS_SQL} where subject = ?"] * subject_count + [
+        f"{SELECT_EVENTS_SQL} where stream = ? and version >= ?"
+    ] * stream_count
+    *pieces, _ = (
+        " union all ".join(parts + [f"{SELECT_IDEMPOTENCY_RECORDS_SQL} where scope = ? and key = ?"] * key_count)
+        + " limit ?"
+    ).split("?")
+    return "".join(f"{piece}${number}" for number, piece in enumerate(pieces, 1))

@@ -1,0 +1,1 @@
+"""Subscriptions to the event store: checkpoints, notifications, reactions, and deferred or dead-lettered events."""

@@ -1,0 +1,67 @@
+"""Bells between the processes of a service: what one commits wakes the followers of the others.
+
+The notice goes after the commit, on a connection of its own: within the writing transaction it would make all commits of
+the cluster wait for each other. It may be lost; followers look anyway, once a second.
+"""
+
+import asyncio
+from collections.abc import Callable
+from typing import Any
+
+from shared.kernel.commands import cache
+from shared.kernel.postgres import connections
+from shared.kernel.postgres.pool import DbConnection
+from shared.kernel.store.event_store import NOTIFY_ERASURE, NOTIFY_EVENTS, EventStore
+
+NOTIFY_CHANNEL = "log"
+NOTIFY_INTERVAL_SECONDS = 0.001
+"""Seconds between two notices: what is committed meanwhile shares the next."""
+
+
+async def exchange_notifications(store: EventStore) -> None:
+    """Tell other processes what is committed here and hear what they commit, until the connection is lost.
+
+    Raises ConnectionError then, or what connecting raises.
+    """
+    connection = await connections.connect(store.dsn, application_name=f"{store.service}-bells")
+    lost = asyncio.Event()
+
+    def on_notification(_: Any, sender_pid: int, __: str, payload: str) -> None:
+        if sender_pid != connection.get_server_pid():
+            if NOTIFY_ERASURE in payload:
+                cache.clear_cache()
+            store.wake_waiters(NOTIFY_EVENTS in payload)
+
+    connection.add_termination_listener(lambda _: lost.set())
+    wait_for_loss = asyncio.ensure_future(lost.wait())
+    notify_task = asyncio.ensure_future(_listen_and_notify(connection, store, on_notification))
+    try:
+        await asyncio.wait({wait_for_loss, notify_task}, return_when=asyncio.FIRST_COMPLETED)
+    finally:
+        wait_for_loss.cancel()
+        notify_task.cancel()
+        connection.terminate()
+    raise ConnectionError("the bells' connection is lost")
+
+
+async def _listen_and_notify(connection: DbConnection, store: EventStore, on_notification: Callable[..., None]) -> None:
+    """One after the other: the connection does one thing at a time."""
+    await connection.add_listener(NOTIFY_CHANNEL, on_notification)
+    cache.clear_cache()  # what was told while nobody listened
+    store.wake_waiters()
+    while True:
+        await store.commit_signal.wait()
+        payload = " ".join(store.pending_notifications)
+        store.pending_notifications.clear()
+        store.commit_signal.clear()
+        await connection.execute(f"notify {NOTIFY_CHANNEL}, '{payload}'")
+        await asyncio.sleep(NOTIFY_INTERVAL_SECONDS)
+
+
+async def wait_for_wakeup(wakeup: asyncio.Event, timeout_seconds: float) -> bool:
+    """Waits until it rings, so many seconds at most; whether it did."""
+    try:
+        async with asyncio.timeout(timeout_seconds):  # wait_for may lose a cancellation (Python 3.11)
+            return await wakeup.wait()
+    except TimeoutError:
+        return False

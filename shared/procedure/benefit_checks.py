@@ -1,0 +1,54 @@
+"""What an official's decision and its money must hold together in: somebody decides, and every figure and day is known."""
+
+from collections.abc import Iterator
+
+from shared.procedure.benefits import EVENT_DATE_FIELD
+from shared.procedure.checks import Fault, find_duplicate_codes, iter_moments
+from shared.procedure.figures import load_figures
+from shared.procedure.format import Procedure
+from shared.procedure.path_checks import check_paths
+from shared.texts.sentences import translate
+
+
+def check_benefits(procedure: Procedure) -> Iterator[Fault]:
+    kinds = {step.kind for _, step in procedure.steps.values()}
+    if procedure.means is None and "compute-income" in kinds:
+        yield Fault(("actions",), translate("an income is computed, but nothing says how it is judged; add means"))
+    if procedure.means:
+        if "compute-income" not in kinds:
+            yield Fault(("means",), translate("nobody computes the income; add a step of kind compute-income"))
+        if procedure.means.at_most.of not in load_figures():
+            message = "there is no figure {figure}; known: {known}; REGLAMENT_FIGURES names a file of your own"
+            yield Fault(
+                ("means", "at_most", "of"), translate(message, figure=procedure.means.at_most.of, known=load_figures())
+            )
+    if bool(procedure.people) != ("pay" in kinds):
+        message = translate("a list is paid in a step of kind pay, and nothing else is: add it, or leave it out")
+        yield Fault(("actions",), message)
+    yield from _check_reference_days(procedure)
+    if procedure.gives is None:
+        if procedure.result == "assistance" or procedure.people:
+            yield Fault(("result",), translate("the procedure names no benefit; add gives"))
+        return
+    yield from check_paths(procedure)  # what is given is at stake, so these don't wait for lint
+    if "determine" not in kinds:
+        yield Fault(("gives",), translate("nobody decides on the benefit: add a step of kind determine"))
+    if procedure.people and any(benefit.day is None for benefit in procedure.gives.what):
+        yield Fault(("gives", "what"), translate("a benefit for a list is given on a fixed day; state the day of each"))
+    if procedure.people and any(benefit.every or benefit.up_to for benefit in procedure.gives.what):
+        yield Fault(
+            ("gives", "what"), translate("everybody on a list gets one fixed amount, once: leave out every and up_to")
+        )
+    yield from find_duplicate_codes([benefit.code for benefit in procedure.gives.what], "gives", "what")
+    yield from find_duplicate_codes([stop.code for stop in procedure.gives.stops], "gives", "stops")
+
+
+def _check_reference_days(procedure: Procedure) -> Iterator[Fault]:
+    """Every day that something is counted by is one that the application has."""
+    for loc, moment in iter_moments(procedure):
+        if moment and moment.moment == "day" and not procedure.people:
+            yield Fault(loc, translate("only a list of people is for a fixed day; name a time limit and its moment"))
+    for i, benefit in enumerate(procedure.gives.what if procedure.gives else ()):
+        if benefit.within and EVENT_DATE_FIELD not in procedure.form.project.get("properties", {}):
+            message = "within counts from the day of the event: let the form ask for {field}"
+            yield Fault(("gives", "what", i, "within"), translate(message, field=EVENT_DATE_FIELD))

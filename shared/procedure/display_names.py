@@ -1,0 +1,115 @@
+"""What people call a procedure, its papers and its questions: in the act's own short words, else as the act does."""
+
+import os
+from functools import cache
+from typing import NamedTuple
+
+from shared.calendar.explanation import time_limit_text
+from shared.calendar.term import Term
+from shared.contracts.canonical import digest_of
+from shared.procedure.act import Edition
+from shared.procedure.basics import Names
+from shared.procedure.editions import find_all_act_folders, load_wording, read_act_code
+from shared.procedure.format import Action, After
+from shared.procedure.wording import Word, Wording
+from shared.texts.commands import load_command_texts
+from shared.texts.languages import LANGUAGES, Language
+from shared.texts.texts import display_name, load_display_names
+
+
+class DisplayNames(NamedTuple):
+    """`service`: as the act names it; `documents`: every one of the package by its code; `fields`: those of the
+    application's form that have words."""
+
+    short: Names
+    service: Names
+    provider: Names
+    documents: dict[str, Word]
+    fields: dict[str, Word]
+
+
+def wordings_digest() -> str:
+    """Names all of them: other words, and what was made with them has to be made anew."""
+    return digest_of(
+        "\n".join(f"{act} {wording.model_dump_json()}" for act, wording in sorted(_wordings_by_act().items()))
+    )
+
+
+def get_display_names(edition: Edition) -> DisplayNames:
+    """By the edition itself, else by the act's folder as it was at the start; without either, the official names."""
+    wording = _get_wording(edition)
+    procedure = edition.procedure
+    form_fields = procedure.form.project.get("properties", {})
+    return DisplayNames(
+        short=wording.procedures.get(procedure.code, procedure.title),
+        service=wording.services.get(procedure.code, procedure.title),
+        provider=wording.providers.get(procedure.provider.code, procedure.provider.title),
+        documents={d.code: wording.documents.get(d.code) or Word(title=d.title) for d in procedure.documents},
+        fields={name: wording.fields[name] for name in form_fields if name in wording.fields},
+    )
+
+
+def form_field_title(edition: Edition, name: str) -> Names:
+    """What a question of the application's form is called: in the act's own words, else in the house's, else as the data
+    write it."""
+    if label := get_display_names(edition).fields.get(name):
+        return label.title
+    if built_in := load_command_texts().fields.get(name):
+        return Names(**built_in.title.model_dump())
+    title = name.replace("_", " ").capitalize()
+    return Names(kk=title, ru=title, en=title)
+
+
+def _get_wording(edition: Edition) -> Wording:
+    return edition.words or _wordings_by_act().get(edition.act.code, Wording())
+
+
+def _wordings_by_act() -> dict[str, Wording]:
+    return _load_wordings(os.environ.get("REGLAMENT_REGULATIONS", ""))
+
+
+@cache
+def _load_wordings(_regulations_setting: str) -> dict[str, Wording]:
+    """`_own`: the folders named beside the product's, which make another answer."""
+    return {read_act_code(folder): load_wording(folder) for folder in find_all_act_folders()}
+
+
+def participant_title(edition: Edition, participant: str) -> Names:
+    """What the act calls a role, an office, a body or the provider as a whole; else what the house does."""
+    if participant in ("commission", "council") and edition.procedure.body:
+        return edition.procedure.body.title
+    if office := edition.act.offices.get(participant):
+        return office.title
+    if participant == "provider":
+        return get_display_names(edition).provider
+    return _get_wording(edition).participants.get(participant) or _built_in_participant_title(participant)
+
+
+@cache
+def _built_in_participant_title(participant: str) -> Names:
+    title = load_display_names("roles").get(participant) or load_display_names("participants")[participant]
+    return Names(**title.model_dump())
+
+
+@cache
+def format_time_limit(term: Term) -> Names:
+    """The term alone: «2 жұмыс күні»."""
+    return Names(**{language: time_limit_text(term, language) for language in LANGUAGES})
+
+
+def format_action_time_limits(action: Action) -> Names | None:
+    """Its term, and that of an outcome that has one of its own: «5 рабочих дней; отказ: 2 рабочих дня»."""
+    if action.term is None:
+        return None
+    terms = [(action.term_for, action.term), *((o.outcome, o.term) for o in action.other_terms)]
+
+    def format_in_language(language: Language) -> str:
+        return "; ".join(
+            f"{_outcome_prefix(after, language)}{time_limit_text(term, language)}" for after, term in terms
+        )
+
+    return Names(**{language: format_in_language(language) for language in LANGUAGES})
+
+
+def _outcome_prefix(after: After | None, language: Language) -> str:
+    return f"{display_name('outcomes', after.outcome, language)}: " if after and after.outcome else ""

@@ -1,0 +1,114 @@
+"""Every way that a case can take, walked outcome by outcome: each has to end, and to end as it was decided.
+
+That each outcome leads on says too little: a step may wait for one that this case went without, or for two outcomes of which
+only one came. Lint and publishing refuse this; an act that gives nothing and lies in an installation's folder still starts.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import islice
+
+from shared.procedure.checks import DECISION_STEP_KINDS, Fault
+from shared.procedure.format import After, End, Procedure, Step
+from shared.procedure.kinds import DECISION_OUTCOMES
+from shared.texts.sentences import translate
+
+CasePath = Mapping[str, str | None]
+"""How each step has ended so far, in their order; None: it was passed over."""
+MAX_PATHS = 4096
+"""Ways that are walked, which twelve bodies that concur side by side make: each doubles them."""
+
+
+def check_paths(procedure: Procedure) -> list[Fault]:
+    """For a procedure whose steps hold together. Each place is told once, by the first way that is wrong there."""
+    fault_by_loc: dict[object, Fault] = {}
+    for path, end in islice(_walk_paths(procedure, {}), MAX_PATHS):
+        for fault in _check_path(procedure, path, end):
+            fault_by_loc.setdefault(fault.loc, fault)
+    return [*_check_determination(procedure), *_check_later_documents_optional(procedure), *fault_by_loc.values()]
+
+
+def _check_determination(procedure: Procedure) -> Iterator[Fault]:
+    """An official decides once and after something, has a ground to refuse on, and what comes of it is no body's paper."""
+    if not any(step.kind == "determine" for _, _, step in procedure.located_steps):
+        return
+    for loc in [loc for loc, _, step in procedure.located_steps if step.kind == "determine"][1:]:
+        yield Fault(
+            loc, translate("an application is determined only once; anybody consulted before that files a report")
+        )
+    if not procedure.refusal_grounds:
+        yield Fault(("refusal_grounds",), translate("nobody could be refused: name a ground, even an assumed one"))
+    if procedure.body is None and procedure.result not in ("decision", "assistance"):
+        yield Fault(("result",), translate("write one of: {expected}", expected="decision, assistance"))
+    for loc, _, step in procedure.located_steps:
+        if step.kind != "register" and not step.after:
+            yield Fault(loc, translate("{step} waits for nothing; state after which step it comes", step=step.code))
+
+
+def _check_later_documents_optional(procedure: Procedure) -> Iterator[Fault]:
+    for loc, _, step in procedure.located_steps:
+        if required_codes := [d.code for d in procedure.documents if d.required and d.code in step.documents]:
+            message = "{document} is brought later, yet no application is taken without it; mark it required: false"
+            yield Fault((*loc, "documents"), translate(message, document=required_codes[0]))
+
+
+def _walk_paths(procedure: Procedure, path: CasePath) -> Iterator[tuple[CasePath, End | None]]:
+    """Each way on from here with its end; None where the case stands still."""
+    end = next((end for end in procedure.ends if _are_satisfied(path, end.after)), None)
+    step = next(
+        (s for _, _, s in procedure.located_steps if s.code not in path and _are_satisfied(path, s.after)), None
+    )
+    if end or step is None:
+        yield path, end
+        return
+    for outcome in _outcomes_on_path(procedure, path, step) if _are_satisfied(path, step.only) else [None]:
+        yield from _walk_paths(procedure, {**path, step.code: outcome})
+
+
+def _are_satisfied(path: CasePath, awaited: Iterable[After]) -> bool:
+    return all(a.step in path and a.outcome in (None, path[a.step]) for a in awaited)
+
+
+def _outcomes_on_path(procedure: Procedure, path: CasePath, step: Step) -> Iterable[str | None]:
+    """A notice ends as what it tells of, a decision's later steps as the decision did."""
+    if step.parts or step.parts_from:
+        return ["done"]
+    if step.kind == "notify":
+        return [path[a.step] for a in step.after if path[a.step] in step.outcomes][:1] or step.outcomes
+    if step.outcomes == DECISION_OUTCOMES and step.kind not in DECISION_STEP_KINDS:
+        return _outcomes_of_kinds(procedure, path, "decide")[-1:] or DECISION_OUTCOMES
+    return step.outcomes
+
+
+def _outcomes_of_kinds(procedure: Procedure, path: CasePath, *kinds: str) -> list[str]:
+    """How the steps of these kinds did."""
+    return [outcome for code, outcome in path.items() if outcome and procedure.steps[code][1].kind in kinds]
+
+
+def _check_path(procedure: Procedure, path: CasePath, end: End | None) -> Iterator[Fault]:
+    forks = [f"{code}.{outcome}" for code, outcome in path.items() if outcome not in (None, "done")] or list(path)
+    if end is None:
+        yield Fault(
+            ("ends",), translate("after {way} the case cannot continue: let a step or an end follow that", way=forks)
+        )
+    elif any(step.kind == "determine" for _, _, step in procedure.located_steps):
+        yield from _check_end_matches_decision(procedure, path, end, forks)
+
+
+def _check_end_matches_decision(procedure: Procedure, path: CasePath, end: End, forks: list[str]) -> Iterator[Fault]:
+    """What an official grants is due from the end of the case on, so no end may say otherwise."""
+    loc, decided = ("ends", procedure.ends.index(end)), set(_outcomes_of_kinds(procedure, path, "check", "determine"))
+    needed = "refused" if end.outcome == "refused" else "granted"
+    if decided & set(DECISION_OUTCOMES) != {needed}:
+        message = "after {way} the case ends as {outcome}, which isn't what a check or a determination decided"
+        yield Fault(loc, translate(message, way=forks, outcome=end.outcome))
+    elif needed not in _outcomes_of_kinds(procedure, path, "notify") and not _outcomes_of_kinds(procedure, path, "pay"):
+        message = "after {way} the case ends and the applicant isn't told: let the end follow a step of kind notify"
+        yield Fault(loc, translate(message, way=forks))
+    if not _outcomes_of_kinds(procedure, path, "determine"):
+        return
+    done = {code: outcome for code, outcome in path.items() if outcome}
+    kinds = [procedure.steps[code][1].kind for code in done]
+    until_then = dict(islice(done.items(), kinds.index("determine") + 1))
+    if not any(_are_satisfied(until_then, [cutoff]) for cutoff in procedure.withdrawal.until):
+        message = "the application could be withdrawn after the decision: name the step of kind determine here"
+        yield Fault(("withdrawal", "until"), translate(message))

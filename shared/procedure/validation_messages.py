@@ -1,0 +1,84 @@
+"""What is wrong in a file, as it is told to whoever writes it."""
+
+from collections.abc import Iterable, Iterator
+
+from pydantic import ValidationError
+from pydantic_core import ErrorDetails
+
+from shared.identity.roles import Role
+from shared.procedure.basics import CODE_PATTERN, MONTH_DAY_PATTERN, PARAGRAPH_PATTERN
+from shared.procedure.kinds import PARTICIPANT_ROLES
+from shared.refusal import Refused
+from shared.texts.languages import LANGUAGES
+from shared.texts.sentences import TranslatedMessage, translate
+from shared.texts.strict_yaml import KeyPath
+from shared.texts.texts import problem_text
+
+HINTS = {
+    "extra_forbidden": "unknown key; correct its spelling or remove it",
+    "missing": "add it here",
+}
+"""What to do about an error of pydantic's, in place of which other languages are told this alone."""
+OUT_OF_RANGE_MESSAGE = "the value is too short, too long or out of range"
+MESSAGES_BY_ERROR_TYPE = {
+    "literal_error": "write one of: {expected}",
+    "enum": "write one of: {expected}",
+    "string_type": "write a text here, in quotes if it begins with a digit",
+    **dict.fromkeys(("date_type", "date_parsing", "date_from_datetime_parsing"), "write a date, such as 2031-02-01"),
+    **dict.fromkeys(("datetime_type", "datetime_parsing"), "write a date and time, such as 2031-02-01 09:00:00"),
+    **dict.fromkeys(("model_type", "dict_type"), "write a mapping with its own fields here"),
+    **dict.fromkeys(("tuple_type", "list_type"), "write a list here"),
+    **dict.fromkeys(("int_type", "int_parsing", "int_from_float"), "write a whole number here"),
+    **dict.fromkeys(("decimal_type", "decimal_parsing"), "write a number here, a fraction with a point: 21.5"),
+    "date_from_datetime_inexact": "write a date, such as 2031-02-01",
+    **dict.fromkeys(("too_short", "too_long", "string_too_short", "string_too_long"), OUT_OF_RANGE_MESSAGE),
+    **dict.fromkeys(("greater_than", "greater_than_equal", "less_than", "less_than_equal"), OUT_OF_RANGE_MESSAGE),
+}
+"""By pydantic's types, what those are told who don't read its English."""
+MESSAGES_BY_PATTERN = {
+    CODE_PATTERN: "'{written}' has the wrong format: a code is small Latin letters, digits and hyphens, such as new-business-ideas",
+    PARAGRAPH_PATTERN: "'{written}' has the wrong format: write a paragraph as §5.3, or as annex 2 §8.2 if it is in another part",
+    MONTH_DAY_PATTERN: "'{written}' has the wrong format: write the month, then the day, such as 02-15",
+    r"^[A-Z]{2,6}$": "'{written}' has the wrong format: write two to six capital Latin letters, such as KRG",
+}
+
+
+def describe_errors(error: ValidationError) -> Iterator[tuple[KeyPath, TranslatedMessage]]:
+    """Each fault with its place. That nothing is left of a list isn't told where what it holds is wrong itself."""
+    errors = error.errors()
+    for e in errors:
+        other_locs = (other["loc"] for other in errors if other is not e)
+        if e["type"] != "too_short" or not any(loc[: len(e["loc"])] == e["loc"] for loc in other_locs):
+            yield e["loc"], _describe_error(e)
+
+
+def unknown_actor_message(name: object, other_actors: Iterable[str] = ()) -> TranslatedMessage:
+    """`beside`: who may be named there too, though they are no role."""
+    return translate("unknown party {name}; available: {known}", name=name, known=(*PARTICIPANT_ROLES, *other_actors))
+
+
+def _describe_error(e: ErrorDetails) -> TranslatedMessage:
+    context = e.get("ctx", {})
+    if Role.AUDITOR in context.get("expected", ""):
+        return unknown_actor_message(e["input"])
+    if (pattern := context.get("pattern")) in MESSAGES_BY_PATTERN:
+        return translate(MESSAGES_BY_PATTERN[pattern], written=e["input"])
+    if isinstance(refused := context.get("error"), Refused):
+        texts = {language: problem_text(refused.code(), language, refused.params) for language in LANGUAGES}
+        return TranslatedMessage(**{language: f"{text.title}. {text.fix}" for language, text in texts.items()})
+    custom_message = context.get("what") or next(iter(getattr(refused, "args", ())), None)
+    if isinstance(custom_message, TranslatedMessage):
+        return custom_message
+    hint = HINTS.get(e["type"])
+    translated = translate(
+        hint or MESSAGES_BY_ERROR_TYPE.get(e["type"], "this value has the wrong format"),
+        **_expected_values_param(context),
+    )
+    return TranslatedMessage(
+        e["msg"].removeprefix("Value error, ") + (f": {hint}" if hint else ""), translated.kk, translated.ru
+    )
+
+
+def _expected_values_param(context: dict[str, object]) -> dict[str, object]:
+    """What may stand there, of pydantic's English list."""
+    return {"expected": str(context["expected"]).replace(" or ", ", ")} if "expected" in context else {}

@@ -1,0 +1,90 @@
+"""The thread that sends spans to an OpenTelemetry collector (OTLP over HTTP).
+
+Not the SDK's own processor: it starts a thread in every child of the process before the child runs, and a child with
+two threads can't enter a user namespace, as our PostgreSQL does where it is started by root.
+"""
+
+import logging
+import os
+import platform
+import ssl
+import threading
+from collections import deque
+from typing import Any
+
+import requests
+from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter
+from opentelemetry.sdk.resources import Resource
+from opentelemetry.sdk.trace import ReadableSpan, SpanProcessor, TracerProvider
+from opentelemetry.sdk.trace.export import SpanExportResult
+from opentelemetry.trace import Tracer
+from requests.adapters import HTTPAdapter
+
+from shared.telemetry.log import log
+from shared.tls import allow_home_made_ca
+
+# Seconds between two sendings; that one may take, and that stopping waits for the last.
+SEND_INTERVAL_SECONDS = 1.0
+SEND_TIMEOUT_SECONDS = 2.0
+MAX_BUFFERED_SPANS = 8192
+SPANS_PER_BATCH = 512
+
+
+class _HomeMadeCaAdapter(HTTPAdapter):
+    """Lets `requests` trust a collector whose certificate comes from a home-made authority."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._context = allow_home_made_ca(ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))  # `requests` loads the authorities
+
+    def build_connection_pool_key_attributes(self, *args: Any, **kwargs: Any) -> tuple[Any, Any]:
+        host, pool_options = super().build_connection_pool_key_attributes(*args, **kwargs)
+        return host, {**pool_options, "ssl_context": self._context}
+
+
+class SpanSender(SpanProcessor):
+    """Keeps the newest spans that have ended until they are sent; those that couldn't be sent are gone."""
+
+    def __init__(self, address: str) -> None:
+        logging.getLogger("opentelemetry.exporter").setLevel(logging.CRITICAL)  # it tells of every single try
+        session = requests.Session()
+        session.mount("https://", _HomeMadeCaAdapter())
+        self._exporter = OTLPSpanExporter(address, timeout=SEND_TIMEOUT_SECONDS, session=session)
+        self._buffer = deque[ReadableSpan](maxlen=MAX_BUFFERED_SPANS)
+        self._send_lock, self._stopped, self._was_reachable = threading.Lock(), threading.Event(), True
+        self._thread = threading.Thread(target=self._send_periodically, name="spans", daemon=True)
+        self._thread.start()
+
+    def create_tracer(self, service: str | None) -> Tracer:
+        """That of one service of this process."""
+        name = f"reglament-{service}" if service else "reglament"
+        attributes = {"service.name": name, "service.instance.id": f"{platform.node()}:{os.getpid()}"}
+        provider = TracerProvider(resource=Resource.create(attributes), shutdown_on_exit=False)
+        provider.add_span_processor(self)
+        return provider.get_tracer("reglament")
+
+    def on_end(self, span: ReadableSpan) -> None:
+        if span.context and span.context.trace_flags.sampled:
+            self._buffer.append(span)
+
+    def force_flush(self, timeout_millis: int = 0) -> bool:  # noqa: ARG002 - the SDK's signature
+        """Send what is kept, until a sending fails; whether all was sent."""
+        with self._send_lock:
+            is_reachable = True
+            while is_reachable and self._buffer:
+                batch = [self._buffer.popleft() for _ in range(min(SPANS_PER_BATCH, len(self._buffer)))]
+                is_reachable = self._exporter.export(batch) is SpanExportResult.SUCCESS
+            if is_reachable != self._was_reachable:
+                log("collector-reached" if is_reachable else "collector-away", level=logging.WARNING)
+            self._was_reachable = is_reachable
+        return is_reachable
+
+    def shutdown(self) -> None:
+        self._stopped.set()
+        self._thread.join(2 * SEND_TIMEOUT_SECONDS)
+        self._exporter.shutdown()  # type: ignore[no-untyped-call]
+
+    def _send_periodically(self) -> None:
+        while not self._stopped.wait(SEND_INTERVAL_SECONDS):
+            self.force_flush()
+        self.force_flush()

@@ -1,0 +1,131 @@
+"""Records that couldn't enter the log: kept raw and sealed for the operator, with the reason, while others pass."""
+
+import os
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import datetime
+from typing import NamedTuple
+
+from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+from cryptography.hazmat.primitives.hashes import SHA256
+from cryptography.hazmat.primitives.kdf.hkdf import HKDF
+from pydantic import ConfigDict, TypeAdapter
+
+from shared.kernel.postgres.pool import DbConnection
+from shared.kernel.store.event_store import EventStore
+from shared.refusal import NotFound
+from shared.transport.inbox_insert import insert_valid_events
+from shared.transport.wire import InvalidRecord, WireRecord, decode_record
+
+INSERT_DEAD_LETTER_SQL = (
+    "insert into parked_records(cluster, topic, part, offs, reason, raw)"
+    " values($1, $2, $3, $4, $5, $6) on conflict do nothing"
+)
+LIST_DEAD_LETTERS_SQL = (
+    "select cluster, topic, part, offs, reason, raw is not null as kept, at from parked_records"
+    " order by at, topic, part, offs"
+)
+LOCATION_CONDITION_SQL = "cluster = $1 and topic = $2 and part = $3 and offs = $4"
+SELECT_RAW_SQL = f"select raw from parked_records where {LOCATION_CONDITION_SQL}"
+UPDATE_REASON_SQL = f"update parked_records set reason = $5 where {LOCATION_CONDITION_SQL}"
+DELETE_DEAD_LETTER_SQL = f"delete from parked_records where {LOCATION_CONDITION_SQL}"
+RECORD_ADAPTER = TypeAdapter(WireRecord, config=ConfigDict(ser_json_bytes="base64", val_json_bytes="base64"))
+NONCE_BYTES = 12
+
+
+class RecordLocation(NamedTuple):
+    """Where a record lies: in a Kafka cluster, or, with the cluster `log:<service>`, in that service's log."""
+
+    cluster: str
+    topic: str
+    partition: int
+    offset: int
+
+
+class RejectedRecord(NamedTuple):
+    """A record that couldn't enter; `record` is None where its bytes couldn't be had."""
+
+    location: RecordLocation
+    record: WireRecord | None
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
+class DeadLetter:
+    """What the operator sees of it. `kept`: whether its bytes are here; else they are only at its place."""
+
+    location: RecordLocation
+    reason: str
+    has_content: bool
+    at: datetime
+
+
+class DeadLetterCipher:
+    """Keeps raw records unreadable without the installation's secret; bound to their place."""
+
+    def __init__(self, secret: bytes) -> None:
+        self._aead = AESGCM(HKDF(SHA256(), 32, salt=None, info=b"reglament parked records").derive(secret))
+
+    def encrypt(self, location: RecordLocation, record: WireRecord) -> bytes:
+        nonce = os.urandom(NONCE_BYTES)
+        return nonce + self._aead.encrypt(nonce, RECORD_ADAPTER.dump_json(record), _encode_location(location))
+
+    def decrypt(self, location: RecordLocation, ciphertext: bytes) -> WireRecord:
+        """Raises cryptography's InvalidTag with another secret or at another place."""
+        return RECORD_ADAPTER.validate_json(
+            self._aead.decrypt(ciphertext[:NONCE_BYTES], ciphertext[NONCE_BYTES:], _encode_location(location))
+        )
+
+
+def _encode_location(location: RecordLocation) -> bytes:
+    return "/".join(map(str, location)).encode()
+
+
+async def save_dead_letters(
+    connection: DbConnection, cipher: DeadLetterCipher, rejected: Iterable[RejectedRecord]
+) -> None:
+    """Keep these; one that is kept already stays as it is."""
+    for location, record, reason in rejected:
+        raw = cipher.encrypt(location, record) if record else None
+        await connection.execute(INSERT_DEAD_LETTER_SQL, *location, reason[:500], raw)
+
+
+async def list_dead_letters(store: EventStore) -> list[DeadLetter]:
+    """Everything that is parked in this service, oldest first."""
+    rows = await store.pool.fetch(LIST_DEAD_LETTERS_SQL)
+    return [DeadLetter(RecordLocation(*tuple(r)[:4]), r["reason"], r["kept"], r["at"]) for r in rows]
+
+
+async def load_dead_letter(store: EventStore, location: RecordLocation, cipher: DeadLetterCipher) -> WireRecord | None:
+    """The record as it came; None where only its place is known. Raises NotFound."""
+    row = await store.pool.fetchrow(SELECT_RAW_SQL, *location)
+    if row is None:
+        raise NotFound
+    return cipher.decrypt(location, row["raw"]) if row["raw"] else None
+
+
+async def retry_dead_letter(store: EventStore, location: RecordLocation, cipher: DeadLetterCipher) -> None:
+    """Let the record enter the log now. Raises Unfit with the reason, which is kept, or NotFound."""
+    record = await load_dead_letter(store, location, cipher)
+    try:
+        await _insert_and_remove(store, location, record)
+    except InvalidRecord as error:
+        await store.pool.execute(UPDATE_REASON_SQL, *location, str(error)[:500])
+        raise
+    store.notify_commit()
+
+
+async def _insert_and_remove(store: EventStore, location: RecordLocation, record: WireRecord | None) -> None:
+    if record is None:
+        raise InvalidRecord("its bytes couldn't be read; they lie only where it came from")
+    row = decode_record(record, store.service)
+    async with store.pool.acquire() as connection, connection.transaction():
+        if rejected := await insert_valid_events(connection, [row]):
+            raise InvalidRecord(rejected[0])
+        await connection.execute(DELETE_DEAD_LETTER_SQL, *location)
+
+
+async def discard_dead_letter(store: EventStore, location: RecordLocation) -> None:
+    """Give the record up for ever. Raises NotFound."""
+    if await store.pool.execute(DELETE_DEAD_LETTER_SQL, *location) == "DELETE 0":
+        raise NotFound

@@ -1,0 +1,51 @@
+"""An offered command, tried by sending it to its own route."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from fastapi import Request
+from fastapi.exceptions import RequestValidationError
+
+from shared.kernel.commands.dry_run import DryRunSucceeded
+from shared.refusal import Refused
+from shared.web.available_commands.example import build_example, encode_body
+from shared.web.available_commands.form import get_body_media_type
+from shared.web.available_commands.offer import Offer
+from shared.web.idempotency import DRY_RUN_HEADER
+
+FORWARDED_HEADERS = (b"authorization", b"accept-language")
+DROPPED_SCOPE_KEYS = ("starlette.exception_handlers", "route", "endpoint")
+"""What the request that asks has for itself alone; without handlers a refusal comes as it was raised."""
+
+
+async def dry_run_command(
+    request: Request, offer: Offer, route: Any, form: Mapping[str, Any]
+) -> DryRunSucceeded | Refused:
+    content, media_type = encode_body({**build_example(form), **offer.example}, form, get_body_media_type(offer))
+    path = route.path_format.format(**offer.path_params)
+    headers = [(name, value) for name, value in request.scope["headers"] if name in FORWARDED_HEADERS]
+    scope = {
+        **{key: value for key, value in request.scope.items() if key not in DROPPED_SCOPE_KEYS},
+        "method": next(iter(route.methods)),
+        "path": path,
+        "raw_path": path.encode(),
+        "query_string": b"",
+        "path_params": {},
+        "headers": [*headers, (b"content-type", media_type.encode()), (DRY_RUN_HEADER.lower().encode(), b"1")],
+        "state": {"body": content},
+    }
+
+    async def receive() -> dict[str, Any]:
+        return {"type": "http.request", "body": content, "more_body": False}
+
+    try:
+        await request.app.router(scope, receive, _discard_response)
+    except (DryRunSucceeded, Refused) as result:
+        return result
+    except RequestValidationError as error:
+        raise ValueError(f"the example of {offer.name} isn't what its route takes: {error}") from error
+    raise ValueError(f"{offer.name} can't be tried")
+
+
+async def _discard_response(_: Any) -> None:
+    """Nothing is told: the command ends by what it raises."""

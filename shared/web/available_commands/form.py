@@ -1,0 +1,134 @@
+"""A command's form: the JSON Schema of its body, without references, with the titles, hints and choices that people read."""
+
+from collections.abc import Callable, Mapping
+from functools import cache
+from inspect import signature
+from typing import Any, get_type_hints
+
+from fastapi.params import File, Form
+from pydantic import BaseModel, TypeAdapter
+
+from shared.eds.trust import SignaturePolicy
+from shared.texts.commands import choice_titles, field_texts
+from shared.texts.languages import Language
+from shared.web.available_commands.offer import Offer
+
+Schema = dict[str, Any]
+
+
+def build_form(offer: Offer, language: Language) -> Schema:
+    """`given` fields are a `const` each; `required` is also the order in which the others are asked."""
+    schema = get_body_schema(offer.endpoint)
+    all_properties = {**schema["properties"], **offer.schema}
+    described = [name for name, field_schema in offer.schema.items() if field_schema.get("required") != []]
+    return {
+        "type": "object",
+        "required": list(dict.fromkeys([*schema["required"], *described])),
+        "properties": {
+            name: _localize_field(name, field_schema, offer, language) for name, field_schema in all_properties.items()
+        },
+    }
+
+
+def apply_signature_policy(form: Schema, signatures: SignaturePolicy) -> Schema:
+    """A certificate's signature is asked for where the operator takes any, and needed where they take nothing else."""
+    if "signature" not in form["properties"] or signatures == "either":
+        return form
+    if signatures == "eds":
+        return {**form, "required": [*form["required"], "signature"]}
+    return {
+        **form,
+        "properties": {name: field_schema for name, field_schema in form["properties"].items() if name != "signature"},
+    }
+
+
+def get_body_media_type(offer: Offer) -> str:
+    return "multipart/form-data" if _get_multipart_fields(offer.endpoint) else "application/json"
+
+
+# -- what the route takes
+
+
+@cache
+def get_body_schema(endpoint: Callable[..., Any]) -> Schema:
+    for name, hint in get_type_hints(endpoint).items():
+        if name != "return" and isinstance(hint, type) and issubclass(hint, BaseModel):
+            schema = hint.model_json_schema()
+            properties = {
+                name: _simplify_schema(field_schema, schema)
+                for name, field_schema in schema.get("properties", {}).items()
+            }
+            return {"required": schema.get("required", []), "properties": properties}
+    parts, parameters = _get_multipart_fields(endpoint), signature(endpoint).parameters
+    return {
+        "required": [name for name in parts if parameters[name].default is parameters[name].empty],
+        "properties": {name: _simplify_schema(field_schema, field_schema) for name, field_schema in parts.items()},
+    }
+
+
+@cache
+def _get_multipart_fields(endpoint: Callable[..., Any]) -> dict[str, Schema]:
+    """The fields of a form with files."""
+    hints = get_type_hints(endpoint, include_extras=True)
+    markers = {name: marker for name, hint in hints.items() for marker in getattr(hint, "__metadata__", ())}
+    return {
+        name: {"format": "file"} if isinstance(marker, File) else TypeAdapter(hints[name]).json_schema()
+        for name, marker in markers.items()
+        if isinstance(marker, Form)
+    }
+
+
+def _simplify_schema(schema: Schema, root: Schema) -> Schema:
+    """Without references, without what programmers are told, and of a value that may be none only what it is else."""
+    if "$ref" in schema:
+        schema = {**root["$defs"][schema["$ref"].rsplit("/", 1)[-1]], **schema}
+    if "anyOf" in schema:
+        schema = {
+            **next(field_schema for field_schema in schema["anyOf"] if field_schema.get("type") != "null"),
+            **schema,
+        }
+        return _simplify_schema({k: v for k, v in schema.items() if k not in ("anyOf", "default")}, root)
+    if "properties" in schema:
+        schema = {
+            **schema,
+            "properties": {
+                name: _simplify_schema(field_schema, root) for name, field_schema in schema["properties"].items()
+            },
+        }
+    if isinstance(schema.get("items"), dict):
+        schema = {**schema, "items": _simplify_schema(schema["items"], root)}
+    return {k: v for k, v in schema.items() if k not in ("title", "description", "$defs", "$ref")}
+
+
+# -- what people read
+
+
+def _localize_field(name: str, schema: Mapping[str, Any], offer: Offer, language: Language) -> Schema:
+    if name in offer.preset_fields:
+        return {"const": offer.preset_fields[name]}
+    localized = {**_get_field_texts(name, schema, offer, language), **schema}
+    if "properties" in localized:
+        localized["properties"] = {
+            n: _localize_field(n, field_schema, offer, language) for n, field_schema in localized["properties"].items()
+        }
+    choices = offer.choices.get(name)
+    if choices is None and "enum" in localized:
+        choices = choice_titles(localized.pop("enum"), language)
+    if choices is None:
+        return localized
+    choice_schema = {"options": choices} if isinstance(choices, str) else {"oneOf": _build_options(choices)}
+    return {**localized, "items": choice_schema} if localized.get("type") == "array" else {**localized, **choice_schema}
+
+
+def _get_field_texts(name: str, schema: Mapping[str, Any], offer: Offer, language: Language) -> Schema:
+    """Only what a procedure asks by its own data, an expert's criteria, may bring its title along."""
+    try:
+        return field_texts(offer.name, name, language)
+    except KeyError:
+        if "title" not in schema:
+            raise
+        return {}
+
+
+def _build_options(choices: Mapping[str, str]) -> list[Schema]:
+    return [{"const": value, "title": title} for value, title in choices.items()]

@@ -1,0 +1,131 @@
+"""A command as it is offered."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any, Literal
+from zoneinfo import ZoneInfo
+
+from pydantic import BaseModel, ConfigDict, Field
+from pydantic.config import JsonDict
+
+from shared.case.case import Case
+from shared.identity.roles import Role
+from shared.refusal import Refused
+from shared.texts.commands import command_text, field_texts
+from shared.texts.languages import Language
+from shared.texts.texts import format_value as as_read
+from shared.texts.texts import problem_text
+from shared.web.available_commands.form import get_body_media_type
+from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.step import StepShown, describe_open_step
+from shared.web.documents import PaperListed, build_document_link
+
+_EXAMPLE_ITEM_ID = "0f8fad5b-d9cb-469f-a165-70867728950e"
+_EXAMPLE: JsonDict = {
+    "name": "close-vote",
+    "title": "Close the vote",
+    "effect": "The decision is made. The applicant reads the reasons that you write.",
+    "method": "POST",
+    "href": f"/api/commission/v1/sittings/7c9e6679-7425-40de-944b-e07fc1f90ae7/items/{_EXAMPLE_ITEM_ID}/decision",
+    "media_type": "application/json",
+    "form": {
+        "type": "object",
+        "required": ["reasons"],
+        "properties": {"reasons": {"title": "Reasons", "type": "string", "maxLength": 10000}},
+    },
+    "zone": "Asia/Almaty",
+    "item": _EXAMPLE_ITEM_ID,
+    "step": {
+        "title": "Sitting of the commission",
+        "paragraph": "§5.4",
+        "due": "2019-12-12T18:30:00+06:00",
+        "because": ["Term: 10 working days"],
+        "by_outcome": [],
+    },
+    "blocked": {"title": "Votes are missing", "detail": "One member hasn't voted.", "fix": "Wait for the vote."},
+    "says": [{"title": "Amount", "value": "3000000.00", "format": "money"}],
+    "papers": [],
+}
+
+
+class Blocked(BaseModel):
+    """What the command still waits for."""
+
+    title: str
+    detail: str | None
+    fix: str
+
+
+class Said(BaseModel):
+    """A line of what is agreed to."""
+
+    title: str
+    value: str
+    format: str | None = Field(description="`money`: in tenge")
+
+
+class CommandShown(BaseModel):
+    """A command that the caller may give now, in the language of Accept-Language."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [_EXAMPLE]})
+
+    name: str = Field(description="Stable, for programs")
+    title: str = Field(description="What one does, as on a button")
+    effect: str = Field(description="What comes of it")
+    method: Literal["POST", "PUT", "PATCH", "DELETE"]
+    href: str = Field(description="Where it is sent, with an Idempotency-Key")
+    media_type: Literal["application/json", "multipart/form-data"]
+    form: dict[str, Any] = Field(
+        description="JSON Schema of the body. Every field has a title; a `const` is sent as it is; `options` is the address "
+        "of a list of choices; a wrong field's `pointer` in a problem is its place here; `format` is also `money`, `digits`, "
+        "`tel`, `file` (`accept` says which), or `documents`: each by the digest of a scan or a count of sheets (`paper: false`: "
+        "by a scan); of a table `empty` is the address of one to fill in, `progress` of how far those that were sent have come"
+    )
+    zone: str | None = Field(description="Where the moments that are asked for are told")
+    item: str | None = Field(
+        description="Which of several, where the same command stands for each: an application of a sitting, a seat"
+    )
+    step: StepShown | None
+    blocked: Blocked | None = Field(description="It is the caller's to do, but not yet; null: now")
+    says: list[Said] = Field(description="What is agreed to by the command, to be read before")
+    papers: list[PaperListed] = Field(description="What is signed by it, as it is printed")
+
+
+def build_command_response(
+    offer: Offer,
+    route: Any,
+    form: dict[str, Any],
+    blocker: Refused | None,
+    language: Language,
+    zone: ZoneInfo | None,
+    cases: Sequence[Case],
+) -> CommandShown:
+    texts = command_text(offer.name, language)
+    return CommandShown(
+        name=offer.name,
+        title=texts.title,
+        effect=texts.effect,
+        method=next(iter(route.methods)),
+        href=route.path_format.format(**offer.path_params),
+        media_type=get_body_media_type(offer),
+        form=form,
+        zone=str(zone) if zone else None,
+        item=offer.item,
+        step=offer.step or describe_open_step(offer.step_kind, offer.item, cases, language),
+        blocked=Blocked(**problem_text(blocker.code(), language, blocker.params)._asdict()) if blocker else None,
+        says=format_statements(offer.name, offer.summary_values, language),
+        papers=[build_document_link(kind, href, language) for kind, href in offer.documents_to_sign],
+    )
+
+
+def format_statements(command: str, statements: Mapping[str, object], language: Language) -> list[Said]:
+    """What is agreed to by a command, in words."""
+    return [_format_statement(command, name, value, language) for name, value in statements.items()]
+
+
+def _format_statement(command: str, name: str, value: object, language: Language) -> Said:
+    texts, values = field_texts(command, name, language), value if isinstance(value, tuple) else (value,)
+    return Said(
+        title=texts["title"],
+        value=", ".join(as_read(v, language, "roles" if isinstance(v, Role) else "") for v in values),
+        format=texts.get("format"),
+    )

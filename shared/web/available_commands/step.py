@@ -1,0 +1,42 @@
+"""The step that a command does, and until when."""
+
+from collections.abc import Sequence
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from shared.calendar.short_explanation import shorten_explanation
+from shared.case.case import Case
+from shared.case.outcome_deadlines import ByOutcome, build_outcome_deadlines
+from shared.contracts.schema_names import published_as
+from shared.texts.languages import Language
+
+
+@published_as("shared__web__offers__step__StepShown")
+class StepShown(BaseModel):
+    """The step that a command does: what waits for the caller."""
+
+    title: str
+    paragraph: str | None
+    due: AwareDatetime | None = Field(description="In the act's zone; null: the step has no term")
+    because: list[str] = Field(description="Why it is due then, for people")
+    by_outcome: list[ByOutcome] = Field(description="Outcomes that are due sooner, or alone have a term")
+
+
+def describe_open_step(
+    kind: str | None, item: str | None, cases: Sequence[Case], language: Language
+) -> StepShown | None:
+    """The open step of this kind, in the item's own case or, where a command is about a whole sitting, in any."""
+    relevant_cases = [c for c in cases if item in (None, c.subject)]
+    candidates = ((c, o) for c in relevant_cases for o in c.progress.open_steps if o.step.kind == kind)
+    case, open_step = next(candidates, (None, None))
+    if case is None or open_step is None:
+        return None
+    deadline = case.calculate_deadline(open_step)
+    reasons = shorten_explanation(deadline.because, open_step.action.paragraph) if deadline else []
+    return StepShown(
+        title=getattr(open_step.action.title, language),
+        paragraph=open_step.action.paragraph,
+        due=deadline.at.astimezone(case.calendar.zone) if deadline else None,
+        because=[reason.render(language, case.calendar.zone) for reason in reasons],
+        by_outcome=build_outcome_deadlines(case, open_step, language),
+    )

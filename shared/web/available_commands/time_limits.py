@@ -1,0 +1,35 @@
+"""The custodian's commands on a case's terms, in every service that may have a case."""
+
+from collections.abc import Iterator
+
+from shared.case.case import Case
+from shared.texts.languages import Language
+from shared.web import time_limit_routes
+from shared.web.available_commands.offer import Offer
+
+FAR_FUTURE = "2098-01-01T10:00:00+05:00"
+
+
+def list_time_limit_commands(case: Case, language: Language) -> Iterator[Offer]:
+    """Nothing where the procedure's data allow none of it."""
+    path_params, procedure = {"application": case.application}, case.procedure
+    if procedure.suspension:
+        yield Offer("suspend-case", time_limit_routes.suspend, path_params, example={"until": FAR_FUTURE})
+        yield Offer("resume-case", time_limit_routes.resume, path_params)
+    for code, max_time_limit in procedure.extension.actions.items() if procedure.extension else ():
+        action = next(a for a in procedure.actions if a.code == code)
+        count_schema = {"type": "integer", "minimum": 1, "maximum": max_time_limit.count}
+        yield Offer(
+            "extend-term",
+            time_limit_routes.extend,
+            path_params,
+            choices={"action": {code: getattr(action.title, language)}},
+            schema={
+                "term": {
+                    "type": "object",
+                    "required": [max_time_limit.unit],
+                    "properties": {max_time_limit.unit: count_schema},
+                }
+            },
+            example={"term": {max_time_limit.unit: max_time_limit.count}},
+        )

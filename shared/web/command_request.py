@@ -1,0 +1,121 @@
+"""Commands and readings of officials over HTTP, as every service takes them."""
+
+from collections.abc import Awaitable, Callable, Iterable
+from dataclasses import dataclass, replace
+from typing import Annotated, Any, Concatenate, ParamSpec
+from uuid import UUID
+
+from fastapi import Depends, Request
+
+from shared.documents.issuing import DocumentIssuer
+from shared.eds.command_signer import CommandSigner, SigningMode
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller
+from shared.kernel.commands.dry_run import DryRunSucceeded
+from shared.kernel.commands.idempotency import IdempotencyKey
+from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
+from shared.kernel.store import access_log
+from shared.web.access import allow
+from shared.web.command_execution import Accepted, build_event_actor, execute_command, get_node
+from shared.web.commands import ActorContext
+from shared.web.documents import is_demo_installation
+from shared.web.etag import ExpectedVersions
+from shared.web.idempotency import (
+    DRY_RUN_HEADER,
+    DRY_RUN_TEXT_MODE,
+    NotToBeTried,
+    require_idempotency_key,
+    require_key_unless_dry_run,
+)
+
+P = ParamSpec("P")
+
+
+@dataclass(frozen=True, slots=True)
+class CommandRequest:
+    """Who gives a command, in one of these roles, with its key and the version that it was decided on; without a key they
+    only try it."""
+
+    request: Request
+    optional_key: IdempotencyKey | None
+    actor_context: ActorContext
+    roles: tuple[Role, ...]
+
+    @property
+    def idempotency_key(self) -> IdempotencyKey:
+        """For a command that does more than `perform`: it can't be tried. Raises NotToBeTried."""
+        if self.optional_key is None:
+            raise NotToBeTried
+        return self.optional_key
+
+    async def execute(
+        self,
+        handler: Callable[Concatenate[UnitOfWork, ActorContext, P], Awaitable[str]],
+        *args: P.args,
+        **kwargs: P.kwargs,
+    ) -> Accepted:
+        """Have the service do this, once under its key. Raises Tried when it was only tried and would be taken."""
+
+        async def command(work: UnitOfWork) -> str:
+            return await handler(work, self.actor_context, *args, **kwargs)
+
+        if self.optional_key is None:
+            raise DryRunSucceeded(would_write=await get_node(self.request).dry_run(command, self.event_actor))
+        return await execute_command(self.request, self.optional_key, self.event_actor, command)
+
+    @property
+    def document_press(self) -> DocumentIssuer:
+        """What draws the papers that the command has people sign, and takes the signature that it brings."""
+        state, wants_text = self.request.app.state, self.request.headers.get(DRY_RUN_HEADER) == DRY_RUN_TEXT_MODE
+        use: SigningMode = "earnest" if self.optional_key else "text" if wants_text else "trial"
+        return DocumentIssuer(
+            CommandSigner(state.notary, state.secret, self.actor_context.caller.holder, use),
+            is_demo_installation(self.request),
+        )
+
+    @property
+    def event_actor(self) -> EventActor:
+        """In the first of the roles that they hold. Raises WrongRole."""
+        return build_event_actor(self.actor_context.caller, *self.roles)
+
+    def with_role(self, role: Role | None) -> "CommandRequest":
+        """In this role alone; None: in any of the route's."""
+        return replace(self, roles=(role,)) if role else self
+
+
+def command_from(*roles: Role) -> Any:
+    """The dependency of a command's route, which is for these roles: `sender: Annotated[By, by(Role.SECRETARY)]`."""
+
+    async def build_command_request(
+        request: Request,
+        caller: Annotated[Caller, Depends(allow(*roles))],
+        key: Annotated[IdempotencyKey | None, Depends(require_key_unless_dry_run)],
+        expected: ExpectedVersions,
+    ) -> CommandRequest:
+        return CommandRequest(request, key, ActorContext(caller, expected), roles)
+
+    return Depends(build_command_request)
+
+
+def plain_command_from(*roles: Role) -> Any:
+    """The same for a command that is never tried, nor decided on a version."""
+
+    async def build_command_request(
+        request: Request,
+        caller: Annotated[Caller, Depends(allow(*roles))],
+        key: Annotated[IdempotencyKey, Depends(require_idempotency_key)],
+    ) -> CommandRequest:
+        return CommandRequest(request, key, ActorContext(caller), roles)
+
+    return Depends(build_command_request)
+
+
+async def begin_read_work(request: Request, caller: Caller) -> UnitOfWork:
+    """A unit of work that only reads."""
+    role = caller.grants[0].role if caller.grants else Role.SYSTEM
+    return await get_node(request).begin_work(build_event_actor(caller, role))
+
+
+async def log_data_access(request: Request, caller: Caller, subjects: Iterable[UUID]) -> None:
+    """Record that an official opened what is said about these applications, or accounts."""
+    await access_log.record_access(get_node(request).store.pool, caller.account, subjects, request.scope["route"].path)

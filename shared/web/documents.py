@@ -1,0 +1,101 @@
+"""Papers as answers: which there are of an application, and each as PDF."""
+
+import asyncio
+from dataclasses import replace
+from functools import partial
+from typing import Any, Literal
+
+from fastapi import Request, Response
+from pydantic import BaseModel, Field
+
+from shared.documents.codes import IssuedDocument, derive_document_code, hash_document_code
+from shared.documents.issuing import add_signature_proofs, append_signature_sheet, without_signatures
+from shared.documents.published import load_document_settings
+from shared.documents.rendering import PdfDocument, render_pdf
+from shared.documents.seal import SealBroken, SealMissing, add_seal, public_key, verify_seal
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
+from shared.kernel.runtime.demonstration_clock import DemonstrationClock
+from shared.kernel.store import documents
+from shared.texts.languages import Language
+from shared.texts.texts import display_name
+from shared.web.command_execution import get_node
+from shared.web.openapi import describe_file_response
+
+PDF_ROUTE_OPTIONS: dict[str, Any] = {"response_class": Response, "responses": describe_file_response("application/pdf")}
+"""What a route says that answers with a paper."""
+
+
+class PaperListed(BaseModel):
+    """A paper that the caller may read and print."""
+
+    kind: str = Field(examples=["contract"])
+    title: str = Field(examples=["шарт"])
+    href: str = Field(description="Where it is, as PDF; a list of payments as XLSX")
+
+
+class PaperKey(BaseModel):
+    """By which this installation's papers are told from others', also offline."""
+
+    key: str = Field(description="Ed25519, 64 hexadecimal digits", examples=["787a18f51005309e45ae5fcace0108be…"])
+
+
+class PaperChecked(BaseModel):
+    """Whether a file is a paper as an installation issued it."""
+
+    found: Literal["genuine", "changed", "of-others", "without-seal"] = Field(
+        description="`genuine`: issued here, and not a byte changed since; `of-others`: by another installation;"
+        " `without-seal`: by none, or before there were seals, or a program saved it anew"
+    )
+
+
+def verify_document(file: bytes, secret: bytes) -> PaperChecked:
+    try:
+        return PaperChecked(found="genuine" if verify_seal(file) == public_key(secret) else "of-others")
+    except SealMissing:
+        return PaperChecked(found="without-seal")
+    except SealBroken:
+        return PaperChecked(found="changed")
+
+
+def build_document_link(kind: str, href: str, language: Language, qualifier: str = "") -> PaperListed:
+    """`which`: where there may be several."""
+    title = display_name("papers", kind, language)
+    return PaperListed(kind=kind, title=f"{title}, {qualifier}" if qualifier else title, href=href)
+
+
+async def issue_and_serve_pdf(request: Request, document: PdfDocument, location: str) -> Response:
+    """The PDF, with a code by which whoever holds it finds it again. `place`: where the code leads."""
+    secret, node = request.app.state.secret, get_node(request)
+    code = derive_document_code(secret, location)
+    digest = hash_document_code(secret, code)
+    issued = await (await node.begin_work()).find(IssuedDocument, IssuedDocument.create_id(digest))
+    if issued is None:
+        await node.execute(partial(_record_issued, digest=digest, location=location), SYSTEM_ACTOR)
+    return await serve_pdf(request, replace(document, code=code), issued)
+
+
+async def serve_pdf(request: Request, document: PdfDocument, issued: IssuedDocument | None) -> Response:
+    """As it was kept, else drawn now, beside the event loop; under the installation's seal. Nobody on the way keeps it. Raises
+    NotFound for one that was kept under the key of somebody who was erased."""
+    name = f"{document.kind}-{document.number or document.values['application']}".replace("/", "-")
+    headers = {"Cache-Control": "private, no-store", "Content-Disposition": f'inline; filename="{name}.pdf"'}
+    work = await get_node(request).begin_work()
+    document = replace(document, templates=(await load_document_settings(work, document.edition.act.code)).templates)
+    if issued and issued.file and issued.owner:
+        await work.load_person_keys([issued.owner])
+        _, file = await documents.load_document(work.store.pool, work.keys, issued.owner, issued.file)
+    else:
+        file = await asyncio.to_thread(render_pdf, without_signatures(document))
+    content = await asyncio.to_thread(append_signature_sheet, file, await add_signature_proofs(work, document, issued))
+    return Response(add_seal(content, request.app.state.secret), media_type="application/pdf", headers=headers)
+
+
+async def _record_issued(work: UnitOfWork, digest: str, location: str) -> str:
+    if await work.find(IssuedDocument, IssuedDocument.create_id(digest)) is None:
+        work.save(IssuedDocument(digest, location))
+    return ""
+
+
+def is_demo_installation(request: Request) -> bool:
+    """Whether this is a demonstration, whose papers say so."""
+    return isinstance(get_node(request).clock, DemonstrationClock)

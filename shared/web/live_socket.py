@@ -1,0 +1,239 @@
+"""What WebSockets that tell of changes have in common, from the first message to the close.
+
+The first message says who: {token, language?} and what else is asked. A later {token} lets it go on until that one expires. Who
+reads too slowly is cut off, not buffered for. Where there is no room for another socket the handshake is answered 503.
+Close codes: 4400 no such first message, 4401 token invalid or expired, 4403 and 4404 not to be watched, 4408 too slow.
+"""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Coroutine, Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from time import monotonic
+from typing import Any, ClassVar, Protocol, TypeVar
+
+from fastapi import WebSocket, WebSocketDisconnect
+from pydantic import AwareDatetime, BaseModel, ConfigDict, Field, ValidationError
+
+from shared.identity.tokens import Caller, TokenExpired, TokenInvalid, verify_token
+from shared.kernel.store.event_store import EventStore
+from shared.kernel.subscriptions.notify import wait_for_wakeup
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
+from shared.refusal import Refused
+from shared.telemetry.metrics import OPEN_SOCKETS
+from shared.texts.languages import Language
+
+CLOSE_BAD_FIRST_MESSAGE = 4400
+CLOSE_TOKEN_EXPIRED = 4401
+CLOSE_TOO_SLOW = 4408
+
+
+class LiveSettings(BaseModel):
+    """How sockets are kept; seconds of system time."""
+
+    model_config = ConfigDict(frozen=True)
+
+    heartbeat_seconds: float = Field(20, gt=0)
+    send_seconds: float = Field(10, gt=0)
+    close_seconds: float = Field(10, gt=0)
+    hello_seconds: float = Field(10, gt=0)
+
+
+class Hello(BaseModel):
+    """The first message."""
+
+    model_config = ConfigDict(extra="forbid")
+
+    token: str
+    language: Language | None = None
+
+
+class Renewed(BaseModel):
+    """A later message: the next token of whoever watches."""
+
+    token: str
+
+
+class Quiet(BaseModel):
+    """Nothing has changed for a while; system time."""
+
+    ping: AwareDatetime
+
+
+class UpgradeNeeded(Refused):
+    """The address speaks WebSocket alone."""
+
+    status = 426
+    headers: ClassVar[Mapping[str, str]] = {"Connection": "Upgrade", "Upgrade": "websocket"}
+
+
+class ClientTooSlow(Exception):
+    """A frame couldn't be sent in time."""
+
+
+class Watcher(Protocol):
+    """What somebody watches."""
+
+    async def authorize(self, caller: Caller) -> None:
+        """Go on for this caller: at first, and with each new token. Raises why they may not watch."""
+
+    async def poll_state(self) -> str | None:
+        """The whole of it as JSON; None: as it was the last time."""
+
+
+H = TypeVar("H", bound=Hello)
+
+
+async def without_a_socket() -> None:
+    """Close codes: 4400 no such first message, 4401 token invalid or over, 4403 and 4404 not to be watched, 4408 too slow."""
+    raise UpgradeNeeded
+
+
+def describe_websocket(first_message: type[BaseModel], *frames: type[BaseModel]) -> dict[str, Any]:
+    """For the `openapi_extra` of such an address. `first`: what it hears first; `frames`: what it sends."""
+    schemas = [{"$ref": f"#/components/schemas/{frame.__name__}"} for frame in frames]
+    description = f"A WebSocket from here on. It hears {first_message.__name__} first, and Renewed later"
+    return {
+        "responses": {
+            "101": {"description": description, "content": {"application/json": {"schema": {"oneOf": schemas}}}}
+        }
+    }
+
+
+@dataclass(frozen=True, slots=True)
+class LiveSocket:
+    """One connection."""
+
+    websocket: WebSocket
+    settings: LiveSettings
+
+    async def accept_and_authenticate(self, hello_model: type[H]) -> tuple[H, Caller] | None:
+        """The first message, and who sends it; None: they went, or were told what is wrong."""
+        await self.websocket.accept()
+        try:
+            async with asyncio.timeout(self.settings.hello_seconds):
+                hello = hello_model.model_validate_json(await self.websocket.receive_text())
+            return hello, verify_token(self.websocket.app.state.public_key, hello.token)
+        except WebSocketDisconnect:
+            return None
+        except (ValidationError, TimeoutError, KeyError):  # KeyError: bytes in the place of text
+            field_names = ", ".join(
+                name if field.is_required() else f"{name}?" for name, field in hello_model.model_fields.items()
+            )
+            await self.close(CLOSE_BAD_FIRST_MESSAGE, f"first message: {{{field_names}}}")
+        except Refused as refused:
+            await self.close(*get_close_status(refused))
+        return None
+
+    async def serve(
+        self,
+        caller: Caller,
+        sender: Coroutine[Any, Any, None],
+        authorize: Callable[[Caller], Awaitable[object]],
+        get_resume_token: Callable[[], str] = str,
+    ) -> tuple[int, str] | None:
+        """Until the token expires, the reader goes away (None), or is too slow; returns why it is to be closed. `may` refuses who
+        may watch no longer; `resume`: what a slow reader is told."""
+        tasks = [asyncio.create_task(sender)]
+        try:
+            async with asyncio.timeout_at(_get_expiry_loop_time(caller)) as expiry:
+                tasks.append(asyncio.create_task(self._receive_token_renewals(caller, expiry, authorize)))
+                done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+                await (tasks[1] if tasks[1] in done else tasks[0])
+            return None
+        except TimeoutError:
+            return CLOSE_TOKEN_EXPIRED, TokenExpired.code()
+        except Refused as refused:
+            return get_close_status(refused)
+        except ClientTooSlow:
+            return CLOSE_TOO_SLOW, get_resume_token()
+        finally:
+            for task in tasks:
+                task.cancel()
+            await asyncio.gather(*tasks, return_exceptions=True)
+
+    async def send(self, frame: str) -> None:
+        """Raises TooSlow."""
+        try:
+            async with asyncio.timeout(self.settings.send_seconds):
+                await self.websocket.send_text(frame)
+        except TimeoutError:
+            raise ClientTooSlow from None
+
+    async def close(self, code: int, reason: str) -> None:
+        """Tell why and go; a reader that doesn't read isn't waited for."""
+        try:
+            async with asyncio.timeout(self.settings.close_seconds):
+                await self.websocket.close(code, reason)
+        except (TimeoutError, RuntimeError, WebSocketDisconnect):
+            return
+
+    async def _receive_token_renewals(
+        self, caller: Caller, expiry: asyncio.Timeout, authorize: Callable[[Caller], Awaitable[object]]
+    ) -> None:
+        """Hear what comes after the first message: new tokens. Raises why one doesn't do, as a first one would be refused."""
+        while (message := await self.websocket.receive())["type"] != "websocket.disconnect":
+            try:
+                token = Renewed.model_validate_json(message.get("text") or "").token
+            except ValidationError:
+                continue
+            renewed = verify_token(self.websocket.app.state.public_key, token)
+            if renewed.account != caller.account:
+                raise TokenInvalid
+            await authorize(renewed)
+            expiry.reschedule(_get_expiry_loop_time(renewed))
+
+
+async def stream_changes(
+    websocket: WebSocket,
+    store: EventStore,
+    hello_model: type[H],
+    create_watcher: Callable[[H, Caller], Watcher],
+    interval_seconds: float,
+) -> None:
+    """From the first message to the close. What is watched is looked at when something was committed, so many seconds apart."""
+    socket = LiveSocket(websocket, websocket.app.state.sockets)
+    if (greeting := await socket.accept_and_authenticate(hello_model)) is None:
+        return
+    watcher = create_watcher(*greeting)
+    try:
+        await watcher.authorize(greeting[1])
+    except Refused as refused:
+        await socket.close(*get_close_status(refused))
+        return
+    with OPEN_SOCKETS.labels(store.service).track_inprogress():
+        close_status = await socket.serve(
+            greeting[1], _send_frames(socket, store, watcher, interval_seconds), watcher.authorize
+        )
+    if close_status:
+        await socket.close(*close_status)
+
+
+async def _send_frames(socket: LiveSocket, store: EventStore, watcher: Watcher, interval_seconds: float) -> None:
+    """A sign of life is due by what was sent, however much else is committed meanwhile."""
+    wakeup, heartbeat, last_sent_at = asyncio.Event(), socket.settings.heartbeat_seconds, monotonic()
+    store.reader_wakeups.add(wakeup)
+    try:
+        while True:
+            wakeup.clear()
+            frame = None
+            with suppress(*TRANSIENT_ERRORS):
+                frame = await watcher.poll_state()
+            if frame or monotonic() >= last_sent_at + heartbeat:
+                await socket.send(frame or Quiet(ping=datetime.now(UTC)).model_dump_json())
+                last_sent_at = monotonic()
+            await asyncio.sleep(interval_seconds)
+            await wait_for_wakeup(wakeup, max(0.0, last_sent_at + heartbeat - monotonic()))
+    finally:
+        store.reader_wakeups.discard(wakeup)
+
+
+def get_close_status(refused: Refused) -> tuple[int, str]:
+    """The code and the reason of a close."""
+    return 4000 + refused.status, refused.code()
+
+
+def _get_expiry_loop_time(caller: Caller) -> float:
+    """When the token expires, by the loop's clock."""
+    return asyncio.get_running_loop().time() + (caller.expires_at - datetime.now(UTC)).total_seconds()

@@ -1,0 +1,189 @@
+"""No more requests at once than a process bears: the rest waits for a moment, in order, and is then turned away.
+
+What is worked on is so little that it is done soon, and the number of all bounds the memory. A request counts from when its
+body is in to when its answer begins: callers on slow lines take nobody's place. Who is turned away costs a request that
+leads to nothing, and comes again after a second: so it is spent on waiting for a place first.
+
+Why: docs/decisions/0023-queue-requests-before-returning-503.md
+"""
+
+import asyncio
+from collections import OrderedDict
+from collections.abc import AsyncIterator
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import cache
+from time import monotonic
+
+from starlette.datastructures import Headers
+from starlette.requests import Request
+from starlette.responses import Response
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
+
+from shared.refusal import Overloaded
+from shared.telemetry.log import log
+from shared.telemetry.metrics import QUEUED_REQUESTS, SHED_REQUESTS
+from shared.texts.languages import Language, choose_locale
+from shared.web.connection_capacity import has_connection_capacity
+from shared.web.idempotency import DRY_RUN_HEADER
+from shared.web.problem import build_problem_response
+
+MAX_ACTIVE_REQUESTS = 64
+MAX_TOTAL_REQUESTS = 512
+QUEUE_TIMEOUT_SECONDS = 1.0
+"""Seconds that a request waits for a place."""
+BODY_GRACE_SECONDS = 0.05
+"""Seconds that a place is kept for a request whose body isn't in."""
+PROBE_PATHS = ("/health", "/ready", "/metrics")
+LOG_INTERVAL_SECONDS = 1.0
+"""Seconds between two lines in the log about how many were turned away."""
+
+
+@dataclass(eq=False, slots=True)
+class _Ticket:
+    """`left`: its answer has begun, or it has gone."""
+
+    is_finished: bool = False
+
+
+class LoadSheddingMiddleware:
+    """Outermost middleware: about `at_once` requests are worked on, and `present` are there in all, with those that wait.
+
+    Who is given a place has a moment to send the body; who takes longer keeps nobody from it, and is worked on beside the
+    others once the body has come (`BodyLimit`, within, asks for every body, also for an empty one). Probes and metrics are
+    excepted: what says how it goes has to answer above all when it goes badly. Of WebSockets there are as many as have room.
+    """
+
+    def __init__(
+        self,
+        app: ASGIApp,
+        max_active: int = MAX_ACTIVE_REQUESTS,
+        max_total: int = MAX_TOTAL_REQUESTS,
+        queue_timeout_seconds: float = QUEUE_TIMEOUT_SECONDS,
+    ) -> None:
+        self.app, self.max_active, self.max_total, self.queue_timeout_seconds = (
+            app,
+            max_active,
+            max_total,
+            queue_timeout_seconds,
+        )
+        self.total_count, self.rejected_count, self.last_logged_at = 0, 0, monotonic()
+        self.awaiting_body, self.active = set[_Ticket](), set[_Ticket]()
+        self.queue = OrderedDict[_Ticket, asyncio.Future[None]]()
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if _is_exempt(scope):
+            return await self.app(scope, receive, send)
+        if scope["type"] == "http" and self.total_count < self.max_total:
+            ticket = _Ticket()
+            self.total_count += 1
+            try:
+                if await self._wait_for_slot(ticket):
+                    return await self._serve(ticket, scope, receive, send)
+            finally:
+                self.total_count -= 1
+                self._release(ticket)
+        self._count_rejection()
+        return await get_overloaded_response(choose_locale(Headers(scope=scope).get("accept-language")))(
+            scope, receive, send
+        )
+
+    async def _wait_for_slot(self, ticket: _Ticket) -> bool:
+        if self._has_free_slot and not self.queue:
+            self._admit(ticket)
+            return True
+        admission: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+        self.queue[ticket] = admission
+        with QUEUED_REQUESTS.track_inprogress(), suppress(TimeoutError):
+            async with asyncio.timeout(self.queue_timeout_seconds):
+                await admission
+        return not admission.cancelled()
+
+    async def _serve(self, ticket: _Ticket, scope: Scope, receive: Receive, send: Send) -> None:
+        async def receive_and_track() -> Message:
+            message = await receive()
+            if message["type"] == "http.request" and not message.get("more_body", False) and not ticket.is_finished:
+                self.awaiting_body.discard(ticket)
+                self.active.add(ticket)
+            return message
+
+        async def send_and_release(message: Message) -> None:
+            self._release(ticket)
+            await send(message)
+
+        await self.app(scope, receive_and_track, send_and_release)
+
+    @property
+    def _has_free_slot(self) -> bool:
+        return len(self.awaiting_body) + len(self.active) < self.max_active
+
+    def _admit(self, ticket: _Ticket) -> None:
+        self.awaiting_body.add(ticket)
+        asyncio.get_running_loop().call_later(BODY_GRACE_SECONDS, self._free_slot_of_slow_sender, ticket)
+
+    def _free_slot_of_slow_sender(self, ticket: _Ticket) -> None:
+        if ticket in self.awaiting_body:
+            self.awaiting_body.discard(ticket)
+            self._admit_queued()
+
+    def _release(self, ticket: _Ticket) -> None:
+        if not ticket.is_finished:
+            ticket.is_finished = True
+            self.queue.pop(ticket, None)
+            self.awaiting_body.discard(ticket)
+            self.active.discard(ticket)
+            self._admit_queued()
+
+    def _admit_queued(self) -> None:
+        """Whoever waits longest has the next place."""
+        while self.queue and self._has_free_slot:
+            ticket, admission = self.queue.popitem(last=False)
+            if not admission.done():  # else its patience has just ended, or it has gone
+                admission.set_result(None)
+                self._admit(ticket)
+
+    def _count_rejection(self) -> None:
+        SHED_REQUESTS.inc()
+        self.rejected_count += 1
+        if monotonic() - self.last_logged_at > LOG_INTERVAL_SECONDS:
+            log("requests-turned-away", count=self.rejected_count)
+            self.rejected_count, self.last_logged_at = 0, monotonic()
+
+
+def _is_exempt(scope: Scope) -> bool:
+    if scope["type"] == "http":
+        return _is_probe(scope)
+    return scope["type"] != "websocket" or has_connection_capacity()
+
+
+def _is_probe(scope: Scope) -> bool:
+    """One with a body isn't: bodies are read before it is known whether there is such an address."""
+    headers = Headers(scope=scope)
+    return scope["path"].endswith(PROBE_PATHS) and not ({"content-length", "transfer-encoding"} & set(headers.keys()))
+
+
+class ConcurrencyLimit:
+    """A bound of its own for what takes long beside the loop, as a dependency of the routes that share it. `wait`: seconds
+    after which who was turned away may ask again."""
+
+    def __init__(self, max_active: int, retry_after_seconds: int = 1) -> None:
+        self.max_active, self.retry_after_seconds, self.active_count = max_active, retry_after_seconds, 0
+
+    async def __call__(self, request: Request) -> AsyncIterator[None]:
+        """Who only tries a command needs no turn. Raises Overloaded."""
+        if DRY_RUN_HEADER in request.headers:
+            yield
+            return
+        if self.active_count >= self.max_active:
+            raise Overloaded(retry_after=self.retry_after_seconds)
+        self.active_count += 1
+        try:
+            yield
+        finally:
+            self.active_count -= 1
+
+
+@cache
+def get_overloaded_response(language: Language) -> Response:
+    """The same for everybody who reads this language: it names no request, since nothing was begun for it."""
+    return build_problem_response({"type": "http", "headers": [(b"accept-language", language.encode())]}, Overloaded())

@@ -1,0 +1,56 @@
+"""Who opened whose data, for the auditor: by name, and in words what it was."""
+
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter, Query, Request
+from pydantic import Field
+
+from shared.case.officials import load_officials
+from shared.kernel.store import access_log
+from shared.pagination import Cursor, Page, PageSize
+from shared.texts.languages import Language
+from shared.texts.texts import load_display_names
+from shared.web.command_execution import get_node
+from shared.web.language import RequestLanguage
+from shared.web.operations.access import Auditor
+
+MAX_FILTER_SUBJECTS = 100
+
+
+class OpeningShown(access_log.Opening):
+    """`account` is who looked."""
+
+    name: str | None = Field(description="What they are called, where they held an office", examples=["Ерлан Сағатов"])
+    what: str = Field(description="In the caller's language", examples=["өтінім"])
+
+
+def add_access_log_routes(router: APIRouter) -> None:
+    router.get("/openings", summary="Who opened whose data")(_openings)
+
+
+async def _openings(
+    request: Request,
+    _: Auditor,
+    language: RequestLanguage,
+    subject: Annotated[
+        list[UUID] | None, Query(max_length=MAX_FILTER_SUBJECTS, description="About these alone")
+    ] = None,
+    cursor: Cursor = None,
+    limit: PageSize = 50,
+) -> Page[OpeningShown]:
+    work = await get_node(request).begin_work()
+    page = await access_log.list_accesses(work.store.pool, subject, cursor, limit)
+    officials = await load_officials(work, {opening.account for opening in page.items})
+    items = [
+        OpeningShown(**dict(o), name=officials[o.account].name, what=describe_route(o.route, language))
+        for o in page.items
+    ]
+    return Page(items=items, next=page.next)
+
+
+def describe_route(route: str, language: Language) -> str:
+    """By the last word of its address that has a name: nobody reads a route."""
+    names_by_key = load_display_names("openings")
+    word = next((part for part in reversed(route.split("/")) if part in names_by_key), "other")
+    return names_by_key[word].render(language, {})

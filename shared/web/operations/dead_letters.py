@@ -1,0 +1,164 @@
+"""What is held back or parked: shown, taken up again, given up."""
+
+from base64 import b64encode
+from datetime import datetime
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter, Request
+from pydantic import BaseModel, Field
+
+from shared.kernel.store.lookups import find_application_numbers, find_event_types
+from shared.kernel.subscriptions import held_events
+from shared.pagination import decode_cursor, encode_cursor
+from shared.refusal import NotFound, Refused
+from shared.texts.texts import display_name, load_display_names
+from shared.transport import dead_letters
+from shared.transport.dead_letters import DeadLetterCipher, RecordLocation
+from shared.transport.wire import InvalidRecord
+from shared.web.command_execution import get_node
+from shared.web.language import RequestLanguage
+from shared.web.operations.access import REQUIRE_IDEMPOTENCY_KEY, Done, Operator, OperatorOrAuditor
+
+Partition = Annotated[int, Field(ge=0, lt=2**31)]
+Offset = Annotated[int, Field(ge=0, lt=2**63)]
+
+
+class StillUnfit(Refused):
+    """The record still can't enter the log."""
+
+    param_names = ("reason",)
+
+
+class HeldFact(BaseModel):
+    """A fact that a reader holds back: parked with an error, or waiting, or behind one that is."""
+
+    reader: str = Field(examples=["intake-reactions"])
+    subject: str
+    number: str | None = Field(description="Of the application that it is about", examples=["KRG/2019/000001"])
+    fact: UUID
+    title: str | None = Field(description="What it says, in the caller's language", examples=["Өтінім тіркелді"])
+    awaits: tuple[str, ...]
+    error: str | None
+    since: datetime
+
+
+class ParkedRecord(BaseModel):
+    """A record that couldn't enter the log; `kept`: whether its bytes are here."""
+
+    record: str = Field(description="Names it in the other routes")
+    cluster: str
+    topic: str
+    partition: int
+    offset: int
+    reason: str
+    kept: bool
+    at: datetime
+
+
+class RawRecord(BaseModel):
+    """The record as it came; bytes in base64."""
+
+    topic: str
+    key: str | None
+    value: str | None
+    headers: list[tuple[str, str]]
+
+
+def add_dead_letter_routes(router: APIRouter) -> None:
+    router.get("/parked", summary="What readers hold back")(_held)
+    router.post("/parked/{reader}/{subject}/retry", summary="Take it up again", dependencies=REQUIRE_IDEMPOTENCY_KEY)(
+        _retry
+    )
+    router.delete(
+        "/parked/{reader}/{subject}/{fact}", summary="Give a parked fact up", dependencies=REQUIRE_IDEMPOTENCY_KEY
+    )(_discard)
+    router.get("/records/parked", summary="Records that couldn't enter the log")(_records)
+    router.get("/records/parked/{record}", summary="One of them, raw")(_record)
+    router.post("/records/parked/{record}/retry", summary="Let it enter", dependencies=REQUIRE_IDEMPOTENCY_KEY)(
+        _retry_record
+    )
+    router.delete("/records/parked/{record}", summary="Give it up for ever", dependencies=REQUIRE_IDEMPOTENCY_KEY)(
+        _discard_record
+    )
+
+
+async def _held(
+    request: Request, _: OperatorOrAuditor, language: RequestLanguage, waiting: bool = False
+) -> list[HeldFact]:
+    """What is parked with an error; with `waiting`, also what only waits."""
+    store = get_node(request).store
+    held_back = await held_events.list_held(store, waiting)
+    application_numbers, event_types = (
+        await find_application_numbers(store, [h.subject for h in held_back]),
+        await find_event_types(store, [h.event_id for h in held_back]),
+    )
+    return [
+        HeldFact(
+            reader=h.subscription,
+            subject=h.subject,
+            number=application_numbers.get(h.subject),
+            fact=h.event_id,
+            title=display_name("events", event_types[h.event_id], language)
+            if event_types.get(h.event_id) in load_display_names("events")
+            else None,
+            awaits=h.awaits,
+            error=h.error,
+            since=h.since,
+        )
+        for h in held_back
+    ]
+
+
+async def _retry(request: Request, reader: str, subject: str, _: Operator) -> Done:
+    """Take the subject's facts up anew, in order."""
+    await get_node(request).retry_held_events(reader, subject)
+    return Done(id=subject)
+
+
+async def _discard(request: Request, reader: str, subject: str, event: UUID, _: Operator) -> Done:
+    """The fact stays in the log; this reader passes over it and takes up what stood behind it."""
+    await get_node(request).retry_held_events(reader, subject, discard_event_id=event)
+    return Done(id=str(event))
+
+
+async def _records(request: Request, _: OperatorOrAuditor) -> list[ParkedRecord]:
+    return [
+        ParkedRecord(
+            record=encode_cursor(*p.location), **p.location._asdict(), reason=p.reason, kept=p.has_content, at=p.at
+        )
+        for p in await dead_letters.list_dead_letters(get_node(request).store)
+    ]
+
+
+async def _record(request: Request, record: str, _: Operator) -> RawRecord:
+    raw = await dead_letters.load_dead_letter(get_node(request).store, _decode_location(record), _build_cipher(request))
+    if raw is None:
+        raise NotFound
+    headers = [(name, _encode_base64(value) or "") for name, value in raw.headers]
+    return RawRecord(topic=raw.topic, key=_encode_base64(raw.key), value=_encode_base64(raw.value), headers=headers)
+
+
+async def _retry_record(request: Request, record: str, _: Operator) -> Done:
+    try:
+        await dead_letters.retry_dead_letter(get_node(request).store, _decode_location(record), _build_cipher(request))
+    except InvalidRecord as error:
+        raise StillUnfit(reason=str(error)) from error
+    return Done(id=record)
+
+
+async def _discard_record(request: Request, record: str, _: Operator) -> Done:
+    await dead_letters.discard_dead_letter(get_node(request).store, _decode_location(record))
+    return Done(id=record)
+
+
+def _decode_location(record: str) -> RecordLocation:
+    return RecordLocation(*decode_cursor(record, tuple[str, str, Partition, Offset]))
+
+
+def _build_cipher(request: Request) -> DeadLetterCipher:
+    return DeadLetterCipher(request.app.state.secret)
+
+
+def _encode_base64(value: bytes | None) -> str | None:
+    return None if value is None else b64encode(value).decode()

@@ -1,0 +1,138 @@
+"""Facts as they stand, and views built anew."""
+
+import re
+from collections.abc import Iterable, Mapping
+from datetime import datetime
+from typing import Annotated, Any
+from uuid import UUID
+
+from fastapi import APIRouter, Query, Request
+from pydantic import BaseModel, Field, Json
+from pydantic_core import from_json
+
+from shared.case.officials import UNKNOWN_NAME, load_officials
+from shared.contracts.schema_names import published_as
+from shared.contracts.topics import READERS
+from shared.kernel.node import Node
+from shared.kernel.projections.rebuild import rebuild_read_model
+from shared.kernel.store.event_store import EventRow
+from shared.kernel.store.lookups import find_events_by_trace
+from shared.refusal import NotFound
+from shared.texts.languages import Language
+from shared.texts.texts import display_name
+from shared.web.command_execution import get_node
+from shared.web.language import RequestLanguage
+from shared.web.operations.access import REQUIRE_IDEMPOTENCY_KEY, Operator, OperatorOrAuditor
+
+TRACE_OR_CORRELATION_ID_PATTERN = (
+    "^(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{16}-[0-9a-f]{2})?$|^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+)
+
+
+@published_as("shared__web__operations__facts__FactShown")
+class FactShown(BaseModel):
+    """A public fact as it stands in this service's log; personal fields stay sealed."""
+
+    id: UUID
+    stream: str = Field(examples=["intake:0f8fad5b-d9cb-469f-a165-70867728950e"])
+    version: int
+    subject: str
+    type: str = Field(examples=["ApplicationRegistered"])
+    title: str = Field(description="What happened, in the caller's language", examples=["Өтінім тіркелді"])
+    readers: list[str] = Field(
+        description="Services that read it", examples=[["expertise", "commission", "notification"]]
+    )
+    recorded_at: datetime
+    by: str | None = Field(description="The official who did it", examples=["Ерлан Сағатов"])
+    origin: str | None = Field(description="The service that it was copied from; none for an own fact")
+    data: Json[Any]
+    meta: Json[Any]
+
+
+class UnknownView(NotFound):
+    """The service has no read model of this name."""
+
+    param_names = ("known",)
+
+
+class Rebuilt(BaseModel):
+    view: str
+    rows: int
+
+
+def _build_event_response(row: EventRow, names_by_account: Mapping[str, str], language: Language) -> FactShown:
+    return FactShown(
+        id=row.id,
+        stream=row.stream,
+        version=row.version,
+        subject=row.subject or "",
+        type=row.type,
+        title=display_name("events", row.type, language),
+        readers=list(READERS[row.source]),
+        recorded_at=row.at,
+        by=names_by_account.get(_get_actor_account(row)),
+        origin=row.origin,
+        data=row.data,
+        meta=row.meta,
+    )
+
+
+async def list_subject_events(node: Node, subject: str, language: Language) -> list[FactShown]:
+    """Every public fact about a subject that this service knows, by stream and version."""
+    return await _build_event_responses(node, await node.store.read_subjects([subject]), language)
+
+
+async def _build_event_responses(node: Node, rows: Iterable[EventRow], language: Language) -> list[FactShown]:
+    """With the names of the officials who did it."""
+    rows, work = sorted(rows, key=lambda r: (r.at, r.stream, r.version)), await node.begin_work()
+    officials = await load_officials(work, {UUID(account) for row in rows if (account := _get_actor_account(row))})
+    names_by_account = {
+        str(official.account): official.name for official in officials.values() if official.name != UNKNOWN_NAME
+    }
+    return [_build_event_response(row, names_by_account, language) for row in rows]
+
+
+def _get_actor_account(row: EventRow) -> str:
+    return str(from_json(row.meta).get("account") or "")
+
+
+def add_event_routes(router: APIRouter) -> None:
+    router.post("/views/{view}/rebuild", summary="Build a read model anew", dependencies=REQUIRE_IDEMPOTENCY_KEY)(
+        _rebuild
+    )
+    router.get("/facts", summary="This service's public facts of one trace, or one correlation id")(_together)
+    router.get("/facts/{subject}", summary="Public facts about a subject")(_events)
+
+
+async def _rebuild(request: Request, view: str, _: Operator) -> Rebuilt:
+    return await _rebuild_by_name(get_node(request), view)
+
+
+async def _together(
+    request: Request,
+    _: OperatorOrAuditor,
+    language: RequestLanguage,
+    of: Annotated[
+        str,
+        Query(
+            pattern=TRACE_OR_CORRELATION_ID_PATTERN,
+            description="As a log line, a problem or a span names it; a traceparent too",
+        ),
+    ],
+) -> list[FactShown]:
+    """The first 200."""
+    id_match = re.fullmatch(TRACE_OR_CORRELATION_ID_PATTERN, of)
+    rows = await find_events_by_trace(get_node(request).store, (id_match and id_match[1]) or of)
+    return await _build_event_responses(get_node(request), rows, language)
+
+
+async def _events(request: Request, subject: str, _: OperatorOrAuditor, language: RequestLanguage) -> list[FactShown]:
+    return await list_subject_events(get_node(request), subject, language)
+
+
+async def _rebuild_by_name(node: Node, view: str) -> Rebuilt:
+    """Raises UnknownView."""
+    projectors_by_name = {projector.projection.name: projector for projector in node.projectors}
+    if view not in projectors_by_name:
+        raise UnknownView(known=sorted(projectors_by_name))
+    return Rebuilt(view=view, rows=await rebuild_read_model(projectors_by_name[view]))

@@ -1,0 +1,104 @@
+"""Around every request: its correlation id and trace, one line in the log, and an answer even to the unforeseen."""
+
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, contextmanager, nullcontext
+from time import perf_counter
+from uuid import UUID
+
+from opentelemetry.trace import INVALID_SPAN, Span, SpanKind, StatusCode
+from starlette.datastructures import Headers, MutableHeaders
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
+
+from shared.refusal import InternalError
+from shared.telemetry.correlation import parse_or_create_correlation, use_correlation
+from shared.telemetry.log import log, log_failure
+from shared.telemetry.metrics import REQUEST_SECONDS
+from shared.telemetry.service import current_service, use_service
+from shared.telemetry.spans import start_span
+from shared.telemetry.tracing import continue_trace
+from shared.web.load_shedding import PROBE_PATHS
+from shared.web.problem import build_problem_response
+
+KNOWN_METHODS = frozenset({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"})
+
+
+class RequestContextMiddleware:
+    """Around all but the bounds on load. Log, spans and metrics have route templates, never addresses: those contain
+    what callers typed."""
+
+    def __init__(self, app: ASGIApp) -> None:
+        self.app = app
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] not in ("http", "websocket"):
+            return await self.app(scope, receive, send)
+        headers = Headers(scope=scope)
+        correlation = parse_or_create_correlation(headers.get("x-correlation-id"))
+        with (
+            use_service(_get_service_name(scope)),
+            continue_trace(headers.get("traceparent")),
+            use_correlation(correlation),
+        ):
+            if scope["type"] == "websocket":
+                return await self.app(scope, receive, send)
+            return await self._handle_http(scope, receive, _StatusRecorder(send, correlation))
+
+    async def _handle_http(self, scope: Scope, receive: Receive, send: "_StatusRecorder") -> None:
+        with _start_request_span(scope) as request_span, _observe_request(scope, send, request_span):
+            try:
+                await self.app(scope, receive, send)
+            except Exception as error:
+                log_failure("request-failed", error)
+                if send.status is not None:
+                    raise
+                await build_problem_response(scope, InternalError(correlation=send.correlation))(scope, receive, send)
+
+
+def _start_request_span(scope: Scope) -> AbstractContextManager[Span]:
+    """None for those who ask every few seconds how it goes."""
+    return (
+        nullcontext(INVALID_SPAN)
+        if scope["path"].endswith(PROBE_PATHS)
+        else start_span("request", kind=SpanKind.SERVER)
+    )
+
+
+def _get_service_name(scope: Scope) -> str | None:
+    node = getattr(scope["app"].state, "node", None) if "app" in scope else None
+    return node.service.name if node else current_service()
+
+
+@contextmanager
+def _observe_request(scope: Scope, send: "_StatusRecorder", request_span: Span) -> Iterator[None]:
+    """Within it a request is answered; afterwards log, metrics and span say how."""
+    start = perf_counter()
+    try:
+        yield
+    finally:
+        seconds = perf_counter() - start
+        method = scope["method"] if scope["method"] in KNOWN_METHODS else "other"  # callers may send any word
+        route = getattr(scope.get("route"), "path", None)
+        if not (scope["path"].endswith(PROBE_PATHS) and send.status == 200):  # all is well, every few seconds
+            log("request", method=method, route=route, status=send.status, ms=round(seconds * 1000, 1))
+        status_class = f"{send.status // 100}xx" if send.status else "none"
+        REQUEST_SECONDS.labels(current_service() or "", method, route or "none", status_class).observe(seconds)
+        request_span.update_name(f"{method} {route}" if route else method)
+        request_span.set_attributes({"http.request.method": method, **({"http.route": route} if route else {})})
+        request_span.set_attribute("http.response.status_code", send.status or 0)
+        if (send.status or 500) >= 500:
+            request_span.set_status(StatusCode.ERROR)
+
+
+class _StatusRecorder:
+    """Sends on, remembering the status and adding the correlation id to the headers."""
+
+    def __init__(self, send: Send, correlation: UUID) -> None:
+        self.send = send
+        self.correlation = correlation
+        self.status: int | None = None
+
+    async def __call__(self, message: Message) -> None:
+        if message["type"] == "http.response.start":
+            self.status = message["status"]
+            MutableHeaders(scope=message)["X-Correlation-Id"] = str(self.correlation)
+        await self.send(message)

@@ -1,0 +1,50 @@
+"""Looking over the routes of an app: what they ask, and which of them an address has."""
+
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from fastapi import FastAPI, Request
+from fastapi.dependencies.models import Dependant
+from fastapi.routing import APIRoute, APIWebSocketRoute, iter_route_contexts
+from starlette.routing import Match
+
+_EVERY_METHOD = frozenset({"GET", "POST", "PUT", "PATCH", "DELETE", "WEBSOCKET"})
+
+
+def find_routes_without_dependency(
+    app: FastAPI, predicate: Callable[[Any], bool], *, methods: frozenset[str] = _EVERY_METHOD
+) -> list[str]:
+    """`METHOD /path` of each route of these methods none of whose dependencies is a wanted one."""
+    return sorted(
+        f"{method} {path}"
+        for method, path, dependant in _iter_operations(app)
+        if method in methods and not any(predicate(call) for call in iter_dependencies(dependant))
+    )
+
+
+def list_allowed_methods(request: Request) -> list[str]:
+    """Those that some route takes at the address of this request."""
+    return [
+        method
+        for method in ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE")
+        if any(
+            route.matches({**request.scope, "method": "GET" if method == "HEAD" else method})[0] == Match.FULL
+            for route in request.app.routes
+        )
+    ]
+
+
+def _iter_operations(app: FastAPI) -> Iterator[tuple[str, str, Dependant]]:
+    for route in iter_route_contexts(app.routes):
+        if isinstance(route.original_route, APIRoute):
+            for method in route.methods or ():
+                yield method, str(route.path), route.dependant
+        elif isinstance(route.original_route, APIWebSocketRoute):
+            yield "WEBSOCKET", str(route.path), route.dependant
+
+
+def iter_dependencies(dependant: Dependant) -> Iterator[object]:
+    """What is asked before the route itself."""
+    for inner in dependant.dependencies:
+        yield inner.call
+        yield from iter_dependencies(inner)

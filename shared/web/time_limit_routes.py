@@ -1,0 +1,85 @@
+"""The custodian's word on a case's terms over HTTP, the same in every service that may have a case."""
+
+from collections.abc import Callable
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter
+from pydantic import Field
+
+from shared.calendar.term import Term
+from shared.case import deadline_changes
+from shared.case.loading import load_case
+from shared.contracts.common import CaseFact
+from shared.identity.roles import Role
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_execution import Accepted
+from shared.web.command_request import CommandRequest, command_from
+from shared.web.commands import ActorContext, BackdatableCommand, Instant, Text
+from shared.web.etag import require_expected_version
+
+TIME_LIMIT_ROLES = (Role.HEAD, Role.EXECUTOR, Role.CHANCELLERY, Role.SECRETARY, Role.INSTITUTE_HEAD)
+"""Who may by some procedure; its data say which of them."""
+ByOfficial = Annotated[CommandRequest, command_from(*TIME_LIMIT_ROLES)]
+
+
+class TimeLimitChange(BackdatableCommand):
+    """`reason` is told to the applicant."""
+
+    reason: Text = Field(examples=["A court has to decide first."])
+
+
+class SuspendCase(TimeLimitChange):
+    """Let no term run until an instant."""
+
+    until: Instant = Field(examples=["2019-12-20T18:30:00+06:00"])
+
+
+class ResumeCase(TimeLimitChange):
+    pass
+
+
+class ExtendTerm(TimeLimitChange):
+    """Give an action a longer term, counted from the same moment."""
+
+    action: str = Field(max_length=64, examples=["check"])
+    term: Term = Field(examples=[{"working_days": 5}])
+
+
+def build_time_limit_router(prefix: str) -> APIRouter:
+    """The router to include in a service that may have custody of cases."""
+    router = APIRouter(prefix=f"{prefix}/applications/{{application}}", tags=["terms"])
+    router.post("/suspension", summary="Suspend the case until an instant")(suspend)
+    router.post("/resumption", summary="Let a suspended case go on before the instant stated")(resume)
+    router.post("/extensions", summary="Give an open action a longer term")(extend)
+    return router
+
+
+async def suspend(application: UUID, by: ByOfficial, command: SuspendCase) -> Accepted:
+    return await by.execute(_apply_change, application, command, deadline_changes.suspend_case, command.until)
+
+
+async def resume(application: UUID, by: ByOfficial, command: ResumeCase) -> Accepted:
+    return await by.execute(_apply_change, application, command, deadline_changes.resume_case)
+
+
+async def extend(application: UUID, by: ByOfficial, command: ExtendTerm) -> Accepted:
+    return await by.execute(
+        _apply_change, application, command, deadline_changes.extend_time_limit, command.action, command.term
+    )
+
+
+async def _apply_change(
+    work: UnitOfWork,
+    acting: ActorContext,
+    application: UUID,
+    command: TimeLimitChange,
+    build_event: Callable[..., CaseFact],
+    *arguments: object,
+) -> str:
+    case = await load_case(work, application)
+    require_expected_version(acting.expected_versions, len(case.events))
+    at = command.resolve_time(work)
+    acting.act_as(work, *TIME_LIMIT_ROLES, provider=case.registered.provider)
+    work.record(case.subject, build_event(case, acting.caller, *arguments, command.reason, at))
+    return case.subject

@@ -1,0 +1,132 @@
+"""Every command can be found: a page is told of it by an offer, or it is known why no page is."""
+
+import ast
+import importlib
+import re
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import pytest
+from fastapi.routing import iter_route_contexts
+
+from shared.procedure.editions import load_all_editions
+from shared.texts.commands import load_command_texts
+from shared.texts.languages import LANGUAGES
+from shared.texts.texts import Text
+from shared.web.available_commands.form import get_body_schema
+from tests.architecture.sources import list_sources
+from tests.architecture.test_services import APPS
+
+UNLISTED_COMMANDS = {
+    r"\w+/v1/(parked|records|views)/.*": "the operator's page lists them with the service's state",
+    r"intake/v1/(sessions.*|accounts/claims)": "who logs in or out does nothing in a case",
+    r"intake/v1/(accounts/(me|passwords|codes).*|accounts/{account}/(revocations|password)|persons.*)": "no page gives them",
+    r"intake/v1/installation/operator": "a new installation opens with it",
+    r"intake/v1/accounts/searches": "it looks somebody up and changes nothing",
+    r"intake/v1/executors/.*": "about people, not about a case: the head says who is away",
+    r"intake/v1/((applications/{application}|drafts/{draft})/)?documents": "a part of forms: they say where scans go",
+    r"intake/v1/applications/searches": "it changes nothing: what is searched for only mustn't stand in an address",
+    r"intake/v1/acts(/checks)?": "an act comes as an archive, on a page of its own",
+    r"intake/v1/papers/checks": "for whoever was handed a paper, on a page of its own",
+    r"scoring/v1/evaluations(/{evaluation}/organisations/{bin})?": "pages open a whole year, and report by a row of the table",
+    r"scoring/v1/.*/effects": "it asks what would be, and changes nothing",
+}
+"""Addresses of commands that no offer names, and why."""
+PREFILLED_FIELDS = {"procedure", "digest", "party", "papers", "role", "password", "must_be_new", "seat"}
+"""Fields that are never asked: the offer knows them."""
+NamedEndpoint = tuple[str, Callable[..., Any]]
+
+
+def find_offers() -> Iterator[NamedEndpoint]:
+    """The name and the route of each `Offer(…)` in the sources."""
+    for source in list_sources("services", "shared"):
+        for node in ast.walk(source.tree):
+            if isinstance(node, ast.Call) and ast.unparse(node.func) == "Offer":
+                module_globals = vars(importlib.import_module(source.module))
+                yield ast.literal_eval(node.args[0]), eval(ast.unparse(node.args[1]), module_globals)
+
+
+OFFERS = sorted(set(find_offers()), key=lambda offer: offer[0])
+
+
+def command_routes() -> Iterator[tuple[str, Any]]:
+    for _, app in APPS:
+        for route in iter_route_contexts(app.routes):
+            if set(route.methods or ()) - {"GET", "HEAD"}:
+                yield str(route.path).removeprefix("/api/"), route.endpoint
+
+
+def test_every_command_is_listed_as_available_or_exempt() -> None:
+    offered = {endpoint for _, endpoint in OFFERS}
+    unlisted = [
+        p
+        for p, e in command_routes()
+        if e not in offered and not any(re.fullmatch(pattern, p) for pattern in UNLISTED_COMMANDS)
+    ]
+    assert unlisted == []
+
+
+@pytest.mark.parametrize("pattern", UNLISTED_COMMANDS)
+def test_exemption_matches_a_real_command_that_is_not_listed(pattern: str) -> None:
+    offered = {endpoint for _, endpoint in OFFERS}
+    endpoints = [endpoint for path, endpoint in command_routes() if re.fullmatch(pattern, path)]
+    assert endpoints
+    assert not offered & set(endpoints)
+
+
+def field_names(schema: dict[str, Any]) -> Iterator[str]:
+    for name, inner in schema.get("properties", {}).items():
+        yield name
+        yield from field_names(inner)
+
+
+class TestCommandTexts:
+    def test_command_texts_match_the_available_commands_exactly(self) -> None:
+        assert {name for name, _ in OFFERS} == set(load_command_texts().commands)
+
+    @pytest.mark.parametrize(("name", "endpoint"), OFFERS, ids=lambda v: v if isinstance(v, str) else "")
+    def test_every_input_field_has_a_title(self, name: str, endpoint: Callable[..., Any]) -> None:
+        titled = {*load_command_texts().commands[name].fields, *load_command_texts().fields, *PREFILLED_FIELDS}
+        assert set(field_names(get_body_schema(endpoint))) - titled == set()
+
+    def test_every_field_of_a_procedures_form_has_a_title(self) -> None:
+        form_fields = {
+            name for p in load_all_editions().values() for name in p.edition.procedure.form.project["properties"]
+        }
+        assert form_fields - set(load_command_texts().fields) == set()
+
+    def test_command_texts_contain_no_technical_jargon(self) -> None:
+        """No name of a field, and Latin letters in English alone; but for formats of files and examples."""
+        allowed_latin_words = {
+            "PDF",
+            "JPEG",
+            "PNG",
+            "XLSX",
+            "CSV",
+            "aliya",
+            "example",
+            "kz",
+            "abai",
+            "ABA",
+            "Asia",
+            "Almaty",
+        }
+        for text in all_command_texts():
+            assert not re.search(r"_|\bJSON\b|\bid\b", text.en), text
+            for translation in (text.kk, text.ru):
+                assert set(re.findall(r"[A-Za-z]+", translation)) <= allowed_latin_words, text
+
+
+def all_command_texts() -> Iterator[Text]:
+    command_texts = load_command_texts()
+    field_entries = [
+        *command_texts.fields.values(),
+        *(f for c in command_texts.commands.values() for f in c.fields.values()),
+    ]
+    all_texts = [
+        *command_texts.values.values(),
+        *(t for c in command_texts.commands.values() for t in (c.title, c.effect)),
+    ]
+    all_texts += [text for f in field_entries for text in (f.title, f.hint, f.wrong) if text]
+    assert all(getattr(text, language).strip() for text in all_texts for language in LANGUAGES)
+    yield from all_texts

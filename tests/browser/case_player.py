@@ -1,0 +1,140 @@
+"""A worked case, clicked: at each of its moments those who act look into their own work and do what stands there."""
+
+from dataclasses import dataclass, field
+from itertools import chain, repeat
+from typing import Any
+
+from reglament.demo.driver import CaseDriver
+from reglament.demo.environment import DemoEnvironment
+from reglament.demo.legal_clock import are_overdue_steps_escalated
+from reglament.demo.people import DEMO_PASSWORD, EXPERT_HANDLES, HANDLE_BY_ROLE, MEMBER_HANDLES, OFFICIALS, VOTING_ORDER
+from reglament.demo.worked_case import OUTCOME_BY_OPTIONAL_ACTION, OVERDUE, CaseAct, WorkedCase
+from shared.procedure.kinds import PARTY_ROLES
+from tests.browser.walker import PageWalker, WalkerStuck
+from tests.journeys.installation import Installation
+from tests.support.waiting import eventually
+
+ACTORS_BY_GROUP_STEP = {
+    "examine": ("institute-head", *EXPERT_HANDLES),
+    "decide": (*VOTING_ORDER, "secretary"),
+    "sign-protocol": (*VOTING_ORDER, "secretary"),
+}
+"""What several do, in the order in which they come to it."""
+NAME_BY_HANDLE = {person.handle: person.name for person in OFFICIALS}
+
+
+@dataclass
+class BrowserCasePlayer:
+    """One case under way. `driver` knows the stage, and moments in the act's zone."""
+
+    town: Installation
+    stage: DemoEnvironment
+    worked: WorkedCase
+    walker: PageWalker
+    driver: CaseDriver = field(init=False)
+
+    def __post_init__(self) -> None:
+        self.driver = CaseDriver(self.stage, self.worked)
+        applicant_data = self.driver.applicant.to_payload()
+        self.walker.answers = {
+            "numeric": applicant_data["number"],
+            "tel": applicant_data["phone"],
+            "email": applicant_data["email"],
+        }
+        self.walker.answers["decimal"] = "3000000"
+
+    async def play(self) -> dict[str, Any]:
+        """Every act at its moment; returns the state of the case."""
+        for act in self.worked.acts:
+            await self.stage.move_clock(self.driver.parse_local_time(act.at))
+            self.prepare_answers(act)
+            await self.perform_act(act)
+            await self.town.wait_until_consistent(self.application)
+        return await self.get_state()
+
+    @property
+    def application(self) -> str:
+        return self.walker.case.rsplit("/", 1)[-1]
+
+    def prepare_answers(self, act: CaseAct) -> None:
+        """What people know at that moment who never read the procedure."""
+        present_members = [NAME_BY_HANDLE[member] for member in MEMBER_HANDLES[: len(MEMBER_HANDLES) - act.absent]]
+        self.walker.preferred_choices = tuple(filter(None, (act.ground, act.what, self.application, *present_members)))
+        self.walker.is_backdated = act.stated is not None
+        self.walker.answers["datetime-local"] = (act.receipt or act.sitting or act.stated or act.at).replace(" ", "T")
+
+    async def perform_act(self, act: CaseAct) -> None:
+        if act.do == "register":
+            await self.register()
+        elif act.do == OVERDUE:
+            await eventually(lambda: self.is_escalated(act))
+        elif act.do in OUTCOME_BY_OPTIONAL_ACTION:
+            await self.open_cabinet()
+            await self.walker.run_named_command("applicant", act.do)
+        elif act.party:
+            await self.perform_step(
+                act, "clerk" if act.party == "applicant" else HANDLE_BY_ROLE[PARTY_ROLES[act.party]]
+            )
+        else:
+            await self.perform_step(
+                act, *(ACTORS_BY_GROUP_STEP.get(act.do) or (self.driver.find_actor_handle(act.do),))
+            )
+
+    async def register(self) -> None:
+        """At the counter, from the list of services."""
+        code = self.stage.published.edition.code
+        receipt = await self.walker.do_task("clerk", f"/services/{code}")
+        self.walker.case = receipt.removesuffix("/receipt")
+        if self.stage.published.edition.procedure.people:
+            self.walker.table = self.driver.applicant.build_beneficiary_csv()
+            await self.walker.run_named_command("clerk", "propose-people")
+
+    async def perform_step(self, act: CaseAct, *people: str) -> None:
+        """Until none of them has anything left to do of it."""
+        votes = chain(["for"] * act.in_favour, ["against"] * act.against, repeat("abstain"))
+        if act.do == "pay":  # once the system has given it to everybody on the list
+            await eventually(lambda: self.find_next_task(act.do, people))
+        task_count, preferences = 0, self.walker.preferred_choices
+        while task := await self.find_next_task(act.do, people):
+            self.walker.preferred_choices = (next(votes), *preferences)
+            await self.walker.do_task(*task, button=int(act.outcome == "refused"))
+            await self.town.wait_until_consistent(self.application)
+            task_count += 1
+        if not task_count:
+            raise WalkerStuck(f"nobody of {', '.join(people)} finds {act.do} in the own work")
+
+    async def find_next_task(self, kind: str, people: tuple[str, ...]) -> tuple[str, str] | None:
+        for handle in people:
+            if url := await self.walker.find_task(handle, kind):
+                return handle, url
+        return None
+
+    async def is_escalated(self, act: CaseAct) -> bool:
+        return are_overdue_steps_escalated(await self.get_state(), self.driver.parse_local_time(act.at))
+
+    async def open_cabinet(self) -> None:
+        """At home, with the code of the receipt."""
+        visitors, look = self.walker.visitors, self.walker.look
+        async with visitors.page("clerk", look) as page:
+            await page.goto(f"{self.walker.case}/receipt")
+            number, code = [await page.locator(selector).inner_text() for selector in ("h1 .num", "[data-code]")]
+        visitors.numbers["applicant"] = self.driver.applicant.number
+        async with visitors.page("", look) as page:
+            await page.goto("/cabinet")
+            form_values = {
+                "number": visitors.numbers["applicant"],
+                "application": number,
+                "code": code,
+                "password": DEMO_PASSWORD,
+            }
+            for name, value in form_values.items():
+                await page.fill(f"[name={name}]", value)
+            await page.press("[name=password]", "Enter")
+            await page.locator("main .work").wait_for()
+            await page.context.clear_cookies()
+
+    async def get_state(self) -> dict[str, Any]:
+        """As officials see it."""
+        head = await self.stage.get_client("head")
+        data: dict[str, Any] = await head.get(f"/api/notification/v1/applications/{self.application}")
+        return data

@@ -1,0 +1,69 @@
+"""How somebody uses a page: with a mouse or a finger, or with the keyboard alone."""
+
+from playwright.async_api import Locator
+
+IS_FOCUSED_JS = "e => e === document.activeElement"
+SAME_RADIO_GROUP_JS = "e => e.type === 'radio' && document.activeElement.name === e.name"
+
+
+class PointerInput:
+    """By pointing at things."""
+
+    async def press(self, target: Locator) -> None:
+        await target.click()
+
+    async def write(self, target: Locator, text: str) -> None:
+        await target.fill(text)
+
+    async def tick(self, target: Locator) -> None:
+        await target.check()
+
+    async def choose(self, target: Locator, value: str) -> None:
+        await target.select_option(value)
+
+
+class KeyboardInput(PointerInput):
+    """By the keyboard alone: Tab goes on until it is there."""
+
+    async def press(self, target: Locator) -> None:
+        await self._move_focus_to(target)
+        await target.page.keyboard.press("Enter")
+
+    async def write(self, target: Locator, text: str) -> None:
+        await self._move_focus_to(target)
+        if await target.get_attribute("type") == "datetime-local":
+            await self._type_datetime(target, text)
+        else:
+            await target.page.keyboard.press("Control+A")
+            await target.page.keyboard.type(text)
+
+    async def _type_datetime(self, target: Locator, text: str) -> None:
+        """In the order of the browser's own language: some write the month first, and halves of the day."""
+        day, hour = text.split("T")
+        (year, month, date), half = day.split("-"), "a" if hour < "12" else "p"
+        for order in ((month, date), (date, month)):
+            for part in (*order, year, "ArrowRight", *hour.split(":"), half):  # a year may have six digits
+                await (target.page.keyboard.press(part) if part == "ArrowRight" else target.page.keyboard.type(part))
+            if await target.input_value() == text:
+                return
+            for _ in range(6):
+                await target.page.keyboard.press("ArrowLeft")
+        raise AssertionError(f"{text} can't be typed: {await target.input_value()}")
+
+    async def tick(self, target: Locator) -> None:
+        await self._move_focus_to(target)
+        if not await target.is_checked():
+            await target.page.keyboard.press("Space")
+
+    async def choose(self, target: Locator, value: str) -> None:
+        await self._move_focus_to(target)
+        while await target.input_value() != value:
+            await target.page.keyboard.press("ArrowDown")
+
+    async def _move_focus_to(self, target: Locator) -> None:
+        """Among radio buttons of one question arrows lead on."""
+        for _ in range(200):
+            if await target.evaluate(IS_FOCUSED_JS):
+                return
+            await target.page.keyboard.press("ArrowDown" if await target.evaluate(SAME_RADIO_GROUP_JS) else "Tab")
+        raise AssertionError(f"no key leads to {target}")

@@ -1,0 +1,186 @@
+"""One of every kind of page, each with something on it: what there is to see while a body sits."""
+
+import re
+from dataclasses import dataclass, replace
+
+from playwright.async_api import Page
+
+from reglament.demo.driver import CaseDriver
+from reglament.demo.environment import InventedApplicant
+from reglament.demo.online_filing import fill_draft
+from reglament.demo.people import DEMO_PASSWORD, make_valid_number
+from reglament.demo.worked_case import parse_local_time
+from reglament.demo.worked_cases import load_worked_case
+from tests.browser.sample_evaluations import CLINIC_BIN, EVALUATION_USERS, create_sample_evaluations
+from tests.documents.pdf_text import extract_pdf_text as words_on
+from tests.journeys.conftest import PROCEDURE
+from tests.journeys.installation import Installation
+
+REFUSAL_REASONS = "Сметада есеп жоқ: 3-бет."
+LIST_PROCEDURE = "sozak-2015/memorial-days"
+OPERATOR_IIN = make_valid_number("70010130099")
+AUDITOR_IIN = make_valid_number("70010130199")
+
+
+@dataclass(frozen=True)
+class SamplePage:
+    """A page as a person sees it; "" is somebody who isn't logged in."""
+
+    name: str
+    visitor: str
+    address: str
+
+
+SAMPLE_PAGES = (
+    SamplePage("services", "", "/services"),
+    SamplePage("service", "", f"/services/{PROCEDURE}"),
+    SamplePage("log-in", "", "/login"),
+    SamplePage("open-cabinet", "", "/cabinet"),
+    SamplePage("choose-password", "", "/password"),
+    SamplePage("check-paper", "", "/papers"),
+    SamplePage("paper", "", "/papers/{code}"),
+    SamplePage("work", "executor", "/"),
+    SamplePage("register", "executor", "/cases"),
+    SamplePage("case", "executor", "/cases/{late}"),
+    SamplePage("command", "executor", "/cases/{late}/refuse"),
+    SamplePage("registration", "clerk", f"/services/{PROCEDURE}/register"),
+    SamplePage("receipt", "clerk", "/cases/{late}/receipt"),
+    SamplePage("people", "clerk", "/cases/{listed}/people"),
+    SamplePage("people-struck", "clerk", "/cases/{listed}/people?struck=1"),
+    SamplePage("payments", "executor", "/payments/sozak-social"),
+    SamplePage("payments-registry", "executor", "/payments/sozak-social/send-registry"),
+    SamplePage("entitlement", "executor", "/entitlements/{share}"),
+    SamplePage("entitlement-account", "executor", "/entitlements/{share}/name-account"),
+    SamplePage("sitting", "secretary", "/sittings/{sitting}"),
+    SamplePage("sitting-vote", "member-1", "/sittings/{sitting}"),
+    SamplePage("sitting-command", "member-1", "/sittings/{sitting}/recuse"),
+    SamplePage("applications", "applicant", "/"),
+    SamplePage("application", "applicant", "/cases/{voted}"),
+    SamplePage("draft", "applicant", "/drafts/{draft}"),
+    SamplePage("draft-filing", "applicant", "/drafts/{draft}/file-application"),
+    SamplePage("account", "member-1", "/account"),
+    SamplePage("first-operator", "", "/operator"),
+    SamplePage("system", "operator", "/system"),
+    SamplePage("staff", "operator", "/people"),
+    SamplePage("new-person", "operator", "/people/open-account"),
+    SamplePage("person", "operator", "/people/{executor}"),
+    SamplePage("person-roles", "operator", "/people/{executor}/hold-roles"),
+    SamplePage("bodies", "operator", "/bodies"),
+    SamplePage("new-body", "operator", "/bodies/form-body"),
+    SamplePage("body", "operator", "/bodies/{body}"),
+    SamplePage("body-seat", "operator", "/bodies/{body}/appoint"),
+    SamplePage("find-trace", "operator", "/traces"),
+    SamplePage("trace", "operator", "/traces/{voted}"),
+    SamplePage("audit", "auditor", "/audit"),
+    SamplePage("history", "auditor", "/cases/{voted}/history"),
+    SamplePage("openings", "auditor", "/cases/{late}/openings"),
+    SamplePage("openings-of-person", "auditor", "/people/{applicant}/openings"),
+    SamplePage("evaluations", "evaluator", "/evaluations"),
+    SamplePage("new-evaluated-body", "evaluator", "/evaluations/register-body"),
+    SamplePage("evaluation", "evaluator", "/evaluations/{objected}"),
+    SamplePage("evaluation-open", "evaluator", "/evaluations/{waits}"),
+    SamplePage("evaluation-body", "evaluated", "/evaluations/{objected}"),
+    SamplePage("evaluation-reporter", "reporter", "/evaluations/{waits}"),
+    SamplePage("evaluation-import", "evaluator", "/evaluations/{waits}/import-table"),
+    SamplePage("organisations", "evaluator", "/evaluations/{waits}/organisations"),
+    SamplePage("organisation", "evaluator", "/evaluations/{waits}/organisations/{clinic}"),
+    SamplePage("organisation-facts", "reporter", "/evaluations/{waits}/organisations/{clinic}/report-facts"),
+    SamplePage("comparison", "evaluator", "/evaluations/comparison?part=state-institutions"),
+    SamplePage("comparison-body", "evaluator", "/evaluations/comparison?part=state-institutions&body={evaluated}"),
+    SamplePage("acts", "operator", "/acts"),
+    SamplePage("act", "operator", f"/acts/{PROCEDURE.partition('/')[0]}"),
+    SamplePage("figure", "operator", "/services/sozak-2015/hardship/set-figure?item=mci"),
+    SamplePage("assistance-taken-over", "operator", "/services/sozak-2015/hardship/take-over-act"),
+    SamplePage("act-taken-over", "operator", f"/services/{PROCEDURE}/take-over-act"),
+    SamplePage("not-found", "", "/nowhere"),
+    SamplePage("no-such-case", "executor", "/cases?number=KRG%2F2019%2F999999"),
+    SamplePage(
+        "demonstration", "", "/demonstration"
+    ),  # has all bodies formed: no page above can offer to form one then
+)
+
+
+async def prepare_sample_pages(
+    town: Installation, numbers: dict[str, str], user_text: str = "Наубайхана"
+) -> dict[str, SamplePage]:
+    """By name, while members vote on one application and another has waited for its check too long. `words`: what people
+    call their projects and themselves. Whoever is to visit them and isn't an official is added to the `numbers`."""
+    published, list_case = town.stage.published, await create_paid_list_case(town)
+    evaluations = await create_sample_evaluations(town)
+    late, voted = await create_waiting_case(town, user_text), await create_waiting_case(town, user_text, acts=4)
+    for number, name, role in (
+        (OPERATOR_IIN, "Арман Тұрсынов", "operator"),
+        (AUDITOR_IIN, "Жанар Сейітова", "auditor"),
+    ):
+        account = {"number": number, "name": name, "password": DEMO_PASSWORD, "grants": [{"role": role}]}
+        await town.operator.command("/api/intake/v1/accounts", account)
+    numbers |= {
+        "applicant": voted.applicant.number,
+        "operator": OPERATOR_IIN,
+        "auditor": AUDITOR_IIN,
+        **EVALUATION_USERS,
+    }
+    placeholders = {
+        **evaluations,
+        "clinic": CLINIC_BIN,
+        "listed": list_case.application,
+        "share": await _create_returned_payment(list_case),
+        "late": late.application,
+        "voted": voted.application,
+        "sitting": voted.sitting,
+        "executor": town.stage.accounts["executor"],
+        "applicant": (await town.get("executor", f"/api/intake/v1/applications/{voted.application}"))["applicant"][
+            "account"
+        ],
+        "body": town.stage.body,
+        "code": await _get_verification_code(town, late),
+        "draft": await fill_draft(
+            await voted.get_applicant_client(), InventedApplicant.generate(user_text, published), published.edition
+        ),
+    }
+    return {page.name: replace(page, address=page.address.format_map(placeholders)) for page in SAMPLE_PAGES}
+
+
+async def _get_verification_code(town: Installation, case: CaseDriver) -> str:
+    """At the foot of its receipt."""
+    clerk = await town.stage.get_client("clerk")
+    _, pdf = await clerk.file(f"/api/intake/v1/applications/{case.application}/receipt/paper")
+    return re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", words_on(pdf))[0]
+
+
+async def create_paid_list_case(town: Installation) -> CaseDriver:
+    """Paid, so that whoever is on it has a letter."""
+    published, worked = load_worked_case(LIST_PROCEDURE, "granted")
+    case = CaseDriver(
+        await town.get_stage(LIST_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)), worked
+    )
+    await case.play()
+    return case
+
+
+async def _create_returned_payment(list_case: CaseDriver) -> str:
+    """The share of the first on the list, which is due again; the second had died."""
+    executor, (first, _), (second, _) = await list_case.stage.get_client("executor"), *list_case.applicant.people[:2]
+    dead, base_url = {"number": second, "ground": "death", "since": "2016-04-17"}, "/api/commission/v1"
+    await executor.command(f"{base_url}/payments/sozak-social/circumstances", dead)
+    returned = await executor.command(
+        f"{base_url}/lists/{list_case.application}/sent-back", {"number": first, "reason": "-"}
+    )
+    return str(returned["id"])
+
+
+async def create_waiting_case(town: Installation, user_text: str = "Наубайхана", acts: int = 1) -> CaseDriver:
+    """A case after so many acts of the worked one: registered, it waits for its check."""
+    _, worked = load_worked_case(PROCEDURE, "granted")
+    case = CaseDriver(town.stage, worked.model_copy(update={"acts": worked.acts[:acts]}))
+    project = {**case.applicant.project, "title": user_text}
+    case.applicant = replace(case.applicant, name=user_text, project=project)
+    await case.play()
+    return case
+
+
+async def fill_refusal_form(page: Page, application: str) -> None:
+    """The form of its refusal, filled."""
+    await page.goto(f"/cases/{application}/refuse")
+    await page.check("[name=ground][value=incomplete-package]")
+    await page.fill("[name=reasons]", REFUSAL_REASONS)

@@ -1,0 +1,92 @@
+"""A command is done once, by whoever filled its form, however they press, go back, read the page again or come from
+elsewhere."""
+
+from playwright.async_api import Route
+
+from reglament.demo.driver import CaseDriver
+from tests.browser.sample_pages import create_waiting_case, fill_refusal_form
+from tests.browser.visitors import DisplaySettings, Visitors
+from tests.journeys.installation import Installation
+
+CLICK_THREE_TIMES_JS = "button => { button.click(); button.click(); button.click() }"
+READ_FORM_DATA_JS = "() => Object.fromEntries(new FormData(document.querySelector('main form')))"
+
+
+async def count_refusals(town: Installation, case: CaseDriver) -> int:
+    """How often it was refused."""
+    await town.wait_until_consistent(case.application)
+    state = await town.get("executor", f"/api/notification/v1/applications/{case.application}")
+    return sum(entry["event"] == "ApplicationRefused" for entry in state["timeline"])
+
+
+class TestCommandRunsOnce:
+    async def test_command_runs_once_when_its_button_is_clicked_three_times(
+        self, town: Installation, visitors: Visitors
+    ) -> None:
+        case = await create_waiting_case(town)
+        async with visitors.page("executor", DisplaySettings()) as page:
+            await fill_refusal_form(page, case.application)
+            await page.locator("main form button").last.evaluate(CLICK_THREE_TIMES_JS)
+            await page.locator("[role=status], .errors").first.wait_for()
+            assert await page.locator("[role=status]").count() == 1
+        assert await count_refusals(town, case) == 1
+
+    async def test_command_runs_once_despite_reload_back_and_forward(
+        self, town: Installation, visitors: Visitors
+    ) -> None:
+        case = await create_waiting_case(town)
+        async with visitors.page("executor", DisplaySettings()) as page:
+            await fill_refusal_form(page, case.application)
+            await page.locator("main form button").last.click()
+            await page.locator("[role=status]").wait_for()
+            for move in (page.reload, page.go_back, page.go_forward):
+                await move()
+                assert await page.locator("main h1").inner_text() == "Наубайхана"
+                assert await page.locator(".errors").count() == 0
+        assert await count_refusals(town, case) == 1
+
+    async def test_command_runs_once_when_the_same_form_is_posted_again(
+        self, town: Installation, visitors: Visitors
+    ) -> None:
+        """As a browser without our script sends it whose reader asks for the answer again."""
+        case = await create_waiting_case(town)
+        async with visitors.page("executor", DisplaySettings()) as page:
+            await fill_refusal_form(page, case.application)
+            form_data, action = await page.evaluate(READ_FORM_DATA_JS), f"/cases/{case.application}/refuse"
+            responses = [await page.request.post(action, multipart=form_data, max_redirects=0) for _ in range(2)]
+        assert [response.status for response in responses] == [303, 303]
+        assert await count_refusals(town, case) == 1
+
+    async def test_command_runs_once_when_its_response_is_lost(self, town: Installation, visitors: Visitors) -> None:
+        """The page says so, sends the very same again, and goes on by itself."""
+        case, fetched = await create_waiting_case(town), []
+
+        async def drop_first_response(route: Route) -> None:
+            fetched.append(await route.fetch(max_redirects=0))
+            await (route.continue_() if len(fetched) > 1 else route.abort())
+
+        async with visitors.page("executor", DisplaySettings("ru")) as page:
+            await fill_refusal_form(page, case.application)
+            await page.route(f"**/cases/{case.application}/refuse", drop_first_response)
+            await page.locator("main form button").last.click()
+            await page.get_by_text("Связь прервалась").wait_for()
+            await page.locator("[role=status]").wait_for()
+        assert await count_refusals(town, case) == 1
+
+
+async def test_form_posted_from_another_site_is_refused(town: Installation, visitors: Visitors) -> None:
+    """Even one that was copied whole, in the browser of whoever may give it."""
+    case = await create_waiting_case(town)
+    async with visitors.page("executor", DisplaySettings()) as page:
+        await fill_refusal_form(page, case.application)
+        form = await page.locator("main form").evaluate("form => { form.action = form.action; return form.outerHTML }")
+        await page.goto("about:blank")
+        await page.set_content(form)
+        await page.check("[name=ground][value=incomplete-package]")
+        await page.fill("[name=reasons]", "Басқа сайттан")
+        async with page.expect_navigation() as sent:
+            await page.locator("form button").last.click()
+        response = await sent.value
+        assert response
+        assert response.status == 403
+    assert await count_refusals(town, case) == 0

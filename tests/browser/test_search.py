@@ -1,0 +1,58 @@
+"""Officials find an application by what somebody tells them, and their own work as it comes."""
+
+from urllib.parse import unquote
+
+from reglament.demo.driver import CaseDriver
+from tests.browser.sample_pages import create_waiting_case
+from tests.browser.test_every_kind_of_page import FIND_OVERFLOW_JS, find_accessibility_violations
+from tests.browser.visitors import DisplaySettings, Visitors
+from tests.journeys.installation import Installation
+
+APPLICANT_NAME = "Қарлығаш Нұрсейіт"
+
+
+async def test_search_by_name_keeps_it_out_of_urls_and_survives_going_back(
+    town: Installation, visitors: Visitors
+) -> None:
+    cases = [await create_waiting_case(town, APPLICANT_NAME) for _ in range(2)]
+    await wait_until_listed(town, *cases)
+    async with visitors.page("clerk", DisplaySettings("ru", 360)) as page:
+        addresses: list[str] = []
+        page.on("request", lambda request: addresses.append(unquote(request.url)))
+        await page.goto("/")
+        await page.fill("[name=sought]", "карлыгаш")
+        await page.press("[name=sought]", "Enter")
+        rows = page.locator(".work a", has_text=APPLICANT_NAME)
+        assert await rows.count() == 2
+        assert (await page.evaluate(FIND_OVERFLOW_JS), await find_accessibility_violations(page)) == ([], [])
+        await rows.first.click()
+        await page.wait_for_url("**/cases/*-*")
+        await page.go_back()
+        await rows.first.wait_for()
+        assert not [address for address in addresses if "карлыгаш" in address]
+
+
+async def test_a_number_leads_straight_to_the_application(town: Installation, visitors: Visitors) -> None:
+    case = await create_waiting_case(town)
+    await wait_until_listed(town, case)
+    head = await town.stage.get_client("head")
+    number = (await head.get(f"/api/notification/v1/applications/{case.application}"))["number"]
+    async with visitors.page("executor", DisplaySettings("kk", 1280)) as page:
+        await page.goto("/cases")
+        await page.fill("[name=sought]", number.lower())
+        await page.press("[name=sought]", "Enter")
+        await page.wait_for_url(f"**/cases/{case.application}")
+
+
+async def test_new_work_appears_on_the_open_page(town: Installation, visitors: Visitors) -> None:
+    async with visitors.page("executor", DisplaySettings("kk", 1280)) as page:
+        async with page.expect_response("**/live"):
+            await page.goto("/")
+        case = await create_waiting_case(town, "Жаңа келген өтінім")
+        await page.locator(f'.work a[href="/cases/{case.application}"]').wait_for()
+
+
+async def wait_until_listed(town: Installation, *cases: CaseDriver) -> None:
+    """The register tells of them."""
+    for case in cases:
+        await town.wait_until_consistent(case.application)

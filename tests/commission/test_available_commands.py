@@ -1,0 +1,169 @@
+"""What each is offered from the admission to the contract. Whether it is then taken, the worked cases show."""
+
+from datetime import timedelta
+from typing import Any
+from uuid import UUID
+
+from tests.commission.office import (
+    AGENCY,
+    ASEL,
+    BOLAT,
+    CHINGIZ,
+    CLERK,
+    EXECUTOR,
+    FARIDA,
+    HEAD,
+    MEMBERS,
+    STARTS_AT,
+    CommissionDriver,
+)
+
+
+async def get_available_commands(office: CommissionDriver, account: UUID, path: str) -> dict[str, Any]:
+    """By name; what isn't possible yet comes with its reason."""
+    await office.wait_until_processed()
+    return {c["name"]: c for c in await office.get_json(account, f"{path}/commands")}
+
+
+async def get_unblocked_command_names(office: CommissionDriver, account: UUID, path: str) -> set[str]:
+    return {
+        name
+        for name, command in (await get_available_commands(office, account, path)).items()
+        if not command["blocked"]
+    }
+
+
+def get_field_choices(command: dict[str, Any], field: str) -> dict[str, str]:
+    schema = command["form"]["properties"][field]
+    return {c["const"]: c["title"] for c in schema.get("items", schema)["oneOf"]}
+
+
+class TestConvenerCommands:
+    async def test_convener_chooses_from_all_cases_awaiting_a_sitting(self, office: CommissionDriver) -> None:
+        first, second, registered = (
+            await office.create_admitted_application(),
+            await office.create_admitted_application(),
+            await office.create_registered_application(),
+        )
+        [convene] = (await get_available_commands(office, EXECUTOR, f"/applications/{first}")).values()
+        agenda = get_field_choices(convene, "agenda")
+        assert agenda[str(second)] == "Bakery, KRG/2019/000001"
+        assert next(iter(agenda)) == str(first)
+        assert str(registered) not in agenda
+
+    async def test_only_the_procedures_role_is_offered_convening(self, office: CommissionDriver) -> None:
+        application = await office.create_admitted_application()
+        assert [
+            await get_unblocked_command_names(office, account, f"/applications/{application}")
+            for account in (HEAD, CLERK, FARIDA)
+        ] == [set()] * 3
+
+    async def test_convener_arranges_the_agenda_until_the_sitting_begins(self, office: CommissionDriver) -> None:
+        application, other = await office.create_admitted_application(), await office.create_admitted_application()
+        sitting = await office.convene_sitting(application)
+        arranging = {"postpone-sitting", "cancel-sitting", "add-item", "take-off-item"}
+        assert await get_unblocked_command_names(office, EXECUTOR, f"/sittings/{sitting}") == arranging
+        elsewhere = await office.convene_sitting(other)
+        move = (await get_available_commands(office, EXECUTOR, f"/applications/{application}"))["move-item"]
+        assert get_field_choices(move, "sitting") == {elsewhere: "2019\u202fж. 4 желтоқсан, 10:00, room 3"}
+        await office.begin_sitting(sitting)
+        assert await get_unblocked_command_names(office, EXECUTOR, f"/sittings/{sitting}") == {
+            "move-item",
+            "take-off-item",
+        }
+
+
+class TestSecretaryCommands:
+    async def test_secretary_can_call_the_roll_from_the_start_time(self, office: CommissionDriver) -> None:
+        sitting = await office.convene_sitting(await office.create_admitted_application())
+        early = (await get_available_commands(office, FARIDA, f"/sittings/{sitting}"))["call-roll"]
+        assert early["blocked"]["title"] == "Отырыс әлі басталған жоқ"
+        office.clock.at = STARTS_AT
+        call = (await get_available_commands(office, FARIDA, f"/sittings/{sitting}"))["call-roll"]
+        assert (call["blocked"], call["step"]["paragraph"]) == (None, "§5.4")
+        assert get_field_choices(call, "present") == {str(m): "A. B." for m in MEMBERS}
+
+    async def test_secretary_is_offered_one_item_after_the_other(self, office: CommissionDriver) -> None:
+        first, second = await office.create_admitted_application(), await office.create_admitted_application()
+        sitting = await office.convene_sitting(first, second)
+        await office.begin_sitting(sitting)
+        commands = await get_available_commands(office, FARIDA, f"/sittings/{sitting}")
+        assert commands["discuss"]["item"] == str(first)
+        assert commands["draw-protocol"]["blocked"]["detail"] == "Қалғаны: 2."
+        await office.discuss_item(sitting, first)
+        await office.post_ok(BOLAT, f"/sittings/{sitting}/items/{first}/votes", choice="for")
+        commands = await get_available_commands(office, FARIDA, f"/sittings/{sitting}")
+        assert (commands["discuss"]["item"], commands["close-vote"]["item"]) == (str(second), str(first))
+        assert set(get_field_choices(commands["close-vote"], "silent")) == {str(m) for m in MEMBERS if m != BOLAT}
+        assert commands["close-vote"]["says"] == [{"title": "Қолдады", "value": "A. B.", "format": None}]
+
+    async def test_secretary_can_correct_until_the_protocol_is_approved(self, office: CommissionDriver) -> None:
+        application = await office.create_admitted_application()
+        sitting = await office.convene_sitting(application)
+        await office.begin_sitting(sitting)
+        await office.decide_item(sitting, application)
+        corrections = {"correct-roll-call", "correct-note", "correct-vote", "correct-reasons"}
+        assert await get_unblocked_command_names(office, FARIDA, f"/applications/{application}") == {
+            "draw-protocol",
+            *corrections,
+        }
+        digest = await office.draft_and_sign_protocol(sitting)
+        assert await get_unblocked_command_names(office, FARIDA, f"/applications/{application}") == corrections
+        await office.post_ok(ASEL, f"/sittings/{sitting}/protocol/approval", digest=digest)
+        assert await get_unblocked_command_names(office, FARIDA, f"/applications/{application}") == set()
+
+
+class TestMemberCommands:
+    async def test_member_can_recuse_before_and_vote_after_the_discussion(self, office: CommissionDriver) -> None:
+        application = await office.create_admitted_application()
+        sitting = await office.convene_sitting(application)
+        assert await get_unblocked_command_names(office, BOLAT, f"/sittings/{sitting}") == {"recuse"}
+        await office.begin_sitting(sitting)
+        vote = (await get_available_commands(office, BOLAT, f"/sittings/{sitting}"))["vote"]
+        assert vote["blocked"]["title"] == "Мәселе әлі талқыланбаған"
+        await office.discuss_item(sitting, application)
+        assert await get_unblocked_command_names(office, BOLAT, f"/sittings/{sitting}") == {"vote", "recuse"}
+        await office.post_ok(BOLAT, f"/sittings/{sitting}/items/{application}/votes", choice="for")
+        assert await get_unblocked_command_names(office, BOLAT, f"/sittings/{sitting}") == set()
+
+    async def test_member_is_offered_signing_the_protocol_only_once(self, office: CommissionDriver) -> None:
+        application = await office.create_admitted_application()
+        sitting = await office.convene_sitting(application)
+        await office.begin_sitting(sitting)
+        await office.decide_item(sitting, application)
+        digest = await office.draft_protocol(sitting)
+        sign = (await get_available_commands(office, CHINGIZ, f"/sittings/{sitting}"))["sign-protocol"]
+        assert sign["form"]["properties"]["digest"] == {"const": digest}
+        await office.post_ok(CHINGIZ, f"/sittings/{sitting}/protocol/signatures", digest=digest)
+        assert await get_unblocked_command_names(office, CHINGIZ, f"/sittings/{sitting}") == set()
+
+    async def test_approval_is_blocked_until_all_members_have_signed(self, office: CommissionDriver) -> None:
+        application = await office.create_admitted_application()
+        sitting = await office.convene_sitting(application)
+        await office.begin_sitting(sitting)
+        await office.decide_item(sitting, application)
+        await office.draft_protocol(sitting)
+        approve = (await get_available_commands(office, ASEL, f"/sittings/{sitting}"))["approve-protocol"]
+        assert approve["blocked"]["detail"] == "Күтілетін қолдар: 4."
+
+
+class TestContractCommands:
+    async def test_each_party_is_offered_signing_only_once(self, office: CommissionDriver) -> None:
+        application = await office.create_granted_application(channel="paper")
+        path = f"/applications/{application}"
+        parties = {
+            account: await get_unblocked_command_names(office, account, path)
+            for account in (HEAD, AGENCY, CLERK, BOLAT)
+        }
+        counter = {"record-signature", "decline-contract"}
+        assert parties == {HEAD: {"sign-contract"}, AGENCY: {"sign-contract"}, CLERK: counter, BOLAT: set()}
+        digest = await office.get_contract_digest(application)
+        await office.post_ok(HEAD, f"/contracts/{application}/signatures", party="provider", digest=digest)
+        assert await get_unblocked_command_names(office, HEAD, path) == set()
+
+    async def test_head_can_close_the_case_after_the_signing_deadline(self, office: CommissionDriver) -> None:
+        application = await office.create_granted_application()
+        close = (await get_available_commands(office, HEAD, f"/applications/{application}"))["close-case"]
+        assert close["blocked"]["title"] == "Қол қою мерзімі әлі аяқталған жоқ"
+        office.clock.at = STARTS_AT + timedelta(days=60)
+        assert "close-case" in await get_unblocked_command_names(office, HEAD, f"/applications/{application}")

@@ -1,0 +1,126 @@
+"""What is signed names its papers by their SHA-256; they are kept as they were drawn, each under whom it concerns."""
+
+import io
+import json
+from hashlib import sha256
+
+import pytest
+from pypdf import PdfReader
+
+from shared.documents import issuing
+from shared.documents.codes import derive_document_code
+from shared.kernel.checks.signed_documents import find_missing_documents
+from tests.commission.office import FARIDA, HEAD, MEMBERS, PREFIX, SECRET, CommissionDriver
+from tests.documents.pdf_text import extract_pdf_text
+
+PDF_END_MARKER = b"%%EOF"
+
+
+def hash_unsigned_part(pdf: bytes) -> str:
+    """SHA-256 of the paper without its sheet of signatures and its seal."""
+    return sha256(pdf[: pdf.index(PDF_END_MARKER) + len(PDF_END_MARKER)]).hexdigest()
+
+
+def read_attached_text(pdf: bytes) -> str:
+    [text] = PdfReader(io.BytesIO(pdf)).attachments["text.json"]
+    return text.decode()
+
+
+class DecidedSitting:
+    """Of two applications, both granted."""
+
+    def __init__(self, office: CommissionDriver) -> None:
+        self.office = office
+
+    async def set_up(self) -> "DecidedSitting":
+        self.first, self.second = (
+            await self.office.create_admitted_application(),
+            await self.office.create_admitted_application(),
+        )
+        self.id = await self.office.convene_sitting(self.first, self.second)
+        self.path = f"/sittings/{self.id}"
+        await self.office.begin_sitting(self.id)
+        for application in (self.first, self.second):
+            await self.office.decide_item(self.id, application)
+        return self
+
+    async def get_protocol(self) -> dict:
+        return await self.office.get_json(FARIDA, f"{self.path}/protocol")
+
+    async def get_pdf(self, path: str) -> bytes:
+        return (await self.office.get_ok(HEAD, path)).content
+
+
+@pytest.fixture
+async def sitting(office: CommissionDriver) -> DecidedSitting:
+    return await DecidedSitting(office).set_up()
+
+
+async def test_the_signed_text_names_the_protocol_and_each_annex(office, sitting):
+    await office.draft_and_sign_protocol(sitting.id)
+    protocol, paper = await sitting.get_protocol(), await sitting.get_pdf(f"{sitting.path}/protocol/paper")
+    content = json.loads(protocol["text"])
+    assert content["file"] == hash_unsigned_part(paper)
+    assert read_attached_text(paper) == protocol["text"]
+    for decision in content["decided"]:
+        assert decision["annex"] == hash_unsigned_part(
+            await sitting.get_pdf(f"{sitting.path}/items/{decision['application']}/paper")
+        )
+    assert "feasible plan" not in protocol["text"]
+
+
+async def test_signing_a_contract_only_appends_a_signature_sheet(office, sitting):
+    await office.sign_and_approve_protocol(sitting.id)
+    await office.notify_applicant(sitting.first, "granted")
+    path = f"/contracts/{sitting.first}"
+    contract, unsigned = await office.get_json(HEAD, path), await sitting.get_pdf(f"{path}/paper")
+    assert json.loads(contract["text"])["file"] == hash_unsigned_part(unsigned)
+    await office.post_ok(HEAD, f"{path}/signatures", party="provider", digest=contract["digest"])
+    signed = await sitting.get_pdf(f"{path}/paper")
+    assert hash_unsigned_part(signed) == hash_unsigned_part(unsigned)
+    assert read_attached_text(signed) == contract["text"]
+    assert "Лист подписей" in extract_pdf_text(signed)
+
+
+async def test_erasing_an_applicant_keeps_other_peoples_documents(office, sitting):
+    await office.sign_and_approve_protocol(sitting.id)
+    erased, stays = f"{sitting.path}/items/{sitting.first}/paper", f"{sitting.path}/items/{sitting.second}/paper"
+    kept = [stays, f"/contracts/{sitting.second}/paper", f"{sitting.path}/protocol/paper"]
+    before = [await sitting.get_pdf(path) for path in kept]
+    await office.vault.delete_key(sitting.first)
+    assert await office.get_refused(HEAD, erased) == "not-found"
+    assert [await sitting.get_pdf(path) for path in kept] == before
+    assert (await sitting.get_protocol())["intact"]
+
+
+async def test_correction_replaces_the_document_and_its_old_code_says_so(office, sitting):
+    old, at = (
+        await office.draft_protocol(sitting.id),
+        f"{PREFIX}/papers/codes/{derive_document_code(SECRET, f'protocol/{sitting.id}')}",
+    )
+    for member in MEMBERS[1:3]:
+        await office.post_ok(member, f"{sitting.path}/protocol/signatures", digest=old)
+    corrected = {"member": MEMBERS[4], "choice": "against", "reason": "misheard"}
+    await office.post_ok(FARIDA, f"{sitting.path}/corrections/{sitting.first}/vote", **corrected)
+    assert await office.draft_protocol(sitting.id) != old
+    assert not any(signer["signed"] for signer in (await sitting.get_protocol())["signers"])
+    response = await office.client.get(f"{at}/file", headers={"Accept-Language": "en"})
+    assert (response.status_code, response.json()["code"]) == (410, "replaced")
+    assert "4 December" in response.json()["title"]
+
+
+async def test_lost_document_is_reported_unless_its_applicant_was_erased(office, sitting):
+    await office.draft_protocol(sitting.id)
+    both = [sitting.first, sitting.second]
+    await office.store.pool.execute("delete from documents where person = any($1::uuid[])", both)
+    await office.vault.delete_key(sitting.second)
+    problems, _ = await find_missing_documents(office.store, office.vault, "", 1000)
+    lost = [problem.subject for problem in problems if sitting.id in problem.subject]
+    assert lost == [f"protocol/{sitting.id}/{sitting.first}"]
+
+
+async def test_dry_run_renders_no_document(office, sitting, monkeypatch):
+    monkeypatch.setattr(issuing, "render_pdf", None)
+    offered = await office.get_json(FARIDA, f"{sitting.path}/commands")
+    assert next(command for command in offered if command["name"] == "draw-protocol")["blocked"] is None
+    assert await office.store.pool.fetchval("select count(*) from documents where person = $1", sitting.first) == 0

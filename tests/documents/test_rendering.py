@@ -1,0 +1,94 @@
+"""Papers by themselves: drawn from values that nobody can turn into markup."""
+
+import os
+import subprocess
+import sys
+from dataclasses import replace
+from hashlib import sha256
+from pathlib import Path
+
+import pytest
+from hypothesis import example, given, settings
+from hypothesis import strategies as st
+
+from shared.documents.rendering import render_pdf
+from shared.documents.samples import build_sample
+from shared.documents.templates import DOCUMENT_KINDS
+from shared.procedure.editions import load_all_editions
+from tests.documents.pdf_text import extract_pdf_text
+
+EDITION = load_all_editions()["karaganda-2019/new-business-ideas"].edition
+PRINT_DIGESTS_SCRIPT = """
+from hashlib import sha256
+from shared.documents.rendering import render_pdf
+from shared.documents.samples import build_sample
+from shared.documents.templates import DOCUMENT_KINDS
+from shared.procedure.editions import load_all_editions
+edition = load_all_editions()["karaganda-2019/new-business-ideas"].edition
+print(*(sha256(render_pdf(build_sample(edition, kind))).hexdigest() for kind in DOCUMENT_KINDS))
+"""
+
+
+@pytest.mark.parametrize("kind", DOCUMENT_KINDS)
+class TestEachDocumentKind:
+    def test_document_is_rendered_in_kazakh_and_russian(self, kind: str) -> None:
+        text = extract_pdf_text(render_pdf(build_sample(EDITION, kind)))
+        assert "ҮЛГІ · ОБРАЗЕЦ" in text
+        assert len(set("әіңғүұқөһ") & set(text)) > 3
+        assert "ы" in text
+
+    def test_user_text_is_not_interpreted_as_markup(self, kind: str) -> None:
+        """Whatever an applicant or an official writes stands there as written."""
+        hostile = '#panic("x") *bold* $x$ @ref <label> \\ // "quoted"'
+        document = build_sample(EDITION, kind)
+        values = {**document.values, "reasons": hostile, "note": hostile, "place": hostile, "project": hostile}
+        text = extract_pdf_text(render_pdf(replace(document, values=values)))
+        if any(name in document.values for name in ("reasons", "place", "project")):
+            assert '#panic("x") *bold*' in text
+
+
+def test_rendering_gives_the_same_bytes_in_another_environment() -> None:
+    """Another process, another zone, another language of the system."""
+    local_digests = [sha256(render_pdf(build_sample(EDITION, kind))).hexdigest() for kind in DOCUMENT_KINDS]
+    environment = {
+        **os.environ,
+        "TZ": "Asia/Tokyo",
+        "LANG": "C",
+        "SOURCE_DATE_EPOCH": "1",
+        "PYTHONPATH": str(Path.cwd()),
+    }
+    result = subprocess.run(
+        [sys.executable, "-c", PRINT_DIGESTS_SCRIPT], env=environment, capture_output=True, text=True, check=True
+    )
+    assert result.stdout.split() == local_digests
+
+
+@given(st.text(max_size=40))
+@example("\0")
+@settings(max_examples=25)
+def test_any_user_text_can_be_rendered(user_text):
+    document = build_sample(EDITION, "refusal")
+    assert render_pdf(replace(document, values={**document.values, "reasons": user_text})).startswith(b"%PDF-")
+
+
+def test_every_unicode_character_can_be_rendered():
+    document = build_sample(EDITION, "refusal")
+    letters = [chr(code) for code in range(0x20000) if not 0xD800 <= code < 0xE000]
+    lines = ["".join(letters[first : first + 1000]) for first in range(0, len(letters), 1000)]
+    assert render_pdf(replace(document, values={**document.values, "reasons": "\n".join(lines)})).startswith(b"%PDF-")
+
+
+def test_only_characters_missing_from_the_fonts_are_replaced():
+    document = build_sample(EDITION, "refusal")
+    text = extract_pdf_text(
+        render_pdf(replace(document, said={**document.values, "reasons": "3 000 000 ₸ 😀, й as й"}))
+    )
+    assert "3 000 000 ₸ \N{REPLACEMENT CHARACTER}, й as й" in text
+
+
+def test_sample_decision_shows_the_benefit_of_its_procedure() -> None:
+    """50 × 2 525 tenge, the index of 2019."""
+    text = extract_pdf_text(render_pdf(build_sample(load_all_editions()["sozak-2015/hardship"].edition, "decision")))
+    assert "SZK/2019/000003" in text
+    assert "126 250 тенге" in text
+    assert "грант" not in text

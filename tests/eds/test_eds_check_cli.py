@@ -1,0 +1,124 @@
+"""`reglament eds check`: an operator's file tried before anybody signs by it."""
+
+import os
+import subprocess
+import threading
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+
+import pytest
+from typer.testing import CliRunner
+
+from reglament.cli import app
+from reglament.demo.certificate_authority import DemonstrationAuthority
+from reglament.demo.certificates import AUTHORITY_KEY_USAGE
+from tests.eds.keys import OCSP_GOOD, FakeAuthority
+from tests.eds.test_trust import make_issuer, write_trust_file
+from tests.faults.process import REGLAMENT_EXECUTABLE
+from tests.support.stores import FixedClock
+
+AUTHORITY = FakeAuthority("gost")
+ISSUER = make_issuer(AUTHORITY.root)
+
+
+class FakeOcspHandler(BaseHTTPRequestHandler):
+    """The authority's address, on this machine."""
+
+    def do_POST(self) -> None:
+        ocsp_request = self.rfile.read(int(self.headers["Content-Length"]))
+        ocsp_response = ISSUER.build_ocsp_response(ocsp_request, datetime.now(UTC), OCSP_GOOD)
+        self.send_response(404 if self.path == "/gone" else 200)
+        self.end_headers()
+        self.wfile.write(ocsp_response if self.path == "/" else b"<html>Welcome</html>")
+
+    def log_message(self, *_: object) -> None: ...
+
+
+@pytest.fixture
+def ocsp_url() -> Iterator[str]:
+    with HTTPServer(("127.0.0.1", 0), FakeOcspHandler) as server:
+        threading.Thread(target=server.serve_forever).start()
+        yield f"http://127.0.0.1:{server.server_port}/"
+        server.shutdown()
+
+
+def run_eds_check(*arguments: object) -> tuple[int, list[str]]:
+    result = CliRunner().invoke(app, ["eds", "check", *map(str, arguments)])
+    return result.exit_code, result.output.splitlines()
+
+
+def test_eds_check_reports_success_for_a_valid_setup(tmp_path: Path, ocsp_url: str) -> None:
+    file, signed, signature = (
+        write_trust_file(tmp_path, AUTHORITY.root, ISSUER, ocsp=ocsp_url),
+        tmp_path / "a",
+        tmp_path / "a.cms",
+    )
+    signed.write_text("Сынақ")
+    signer = ISSUER.issue({"common_name": "ОМАРОВА ГҮЛНАР", "serial_number": "IIN900101300017"}, ISSUER.key)
+    signature.write_bytes(signer.sign(signed.read_bytes(), datetime.now(UTC)))
+    assert run_eds_check(file, "--signed", signed, "--signature", signature) == (
+        0,
+        [
+            "✓ authorities: ҰЛТТЫҚ КУӘЛАНДЫРУШЫ ОРТАЛЫҚ; signatures: eds",
+            "✓ revocation: the authority answers",
+            "✓ your signature: ОМАРОВА ГҮЛНАР",
+        ],
+    )
+
+
+def test_eds_check_reports_each_failed_check(tmp_path: Path, unreachable_url: str) -> None:
+    file, signature = write_trust_file(tmp_path, AUTHORITY.root, ISSUER, ocsp=unreachable_url), tmp_path / "a.cms"
+    signature.write_text("не подпись")
+    code, output = run_eds_check(file, "--signed", file, "--signature", signature)
+    assert (code, output[1:]) == (
+        1,
+        [
+            "✗ revocation: nobody answers at the address that `ocsp` names",
+            "✗ your signature: it isn't a signature (CMS) of the file that --signed names",
+        ],
+    )
+
+
+def test_eds_check_reports_a_missing_trust_file(tmp_path: Path) -> None:
+    code, [output] = run_eds_check(tmp_path / "nowhere.yaml")
+    assert (code, "No such file" in output) == (1, True)
+
+
+def test_eds_check_reports_an_expired_issuer_and_a_web_page_at_the_ocsp_url(tmp_path: Path, ocsp_url: str) -> None:
+    validity = datetime(2015, 1, 1, tzinfo=UTC), datetime(2020, 1, 1, tzinfo=UTC)
+    old = AUTHORITY.root.issue({"common_name": "ЕСКІ"}, ISSUER.key, validity, AUTHORITY_KEY_USAGE)
+    code, output = run_eds_check(write_trust_file(tmp_path, AUTHORITY.root, old, ocsp=f"{ocsp_url}home"))
+    assert code == 1
+    assert output[1:] == [
+        "✗ ЕСКІ: its certificate holds only from 01.01.2015 to 01.01.2020",
+        "✗ revocation: what answers at `ocsp` is no authority",
+        "– your signature: not tried; only --signed and --signature show that this authority answers for your keys",
+    ]
+
+
+def test_eds_check_reports_an_expired_root(tmp_path: Path, ocsp_url: str) -> None:
+    validity = datetime(2010, 1, 1, tzinfo=UTC), datetime(2015, 1, 1, tzinfo=UTC)
+    root = AUTHORITY.root.issue({"common_name": "ЕСКІ"}, AUTHORITY.root.key, validity, AUTHORITY_KEY_USAGE)
+    code, output = run_eds_check(write_trust_file(tmp_path, root, make_issuer(root), ocsp=ocsp_url))
+    assert (code, output[1]) == (1, "✗ ЕСКІ: its certificate holds only from 01.01.2010 to 01.01.2015")
+
+
+def test_eds_check_reports_the_http_error_of_the_ocsp_url(tmp_path: Path, ocsp_url: str) -> None:
+    _, output = run_eds_check(write_trust_file(tmp_path, AUTHORITY.root, ISSUER, ocsp=f"{ocsp_url}gone"))
+    assert output[1] == "✗ revocation: the address that `ocsp` names answers with HTTP 404"
+
+
+@pytest.mark.parametrize("command", ["run", "stack"])
+def test_a_real_installation_doesnt_start_with_a_demonstrations_authority(tmp_path: Path, command: str) -> None:
+    demo_root = DemonstrationAuthority(b"somebody's", FixedClock()).root
+    settings = {
+        "REGLAMENT_EDS": str(write_trust_file(tmp_path, demo_root, demo_root)),
+        "REGLAMENT_HOME": str(tmp_path / "home"),
+    }
+    environment = {**os.environ, **settings, "DEMO": "0", "PORT": "0"}
+    result = subprocess.run(
+        [REGLAMENT_EXECUTABLE, command], env=environment, capture_output=True, text=True, timeout=200
+    )
+    assert (result.returncode, result.stderr.count("belongs to a demonstration")) == (2, 1)

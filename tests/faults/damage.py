@@ -1,0 +1,165 @@
+"""Counting what was lost, doubled, changed, out of order or stuck, from the logs and from what clients were told.
+
+Everything here returns the damage that it finds, each in a line; nothing found is an empty list.
+"""
+
+import json
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any
+from uuid import UUID
+
+from shared.contracts.topics import READERS
+from shared.kernel.checks.stream_integrity import find_stream_problems
+from shared.kernel.node import Node
+from shared.kernel.projections.rebuild import rebuild_read_model
+from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore
+from shared.kernel.subscriptions import held_events
+from shared.kernel.subscriptions.subscription import find_checkpoint
+from shared.transport.dead_letters import list_dead_letters
+from tests.faults.journal import SentCommand
+
+SELECT_ALL_EVENTS_SQL = "select * from events order by tx, position"
+COUNT_EVENTS_SQL = "select count(*) from events"
+SELECT_READ_MODEL_SQL = "select to_jsonb(v)::text as row from views.{} v order by 1"
+
+EventsByService = Mapping[str, Sequence[EventRow]]
+"""By service, everything in its log, in the log's order."""
+
+
+async def find_damage(stores: Mapping[str, EventStore], commands: Iterable[SentCommand] = ()) -> list[str]:
+    """All that these services' logs, taken together, have wrong."""
+    rows: EventsByService = {
+        service: await store.pool.fetch(SELECT_ALL_EVENTS_SQL) for service, store in stores.items()
+    }
+    problems = [line for service in rows for line in check_streams_complete(service, rows[service])]
+    problems += [*check_copies(rows), *check_acknowledged(rows, commands), *check_single_effects(rows)]
+    return problems + [line for store in stores.values() for line in await list_stuck(store)]
+
+
+def check_streams_complete(service: str, rows: Sequence[EventRow]) -> Iterator[str]:
+    """Each stream whole: no version missing or doubled, the hash chain unbroken; own ones in order in the log."""
+    for problem in find_stream_problems(sorted(rows, key=lambda r: (r.stream, r.version))):
+        yield f"{service}: {problem.subject}: {problem.what}"
+    for name, count in Counter(name for r in rows for name in (f"{r.stream}@{r.version}", f"fact {r.id}")).items():
+        if count > 1:
+            yield f"{service}: {name} stands there {count} times"
+
+
+def check_copies(events_by_service: EventsByService) -> Iterator[str]:
+    """Every public fact is at every reader, byte by byte, and no reader has one that its owner doesn't know."""
+    for source in events_by_service:
+        own = {
+            r.id: _get_comparable_fields(r)
+            for r in events_by_service[source]
+            if r.subject is not None and r.origin is None
+        }
+        for reader in READERS[source]:
+            if reader in events_by_service:
+                yield from _compare_copies(
+                    source, own, reader, {r.id: r for r in events_by_service[reader] if r.origin == source}
+                )
+
+
+def _compare_copies(
+    source: str, own: Mapping[UUID, object], reader: str, received: Mapping[UUID, EventRow]
+) -> Iterator[str]:
+    yield from (f"{reader} lacks {source}'s fact {id}" for id in own.keys() - received.keys())
+    yield from (f"{reader} has a fact {id} that {source} doesn't know" for id in received.keys() - own.keys())
+    yield from (
+        f"{reader} has {source}'s fact {id} changed"
+        for id, r in received.items()
+        if own.get(id) != _get_comparable_fields(r)
+    )
+
+
+def check_acknowledged(events_by_service: EventsByService, commands: Iterable[SentCommand]) -> Iterator[str]:
+    """The fact that each acknowledged command was answered with is in its service's log, written by that command."""
+    rows_by_token = {(s, f"{r.stream}@{r.version}"): r for s, rows in events_by_service.items() for r in rows}
+    for command in commands:
+        if command.id is None:
+            yield f"{command.route} was never acknowledged ({command.key})"
+        elif command.after:
+            row = rows_by_token.get((command.after.partition(":")[0], command.after))
+            if row is None:
+                yield f"{command.route} was acknowledged with {command.after}, which is lost"
+            elif _parse_meta(row).get("correlation") != command.key:
+                yield f"{command.route} was acknowledged with {command.after}, which another command wrote"
+
+
+def check_single_effects(events_by_service: EventsByService) -> Iterator[str]:
+    """Each command, by its correlation id, and each reaction, by its cause, wrote in one transaction alone."""
+    written: dict[tuple[str, str, str], set[int]] = {}
+    for service, rows in events_by_service.items():
+        for row in (r for r in rows if r.origin is None):
+            meta = _parse_meta(row)
+            source_key = ("reaction to", meta["cause"]) if "cause" in meta else ("command", meta.get("correlation", ""))
+            written.setdefault((service, *source_key), set()).add(row.tx)
+    for (service, kind, name), transactions in written.items():
+        if len(transactions) > 1 and name:
+            yield f"{service}: {kind} {name} took effect {len(transactions)} times"
+
+
+async def list_stuck(store: EventStore) -> list[str]:
+    """What followers hold back, and records that didn't enter."""
+    held_lines = [
+        f"{store.service}: {h.subscription} holds back {h.event_id}: {h.error or h.awaits}"
+        for h in await held_events.list_held(store, True)
+    ]
+    return held_lines + [
+        f"{store.service}: a record of {p.location.topic} is parked: {p.reason}" for p in await list_dead_letters(store)
+    ]
+
+
+async def check_read_models(node: Node) -> list[str]:
+    """Read models that aren't what their log says; they are built anew on the way."""
+    problems = []
+    for projector in node.projectors:
+        before = await _read_rows(node.store, projector.projection.name)
+        await rebuild_read_model(projector)
+        if before != await _read_rows(node.store, projector.projection.name):
+            problems.append(f"{node.service.name}: the view {projector.projection.name} wasn't what its facts say")
+    return problems
+
+
+async def list_lagging(nodes: Mapping[str, Node]) -> list[str]:
+    """Who hasn't yet read everything there is: copies under way, reactions, views.
+
+    The logs can't be read in one instant, so nobody may have written since the first was: a reaction to what one log had
+    would be in none of them.
+    """
+    events_by_service: EventsByService = {
+        name: await node.store.pool.fetch(SELECT_ALL_EVENTS_SQL) for name, node in nodes.items()
+    }
+    problems = list(check_copies(events_by_service))
+    for name, node in nodes.items():
+        last = max(
+            (r.global_position for r in events_by_service[name] if r.subject is not None), default=START_POSITION
+        )
+        for reader in [*(v.name for v in node.projections), *([node.reactor.name] if node.reactions else [])]:
+            if (await find_checkpoint(node.store, reader) or START_POSITION) < last:
+                problems.append(f"{name}: {reader} is behind")
+    for name, node in nodes.items():
+        if await node.store.pool.fetchval(COUNT_EVENTS_SQL) != len(events_by_service[name]):
+            problems.append(f"{name} goes on writing")
+    return problems
+
+
+async def count_own_events(stores: Mapping[str, EventStore]) -> dict[str, int]:
+    """How many facts of their own the services have."""
+    return {
+        s: await store.pool.fetchval("select count(*) from events where origin is null") for s, store in stores.items()
+    }
+
+
+async def _read_rows(store: EventStore, projection_name: str) -> list[str]:
+    return [r["row"] for r in await store.pool.fetch(SELECT_READ_MODEL_SQL.format(projection_name))]
+
+
+def _get_comparable_fields(row: EventRow) -> tuple[object, ...]:
+    return row.id, row.stream, row.version, row.subject, row.type, row.data, row.meta, row.at
+
+
+def _parse_meta(row: EventRow) -> dict[str, Any]:
+    meta: dict[str, Any] = json.loads(row.meta)
+    return meta

@@ -1,0 +1,95 @@
+"""The whole system within the test's own process, over REST without a socket: to be broken from inside."""
+
+from collections.abc import AsyncIterator, Callable
+from contextlib import asynccontextmanager
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+from uuid import uuid4
+
+import httpx
+import pytest
+
+from deploy.postgres.embedded import EmbeddedPostgres
+from reglament.client.client import Client
+from reglament.demo.driver import CaseDriver
+from reglament.demo.worked_case import parse_local_time
+from reglament.demo.worked_cases import load_worked_case
+from reglament.embedded.system import EmbeddedSystem
+from reglament.storage.home import Home
+from services.notification.reactions import REACTIONS
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+from shared.kernel.subscriptions.reactions import Reaction
+from shared.transport.cluster import KafkaCluster
+from tests.faults.story import RealTimeDriver, SharedStage
+
+PROCEDURE = "karaganda-2019/new-business-ideas"
+TransportWrapper = Callable[[httpx.AsyncBaseTransport], httpx.AsyncBaseTransport]
+
+
+@dataclass(frozen=True)
+class InProcessSystem:
+    """A running system, and its operator."""
+
+    system: EmbeddedSystem
+    stage: SharedStage
+
+    @property
+    def operator(self) -> Client:
+        return self.stage.operator
+
+    async def play_acts(self, *acts: str, driver: CaseDriver | None = None) -> CaseDriver:
+        """The first acts of a granted case, or further ones of a case under way; nothing is waited for."""
+        story = driver or RealTimeDriver(self.stage, load_worked_case(PROCEDURE, "granted")[1])
+        for act in (a for a in story.worked.acts if a.do in acts):
+            now = (await self.stage.now()).astimezone(story.parse_local_time("2019-11-25").tzinfo).replace(tzinfo=None)
+            await story.get_action_method(act.do)(act.model_copy(update={"at": now.isoformat(), "receipt": None}))
+        return story
+
+    async def list_parked_events(self, service: str) -> list[dict[str, Any]]:
+        """What readers of a service hold back with an error."""
+        entries: list[dict[str, Any]] = await self.operator.get(f"/api/{service}/v1/parked")
+        return entries
+
+    async def list_parked_records(self, service: str) -> list[dict[str, Any]]:
+        """The records that couldn't enter a service's log."""
+        entries: list[dict[str, Any]] = await self.operator.get(f"/api/{service}/v1/records/parked")
+        return entries
+
+
+def _leave_unwrapped(inner_transport: httpx.AsyncBaseTransport) -> httpx.AsyncBaseTransport:
+    return inner_transport
+
+
+@asynccontextmanager
+async def run_in_process_system(
+    postgres: EmbeddedPostgres, bootstrap: str | None, wrap_transport: TransportWrapper = _leave_unwrapped
+) -> AsyncIterator[InProcessSystem]:
+    """Started in the server's home; with `bootstrap` over Kafka, under topics of its own. `between`: what stands
+    between it and its clients."""
+    home = Home.open(postgres.home, demonstration=True)
+    cluster = KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
+    system = EmbeddedSystem(home, postgres, cluster)
+    try:
+        transport = wrap_transport(httpx.ASGITransport(await system.start()))
+        async with httpx.AsyncClient(base_url="http://house", transport=transport, timeout=60) as http:
+            stage = SharedStage(http, Client(http, home.operator_token()), load_worked_case(PROCEDURE, "granted")[0])
+            await stage.begin(parse_local_time("2019-11-25 09:00", stage.zone))
+            yield InProcessSystem(system, stage)
+    finally:
+        await system.stop()
+
+
+def make_reactions_fail(monkeypatch: pytest.MonkeyPatch, *names: str) -> set[str]:
+    """The subjects whose facts of these names notification fails on: to be filled."""
+    subjects: set[str] = set()
+    for name in names:
+        monkeypatch.setitem(REACTIONS, name, partial(_fail_for_subjects, subjects, REACTIONS[name]))
+    return subjects
+
+
+async def _fail_for_subjects(subjects: set[str], original_reaction: Reaction, work: UnitOfWork, row: EventRow) -> None:
+    if row.subject in subjects:
+        raise ZeroDivisionError
+    await original_reaction(work, row)

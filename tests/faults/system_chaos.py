@@ -1,0 +1,118 @@
+"""One system under fire: clients that run cases, somebody who kills its processes at random, and what is left."""
+
+import asyncio
+import os
+import random
+import signal
+import time
+from collections import Counter
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from dataclasses import dataclass, field
+from itertools import cycle, islice
+from pathlib import Path
+
+import httpx
+
+from deploy.postgres.embedded import EmbeddedPostgres
+from deploy.postgres.provision import PostgresCluster
+from reglament.client.client import Client
+from reglament.demo.worked_case import parse_local_time
+from reglament.demo.worked_cases import load_worked_case
+from reglament.service_apps import NODE_BUILDERS
+from reglament.storage import stores
+from reglament.storage.home import Home
+from shared.calendar.clock import SystemClock
+from shared.contracts.topics import SERVICES
+from shared.kernel.node import Node
+from tests.faults import damage
+from tests.faults.in_process import PROCEDURE
+from tests.faults.journal import Journal, RetryingTransport
+from tests.faults.process import SystemProcess
+from tests.faults.story import RealTimeDriver, SharedStage
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
+
+WORKED_CASE_NAMES = ("granted", "refused-by-commission", "refused", "withdrawn", "declined")
+CLIENT_COUNT = 5
+WHOLE_SYSTEM_TARGETS = ("everything", "everything", "everything while it starts")
+PROCESS_TARGETS = {
+    "its postgres": SystemProcess.find_postmaster_pids,
+    "a backend": SystemProcess.find_backend_pids,
+    "its broker": SystemProcess.find_broker_pids,
+}
+
+
+@dataclass
+class SystemChaosRun:
+    """`told`: what the clients were answered; `cases`: each with the name of the worked case that it follows."""
+
+    system: SystemProcess
+    journal: Journal
+    rng: random.Random
+    kills: Counter[str] = field(default_factory=Counter)
+    cases: list[tuple[str, RealTimeDriver]] = field(default_factory=list)
+    finished: asyncio.Event = field(default_factory=asyncio.Event)
+
+    async def run(self, seconds: float) -> None:
+        """Cases run and things die for that long; then what runs is brought to its end, and everybody reads it."""
+        transport = RetryingTransport(self.journal, self.rng)
+        async with httpx.AsyncClient(base_url=self.system.url, transport=transport, timeout=20) as http:
+            operator = Client(http, Home.open(self.system.home).operator_token())
+            self.stage = SharedStage(http, operator, load_worked_case(PROCEDURE, "granted")[0])
+            await self.stage.begin(parse_local_time("2019-11-25 09:00", "Asia/Almaty"))
+            async with asyncio.TaskGroup() as tasks:
+                for first in range(CLIENT_COUNT):
+                    tasks.create_task(self._run_client(first))
+                tasks.create_task(self._kill_randomly(seconds))
+            self.states = [(name, story.application, await story.fetch_state("")) for name, story in self.cases]
+        await wait_until_caught_up_in_home(self.system.home)
+
+    async def _run_client(self, first: int) -> None:
+        """Case after case, each of another kind than the last."""
+        for name in islice(cycle(WORKED_CASE_NAMES), first, None):
+            if self.finished.is_set():
+                return
+            story = RealTimeDriver(self.stage, load_worked_case(PROCEDURE, name)[1])
+            self.cases.append((name, story))
+            await story.play()
+
+    async def _kill_randomly(self, seconds: float) -> None:
+        deadline = time.monotonic() + seconds
+        while time.monotonic() < deadline:
+            await asyncio.sleep(self.rng.uniform(0.2, 3))
+            target = self.rng.choice([*PROCESS_TARGETS, *WHOLE_SYSTEM_TARGETS])
+            if target in WHOLE_SYSTEM_TARGETS:
+                await self._kill_everything(kill_during_start=target == "everything while it starts")
+            elif victims := PROCESS_TARGETS[target](self.system):
+                os.kill(self.rng.choice(victims), signal.SIGKILL)
+            else:
+                continue
+            self.kills[target] += 1
+        self.finished.set()
+
+    async def _kill_everything(self, kill_during_start: bool) -> None:
+        self.system.kill()
+        self.system.start()
+        if kill_during_start:
+            await asyncio.sleep(self.rng.uniform(0, 2))
+            self.system.kill()
+            self.system.start()
+        await self.system.wait_until_ready()
+
+
+@asynccontextmanager
+async def open_nodes(cluster: PostgresCluster) -> AsyncIterator[dict[str, Node]]:
+    """The services over the stores of an installation, not running."""
+    event_stores = {s: await stores.open_event_store(cluster, s) for s in SERVICES}
+    vaults = {s: await stores.open_vault(cluster, s) for s in SERVICES}
+    yield {s: NODE_BUILDERS[s](event_stores[s], vaults[s], SystemClock()) for s in SERVICES}
+    for service in SERVICES:
+        await event_stores[service].close()
+        await vaults[service].close()
+
+
+async def wait_until_caught_up_in_home(home: Path) -> None:
+    """Returns when everybody has read everything."""
+    async with open_nodes(EmbeddedPostgres(home)) as nodes, asyncio.timeout(TEST_TIMEOUT_SECONDS):
+        while await damage.list_lagging(nodes):
+            await asyncio.sleep(0.3)

@@ -1,0 +1,216 @@
+"""What the interface offers to people of every role while a worked case is played, and what becomes of it when they take it.
+
+What they try doesn't stay: while somebody tries, nothing that a person does reaches a log (`forgetting`).
+"""
+
+import json
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from datetime import timedelta
+from typing import Any, NamedTuple
+from uuid import uuid4
+
+from reglament.client.client import Answered, Client
+from reglament.demo.driver import CaseDriver
+from reglament.demo.environment import make_scan_pdf
+from shared.kernel.store.event_store import AppendBatch
+from tests.journeys.installation import Installation, Json
+
+SERVICES = ("intake", "expertise", "commission", "notification")
+API_ONLY_COMMANDS = {("secretary", "recuse")}
+"""Who may do what no page gives them: the secretary writes a member's recusal down, through the interface."""
+SAMPLE_VALUES_BY_FORMAT = {
+    "digits": "900101300017",
+    "tel": "+77015550123",
+    "email": "aliya@example.kz",
+    "money": "3000000",
+}
+
+
+async def fetch_available_commands(caller: Client, application: str, *services: str) -> list[Json]:
+    """What a page about the case asks for."""
+    commands: list[Json] = []
+    for service in services or SERVICES:
+        path = f"/api/{service}/v1/applications/{application}/commands"
+        answer = await caller.http.get(path, headers=build_headers(caller))
+        assert answer.status_code in (200, 404), answer.text
+        commands += answer.json() if answer.status_code == 200 else []
+    return commands
+
+
+def build_headers(caller: Client) -> dict[str, str]:
+    return {"Authorization": f"Bearer {caller.token}", "Accept-Language": caller.language}
+
+
+@dataclass
+class FormFiller:
+    """Somebody who fills in what is asked and sends it. `chosen`: which of several, the first or the last; `wholly`: what may be
+    left out is filled in too, but when it was."""
+
+    caller: Client
+    tomorrow: str
+    choice_index: int = 0
+    fill_optional: bool = False
+
+    async def submit(self, command: Json) -> Any:
+        """Returns the answer, whatever it is."""
+        form = command["form"]
+        if self.fill_optional:
+            form = {**form, "required": [name for name in form["properties"] if name not in ("at", "signature")]}
+        return await self._send(
+            command, {n: await self._make_value(field_schema) for n, field_schema in self._iter_required_fields(form)}
+        )
+
+    async def _send(self, command: Json, body: Json) -> Any:
+        files = {n: ("a.pdf", v, "application/pdf") for n, v in body.items() if isinstance(v, bytes)}
+        texts = {n: v for n, v in body.items() if n not in files}
+        payload: Json = {"data": texts, "files": files} if files else {"json": texts}
+        request_headers = {**build_headers(self.caller), "Idempotency-Key": str(uuid4())}
+        return await self.caller.http.request(command["method"], command["href"], headers=request_headers, **payload)
+
+    def _iter_required_fields(self, schema: Json) -> Iterator[tuple[str, Json]]:
+        return (
+            (n, field_schema)
+            for n, field_schema in schema["properties"].items()
+            if n in schema.get("required", ()) or "const" in field_schema
+        )
+
+    async def _make_value(self, schema: Json) -> Any:
+        if "const" in schema or "default" in schema:
+            return schema.get("const", schema.get("default"))
+        if schema.get("format") == "documents":
+            return await self._make_documents(schema)
+        if "oneOf" in schema:
+            return schema["oneOf"][self.choice_index]["const"]
+        if "options" in schema:
+            return (await self.caller.get(schema["options"]))[self.choice_index]["const"]
+        match schema.get("type"):
+            case "object":
+                return {
+                    n: await self._make_value(field_schema) for n, field_schema in self._iter_required_fields(schema)
+                }
+            case "array":
+                several = schema["items"].get("oneOf", ())[: schema.get("minItems", 1)]
+                return [field_schema["const"] for field_schema in several] or [await self._make_value(schema["items"])]
+            case "boolean":
+                return True
+            case "integer":
+                return schema.get("minimum", 0)
+        if schema.get("format") == "date-time":
+            return self.tomorrow
+        return (
+            make_scan_pdf("signed")
+            if schema.get("format") == "file"
+            else SAMPLE_VALUES_BY_FORMAT.get(schema.get("format", ""), "Талқыланды")
+        )
+
+    async def _make_documents(self, schema: Json) -> Any:
+        codes = [o["const"] for o in schema["items"]["oneOf"] if o["needed"] or self.fill_optional]
+        if schema["type"] == "array":
+            return [{"code": code, "sheets": 1} for code in codes]
+        file = {"file": ("scan.pdf", make_scan_pdf("paper"), "application/pdf")}
+        uploaded = await self.caller.command(schema["upload"], files=file)
+        return dict.fromkeys(codes, uploaded["id"])
+
+
+COMMANDS_WITHOUT_ALTERNATIVE = {("head", "name-executor")}
+"""Another executor could be named, but a demonstration has only the one."""
+
+
+@contextmanager
+def discard_user_writes(installation: Installation) -> Iterator[list[AppendBatch]]:
+    """What people do is decided and answered as ever, and kept here alone."""
+    discarded: list[AppendBatch] = []
+    logs = [node.store for node in installation.system.nodes.values()]
+
+    def wrap_append(append: Any) -> Any:
+        async def append_or_discard(batch: AppendBatch) -> None:
+            if any("account" in json.loads(row.meta) for row in batch.rows):
+                discarded.append(batch)
+            elif batch.rows:
+                await append(batch)
+
+        return append_or_discard
+
+    for store in logs:
+        store.append = wrap_append(store.append)  # type: ignore[method-assign]
+    try:
+        yield discarded
+    finally:
+        for store in logs:
+            del store.append
+
+
+@dataclass
+class CommandCheckingDriver(CaseDriver):
+    """Plays a worked case. Whoever does an act must have been offered it; after each act people try what is offered to them,
+    and what was offered to others."""
+
+    installation: Installation = field(kw_only=True)
+    people: Iterator[tuple[str, ...]] = field(kw_only=True)
+    """Who tries after each act, by their handles."""
+    problems: list[str] = field(default_factory=list)
+    _seen_commands: dict[tuple[str, str], Json] = field(default_factory=dict)
+
+    async def send_command(self, handle: str, path: str, body: Any = None, **options: Any) -> str:
+        available = await fetch_available_commands(
+            await self.stage.get_client(handle), self.application, path.split("/")[2]
+        )
+        if not any(c["href"] == path and c["blocked"] is None for c in available):
+            self.problems.append(f"{handle} isn't offered {path}, but has to do it")
+        return await super().send_command(handle, path, body, **options)
+
+    async def wait_for_automatic_steps(self, after: str) -> Json:
+        state = await super().wait_for_automatic_steps(after)
+        await self.installation.wait_until_consistent(self.application)
+        with discard_user_writes(self.installation) as discarded:
+            for handle in next(self.people):
+                await self._try_commands(
+                    handle,
+                    await self.get_applicant_client() if handle == "applicant" else await self.stage.get_client(handle),
+                    discarded,
+                )
+        return state
+
+    async def _try_commands(self, handle: str, caller: Client, discarded: list[AppendBatch]) -> None:
+        tomorrow = await self.installation.system.nodes["intake"].clock.now() + timedelta(days=1)
+        person, available = (
+            FormFiller(caller, tomorrow.isoformat()),
+            await fetch_available_commands(caller, self.application),
+        )
+        for command in available:
+            self._seen_commands[command["href"], command["name"]] = command
+            if command["blocked"] is not None or (handle, command["name"]) in COMMANDS_WITHOUT_ALTERNATIVE:
+                continue
+            if not (answer := await self._attempt_command(person, command, discarded)).accepted:
+                self.problems.append(f"{handle} is offered {command['name']}, but: {answer.response_text}")
+        offered_keys = {(c["href"], c["name"]) for c in available}
+        for command_key, command in self._seen_commands.items():
+            if (
+                command_key not in offered_keys
+                and (handle, command["name"]) not in API_ONLY_COMMANDS
+                and (await self._attempt_command(person, command, discarded)).accepted
+            ):
+                self.problems.append(f"{handle} isn't offered {command['name']}, but it is taken")
+
+    async def _attempt_command(
+        self, person: FormFiller, command: Json, discarded: list[AppendBatch]
+    ) -> "AttemptResult":
+        """Filled in as far as is needed, or else wholly; what is chosen first may be so already."""
+        discarded.clear()
+        for person.fill_optional, person.choice_index in ((False, 0), (True, 0), (True, -1)):
+            try:
+                answer = await person.submit(command)
+            except Answered as refused:  # not even what there is to choose is this person's to see
+                return AttemptResult(False, str(refused))
+            if answer.status_code not in (200, 422) or any(batch.rows for batch in discarded):
+                break
+        return AttemptResult(
+            answer.is_success and any(batch.rows for batch in discarded), f"{answer.status_code} {answer.text}"
+        )
+
+
+class AttemptResult(NamedTuple):
+    accepted: bool
+    response_text: str

@@ -1,0 +1,71 @@
+"""A person is erased: refused while a case is open or has to be kept, and afterwards nothing tells who it was."""
+
+import pytest
+
+from tests.journeys.filing import CABINET, INTAKE, NOTIFICATION, create_decided_sitting, create_registered_application
+from tests.journeys.installation import Installation
+
+pytestmark = pytest.mark.both_modes
+
+NAME = "Алия Серікқызы"
+REASONS = "Топтамада бизнес-жоспардың сметасы жоқ."
+AFTER_RETENTION = "2024-12-09 10:00"
+"""More than five years (assumed) after the last day of these cases, Friday 6 December 2019."""
+
+
+class TestErasureRequest:
+    async def test_erasure_is_refused_while_a_case_is_open(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        path = f"{INTAKE}/persons/{filing.account}/erasure"
+        problem = await installation.send_refused(installation.operator, path, code="cases-open", status=409)
+        assert (await filing.get_details())["number"] in problem["detail"]
+
+    async def test_erasure_is_refused_during_the_retention_period(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await filing.refuse()
+        assert (await filing.get_cabinet_state())["status"]["code"] == "refused"
+        path = f"{INTAKE}/persons/{filing.account}/erasure"
+        await installation.send_refused(installation.operator, path, code="retention-runs", status=409)
+
+    async def test_only_the_operator_can_erase_a_person(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        path = f"{INTAKE}/persons/{filing.account}/erasure"
+        await installation.send_refused("head", path, code="wrong-role", status=403)
+
+
+class TestAfterErasure:
+    async def test_all_services_still_load_the_case_without_personal_data(self, installation: Installation) -> None:
+        sitting = await create_decided_sitting(installation, "against")
+        await sitting.draft_protocol()
+        await sitting.sign("member-1", "member-2")
+        await sitting.approve()
+        filing = await sitting.applications[0].notify_applicant()
+        assert (await filing.get_cabinet_state())["applicant"]["name"] == NAME
+        await installation.set_clock(AFTER_RETENTION)
+        await installation.send_ok(installation.operator, f"{INTAKE}/persons/{filing.account}/erasure")
+        await installation.wait_until_consistent(filing.account)
+        details = await filing.get_details()
+        personal_fields = (details["applicant"]["name"], details["applicant"]["number"], details["applicant"]["phone"])
+        assert (personal_fields, details["state"]) == ((None, None, None), "refused")
+        item = (await sitting.get_details())["items"][0]
+        assert (item["note"], item["reasons"], item["count"]["outcome"]) == (None, None, "refused")
+        official = await installation.get("head", f"{NOTIFICATION}/applications/{filing.id}")
+        while official["applicant"]["name"]:
+            official = await installation.get("head", f"{NOTIFICATION}/applications/{filing.id}")
+        assert (official["status"]["code"], official["result"]["reasons"]) == ("refused", None)
+        for view in ("cabinet", "queue"):
+            await installation.send_ok(installation.operator, f"{NOTIFICATION}/views/{view}/rebuild")
+        for text in (NAME, filing.number, "+77015550123", "aliya@example.kz"):
+            assert text not in str(await installation.get("head", f"{NOTIFICATION}/applications/{filing.id}"))
+        cabinet_state = await installation.get(filing.applicant, f"{CABINET}/applications/{filing.id}")
+        assert cabinet_state["applicant"]["name"] is None
+
+    async def test_erased_person_who_applies_again_gets_a_new_account(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await filing.refuse()
+        await filing.get_cabinet_state()
+        await installation.set_clock(AFTER_RETENTION)
+        await installation.send_ok(installation.operator, f"{INTAKE}/persons/{filing.account}/erasure")
+        again = await type(filing)(installation, filing.number).register()
+        assert again.account != filing.account
+        assert (await again.get_details())["applicant"]["name"] == NAME

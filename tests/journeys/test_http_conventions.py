@@ -1,0 +1,261 @@
+"""What every command and list keeps to over HTTP: one answer a key, versions, pages, limits, problems, who may come."""
+
+import asyncio
+from uuid import uuid4
+
+import jsonschema
+import pytest
+
+from shared.identity.roles import Grant, Role
+from tests.journeys.conftest import EMBEDDED_ONLY
+from tests.journeys.filing import (
+    CABINET,
+    COMMISSION,
+    INTAKE,
+    NOTIFICATION,
+    build_registration_request,
+    create_admitted_application,
+    create_convened_sitting,
+    create_discussed_sitting,
+    create_registered_application,
+)
+from tests.journeys.installation import Installation, Json
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
+
+APPLICATIONS = f"{INTAKE}/applications"
+pytestmark = EMBEDDED_ONLY
+PREFIXES = (INTAKE, COMMISSION, NOTIFICATION, CABINET)
+
+
+class TestIdempotencyKey:
+    async def test_repeated_command_gets_the_same_response(self, installation: Installation) -> None:
+        await installation.set_clock("2019-11-25 10:10")
+        clerk, request, key = (
+            await installation.stage.get_client("clerk"),
+            build_registration_request(installation.new_iin()),
+            str(uuid4()),
+        )
+        first = await installation.send(clerk, APPLICATIONS, request, key=key)
+        again = await installation.send(clerk, APPLICATIONS, request, key=key)
+        assert (first.status_code, again.status_code) == (201, 201)
+        assert again.json() == first.json()
+        codes = [
+            (await installation.get("clerk", f"{APPLICATIONS}/{a.json()['id']}/receipt"))["code"]
+            for a in (first, again)
+        ]
+        assert codes[0] == codes[1]
+
+    async def test_key_reused_with_a_different_body_is_refused(self, installation: Installation) -> None:
+        filing, key = await create_registered_application(installation), str(uuid4())
+        body = {"ground": "incomplete-package", "reasons": "…"}
+        await installation.set_clock("2019-11-26 15:00")
+        executor = await installation.stage.get_client("executor")
+        assert (await installation.send(executor, f"{filing.path}/refusal", body, key=key)).status_code == 200
+        other = {**body, "reasons": "Басқа."}
+        await installation.send_refused(
+            executor, f"{filing.path}/refusal", other, key=key, code="key-reused", status=422
+        )
+
+    async def test_same_key_on_another_route_is_independent(self, installation: Installation) -> None:
+        first, second, key = (
+            await create_registered_application(installation),
+            await create_registered_application(installation),
+            str(uuid4()),
+        )
+        await installation.set_clock("2019-11-26 15:00")
+        executor = await installation.stage.get_client("executor")
+        answers = [await installation.send(executor, f"{f.path}/admission", {}, key=key) for f in (first, second)]
+        assert [a.json()["id"] for a in answers] == [first.id, second.id]
+
+    async def test_concurrent_requests_with_one_key_run_once(self, installation: Installation) -> None:
+        await installation.set_clock("2019-11-25 10:10")
+        clerk, request, key = (
+            await installation.stage.get_client("clerk"),
+            build_registration_request(installation.new_iin()),
+            str(uuid4()),
+        )
+        answers = await asyncio.gather(*[installation.send(clerk, APPLICATIONS, request, key=key) for _ in range(5)])
+        assert len({(a.status_code, a.text) for a in answers}) == 1
+
+    async def test_refused_command_does_not_use_up_its_key(self, installation: Installation) -> None:
+        sitting, key = await create_discussed_sitting(installation), str(uuid4())
+        path, body = f"{sitting.applications[0].item_path}/decision", {"reasons": "Талқыланды."}
+        secretary = await installation.stage.get_client("secretary")
+        assert (await installation.send(secretary, path, body, key=key)).json()["code"] == "votes-missing"
+        await sitting.vote(dict.fromkeys(sitting.present, "for"))
+        assert (await installation.send(secretary, path, body, key=key)).status_code == 200
+
+    async def test_command_without_an_idempotency_key_is_refused(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        answer = await installation.http.post(
+            f"{filing.path}/admission",
+            json={},
+            headers={"Authorization": f"Bearer {(await installation.stage.get_client('executor')).token}"},
+        )
+        assert (answer.status_code, answer.json()["code"]) == (400, "key-needed")
+
+
+class TestIfMatch:
+    async def test_stale_if_match_is_refused_with_the_current_version(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await installation.set_clock("2019-11-26 15:00")
+        current = (await filing.get_details())["version"]
+        path = f"{filing.path}/admission"
+        stale = {"headers": {"If-Match": f'"{current - 1}"'}}
+        problem = await installation.send_refused("executor", path, {}, **stale, code="stale", status=412)
+        assert str(current) in problem["detail"]
+        executor = await installation.stage.get_client("executor")
+        answer = await installation.send(executor, path, {}, headers={"If-Match": f'"{current}"'})
+        assert answer.status_code == 200
+
+    async def test_a_sitting_has_its_version_in_the_etag(self, installation: Installation) -> None:
+        sitting = await create_convened_sitting(installation)
+        executor, body = await installation.stage.get_client("executor"), {"reason": "Қарантин."}
+        seen = await installation.send(executor, sitting.path, method="GET")
+        await installation.send_ok(
+            "executor", f"{sitting.path}/items", {"application": (await create_admitted_application(installation)).id}
+        )
+        headers = {"If-Match": seen.headers["etag"]}
+        path = f"{sitting.path}/cancellation"
+        await installation.send_refused(executor, path, body, headers=headers, code="stale", status=412)
+        headers = {"If-Match": "seven"}
+        await installation.send_refused(executor, path, body, headers=headers, code="bad-version", status=400)
+
+
+class TestLists:
+    async def test_pages_follow_one_another_to_the_end(self, installation: Installation) -> None:
+        filings = [await create_registered_application(installation) for _ in range(3)]
+        for filing in filings:
+            await filing.get_cabinet_state()
+        ids: list[str] = []
+        cursor: Json = {}
+        while True:
+            page = await installation.get("executor", APPLICATIONS, limit=50, state="running", **cursor)
+            ids += [i["id"] for i in page["items"]]
+            if page["next"] is None:
+                break
+            cursor = {"cursor": page["next"]}
+        assert len(ids) == len(set(ids))
+        assert {f.id for f in filings} <= set(ids)
+
+    async def test_invalid_cursor_is_refused(self, installation: Installation) -> None:
+        for path in (APPLICATIONS, f"{COMMISSION}/sittings", f"{NOTIFICATION}/queues/executor"):
+            await installation.send_refused(
+                "executor", f"{path}?cursor=abc", method="GET", code="bad-cursor", status=400
+            )
+
+    async def test_page_size_above_the_limit_is_refused(self, installation: Installation) -> None:
+        await installation.send_refused(
+            "executor", f"{APPLICATIONS}?limit=1000", method="GET", code="invalid-input", status=422
+        )
+
+
+class TestInvalidRequests:
+    async def test_a_long_body_is_refused(self, installation: Installation) -> None:
+        request = build_registration_request(installation.new_iin(), project={"title": "Н" * 2_000_000})
+        await installation.send_refused("clerk", APPLICATIONS, request, code="too-large", status=413)
+
+    async def test_a_document_may_be_longer_but_not_beyond_20_megabytes(self, installation: Installation) -> None:
+        form = {
+            "data": {"number": installation.new_iin()},
+            "files": {"file": ("a.pdf", b"%PDF-1.4\n" + b"0" * 1_500_000)},
+        }
+        await installation.send_ok("clerk", f"{INTAKE}/documents", **form)
+        form["files"] = {"file": ("a.pdf", b"%PDF-1.4\n" + b"0" * 21_000_000)}
+        await installation.send_refused("clerk", f"{INTAKE}/documents", **form, code="too-large", status=413)
+
+    @pytest.mark.parametrize("prefix", PREFIXES)
+    async def test_unknown_route_and_method_return_problem_details(
+        self, installation: Installation, prefix: str
+    ) -> None:
+        await installation.send_refused("clerk", f"{prefix}/nothing", {}, code="unknown-route", status=404)
+        health = f"{prefix}/health"
+        await installation.send_refused("clerk", health, {}, method="DELETE", code="method-not-allowed", status=405)
+
+    async def test_malformed_json_is_refused(self, installation: Installation) -> None:
+        path, options = APPLICATIONS, {"content": b"{", "headers": {"Content-Type": "application/json"}}
+        await installation.send_refused("clerk", path, **options, code="invalid-input", status=422)
+
+    async def test_missing_or_expired_token_is_refused(self, installation: Installation) -> None:
+        for prefix in (
+            APPLICATIONS,
+            f"{COMMISSION}/sittings",
+            f"{NOTIFICATION}/queues/head",
+            f"{CABINET}/applications",
+        ):
+            answer = await installation.http.get(prefix)
+            assert (answer.status_code, answer.headers["www-authenticate"]) == (401, "Bearer")
+        await installation.send_refused(
+            installation.make_client(lifetime_seconds=-1), APPLICATIONS, method="GET", code="token-expired", status=401
+        )
+
+    async def test_the_wrong_role_is_refused_everywhere(self, installation: Installation) -> None:
+        wrong_role_client = installation.make_client(
+            None, Grant(role=Role.REGISTRY_OFFICER, provider=installation.stage.provider)
+        )
+        any_id = uuid4()
+        for method, path in (
+            ("POST", APPLICATIONS),
+            ("GET", APPLICATIONS),
+            ("POST", f"{APPLICATIONS}/{any_id}/admission"),
+            ("POST", f"{APPLICATIONS}/{any_id}/withdrawal"),
+            ("POST", f"{INTAKE}/accounts"),
+            ("GET", f"{INTAKE}/openings"),
+            ("POST", f"{COMMISSION}/sittings"),
+            ("POST", f"{COMMISSION}/sittings/{any_id}/roll-call"),
+            ("POST", f"{COMMISSION}/sittings/{any_id}/protocol/approval"),
+            ("POST", f"{COMMISSION}/contracts/{any_id}/signatures"),
+            ("POST", f"{COMMISSION}/bodies"),
+            ("GET", f"{NOTIFICATION}/queues/head"),
+            ("GET", f"{NOTIFICATION}/applications/{any_id}"),
+            ("POST", f"{NOTIFICATION}/applications/{any_id}/notices"),
+            ("GET", f"{CABINET}/applications"),
+            ("PUT", "/api/demonstration/v1/clock"),
+        ):
+            problem = await installation.send_refused(
+                wrong_role_client, path, {}, method=method, code="wrong-role", status=403
+            )
+            assert problem["fix"], path
+
+    async def test_executor_of_another_provider_cannot_admit_an_application(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        elsewhere = installation.make_client(None, Grant(role=Role.EXECUTOR, provider="shymkent"))
+        await installation.send_refused(elsewhere, f"{filing.path}/admission", {}, code="not-your-provider", status=403)
+
+
+class TestHealthProbes:
+    @pytest.mark.parametrize("prefix", ["", *PREFIXES])
+    async def test_service_is_alive_and_ready(self, installation: Installation, prefix: str) -> None:
+        assert (await installation.http.get(f"{prefix}/health")).json() == {"status": "alive"}
+        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
+            while (ready := await installation.http.get(f"{prefix}/ready")).status_code != 200:
+                await asyncio.sleep(0.1)
+        assert ready.json() == {"ready": True, "failing": {}}
+
+
+class TestOpenApiDescriptions:
+    @pytest.mark.parametrize("prefix", PREFIXES)
+    async def test_description_is_openapi_3_1_and_its_examples_are_valid(
+        self, installation: Installation, prefix: str
+    ) -> None:
+        openapi = (await installation.http.get(f"{prefix}/openapi.json")).json()
+        assert openapi["openapi"].startswith("3.1")
+        schemas = openapi["components"]["schemas"]
+        invalid_examples = [
+            f"{where}: {example}"
+            for where, schema in _list_schemas(schemas)
+            for example in schema.get("examples", ())
+            if not _is_valid_example(example, schema, schemas)
+        ]
+        assert invalid_examples == []
+
+
+def _list_schemas(schemas: Json) -> list[tuple[str, Json]]:
+    """Every schema and every property of one."""
+    whole = list(schemas.items())
+    return whole + [(f"{n}.{p}", s) for n, schema in whole for p, s in schema.get("properties", {}).items()]
+
+
+def _is_valid_example(example: object, schema: Json, schemas: Json) -> bool:
+    whole = {**schema, "components": {"schemas": schemas}}
+    return bool(jsonschema.Draft202012Validator(whole).is_valid(example))

@@ -1,0 +1,238 @@
+"""Assistance for everybody on a list: taken in by its table, doubles and the dead struck, paid, and seen by each of them."""
+
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from reglament.client.client import Answered, Client
+from reglament.demo.driver import CaseDriver
+from reglament.demo.environment import InventedApplicant
+from reglament.demo.people import DEMO_PASSWORD
+from reglament.demo.worked_case import parse_local_time
+from reglament.demo.worked_cases import load_worked_case
+from services.intake.people import handlers
+from services.intake.people.refusals import StruckAlready
+from tests.documents.pdf_text import extract_pdf_text
+from tests.journeys.conftest import EMBEDDED_ONLY
+from tests.journeys.installation import Installation
+
+MEMORIAL_DAYS_PROCEDURE = "sozak-2015/memorial-days"
+INTAKE = "/api/intake/v1"
+COMMISSION = "/api/commission/v1"
+
+
+def build_table_upload(*people: tuple[str, str]) -> dict[str, Any]:
+    rows = [f"{place};{number};{name}" for place, (number, name) in enumerate(people, 1)]
+    return {"table": ("list.csv", "\n".join(["№;ЖСН;Аты-жөні", *rows]).encode(), "text/csv")}
+
+
+async def propose_list(installation: Installation, *people: tuple[str, str]) -> CaseDriver:
+    published, worked = load_worked_case(MEMORIAL_DAYS_PROCEDURE, "granted")
+    case = CaseDriver(
+        await installation.get_stage(
+            MEMORIAL_DAYS_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)
+        ),
+        worked,
+    )
+    case.applicant = replace(case.applicant, people=people)
+    await case.perform_action(worked.acts[0])
+    return case
+
+
+async def approve_list(case: CaseDriver) -> None:
+    for act in case.worked.acts[1:3]:
+        await case.perform_action(act)
+
+
+async def pay_list(installation: Installation, case: CaseDriver) -> dict[str, Any]:
+    """The cabinet may know it before intake, which shows the list and its first part."""
+    state = await case.perform_action(case.worked.acts[3])
+    for subject in (case.application, f"{case.application}:1"):
+        await installation.wait_until_consistent(subject)
+    return state
+
+
+async def test_person_on_two_lists_is_paid_once_and_the_dead_are_not_paid(installation: Installation) -> None:
+    """5 MCI of 2016 are 5 × 2 121 = 10 605. Of the first list's three one has died: two are paid. Of the second list's two one is
+    on the first: one is paid."""
+    aigul, bekzat, dana, erlan = [(installation.new_iin(), name) for name in ("Айгүл", "Бекзат", "Дана", "Ерлан")]
+    first, second = (
+        await propose_list(installation, aigul, bekzat, dana),
+        await propose_list(installation, bekzat, erlan),
+    )
+    executor = await first.stage.get_client("executor")
+    dead = {"number": dana[0], "ground": "death"}
+    await executor.command(f"{INTAKE}/applications/{first.application}/people/struck", dead)
+    for case in (first, second):
+        await approve_list(case)
+    people = [(await pay_list(installation, case))["people"] for case in (first, second)]
+    assert [(p["proposed"], p["struck"], p["paid"], p["sum"]) for p in people] == [
+        (3, 1, 2, "21210.00"),
+        (2, 1, 1, "10605.00"),
+    ]
+    lines = (await executor.get(f"{INTAKE}/applications/{second.application}/people"))["lines"]
+    number = (await first.fetch_state(""))["number"]
+    assert [(line["name"], line["elsewhere"]) for line in lines] == [("Бекзат", number), ("Ерлан", None)]
+    search_result = await executor.command(f"{INTAKE}/applications/searches", {"sought": aigul[0]})
+    assert [line["number"] for line in search_result["items"]] == [number]
+
+
+@EMBEDDED_ONLY
+async def test_person_listed_twice_is_paid_once_and_shown_as_a_duplicate(installation: Installation) -> None:
+    """Four rows, three people: 3 × 10 605 = 31 815."""
+    aigul, bekzat, dana = [(installation.new_iin(), name) for name in ("Айгүл", "Бекзат", "Дана")]
+    case = await propose_list(installation, aigul, bekzat, (bekzat[0], "БЕКЗАТ"), dana)
+    executor = await case.stage.get_client("executor")
+    details = await executor.get(f"{INTAKE}/applications/{case.application}/people/repeated")
+    assert (details["people"], details["repeated"], [line["name"] for line in details["lines"]]) == (3, 1, ["Бекзат"])
+    await approve_list(case)
+    assert (await pay_list(installation, case))["people"]["sum"] == "31815.00"
+    decision, *_ = await executor.get(f"{COMMISSION}/applications/{case.application}/papers")
+    pdf_text = extract_pdf_text((await executor.file(decision["href"]))[1])
+    assert [phrase in pdf_text for phrase in ("об утверждении списка", "Человек в списке 3", "31 815 ₸")] == [True] * 3
+
+
+@EMBEDDED_ONLY
+async def test_interrupted_list_import_is_offered_again_until_complete(
+    installation: Installation, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def fail_import(*_: object) -> str:
+        raise StruckAlready
+
+    async def is_import_offered() -> bool:
+        offered = await clerk.get(f"{INTAKE}/applications/{case.application}/commands")
+        return "propose-people" in [command["name"] for command in offered]
+
+    published, worked = load_worked_case(MEMORIAL_DAYS_PROCEDURE, "granted")
+    case = CaseDriver(
+        await installation.get_stage(
+            MEMORIAL_DAYS_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)
+        ),
+        worked,
+    )
+    case.applicant, clerk = (
+        replace(case.applicant, people=((installation.new_iin(), "Айгүл"),)),
+        await case.stage.get_client("clerk"),
+    )
+    with monkeypatch.context() as patch:
+        patch.setattr(handlers, "import_part", fail_import)
+        with pytest.raises(Answered):
+            await case.perform_action(worked.acts[0])
+    assert await is_import_offered()
+    file = {"table": ("list.csv", case.applicant.build_beneficiary_csv(), "text/csv")}
+    await clerk.command(f"{INTAKE}/applications/{case.application}/people", files=file)
+    assert not await is_import_offered()
+
+
+async def test_only_granted_people_get_a_letter(installation: Installation) -> None:
+    """5 MCI of 2016 are 5 × 2 121 = 10 605."""
+    aigul, bekzat = (installation.new_iin(), "Айгүл Омарова"), (installation.new_iin(), "Бекзат Әлімов")
+    case = await propose_list(installation, aigul, bekzat)
+    clerk, at = await case.stage.get_client("clerk"), f"{INTAKE}/applications/{case.application}/people"
+    with pytest.raises(Answered) as refused:
+        await clerk.file(f"{at}/letters")
+    assert refused.value.status == 404
+    await clerk.command(f"{at}/struck", {"number": bekzat[0], "ground": "moved-away"})
+    await approve_list(case)
+    await pay_list(installation, case)
+    assert (await clerk.get(at))["letters"] == 1
+    _, letters = await clerk.file(f"{at}/letters")
+    pdf_text = extract_pdf_text(letters)
+    assert "Айгүл Омарова" in pdf_text
+    assert "5 МРП × 2 121 тенге" in pdf_text
+    assert "9 мая 2016 года" in pdf_text
+    assert "Бекзат" not in pdf_text
+
+
+async def test_table_with_an_invalid_cell_is_refused_and_the_cell_is_named(installation: Installation) -> None:
+    case = await propose_list(installation, (installation.new_iin(), "Айгүл"))
+    clerk = await case.stage.get_client("clerk")
+    wrong = build_table_upload((installation.new_iin(), "Бекзат"), ("900101300018", "Дана"))
+    with pytest.raises(Answered) as refused:
+        await clerk.command(f"{INTAKE}/applications/{case.application}/people", files=wrong)
+    assert refused.value.problem["code"] == "wrong-list"
+    assert [error["pointer"] for error in refused.value.problem["errors"]] == ["/file/B3"]
+
+
+async def test_erasing_one_person_leaves_the_rest_of_the_list_readable(installation: Installation) -> None:
+    """Five years after the list was paid, which is how long it is kept."""
+    erased, kept = installation.new_iin(), installation.new_iin()
+    case = await propose_list(installation, (erased, "Айгүл"), (kept, "Бекзат"))
+    await approve_list(case)
+    await pay_list(installation, case)
+    operator = case.stage.operator
+    account_request = {"number": erased, "name": "Айгүл", "grants": [{"role": "applicant"}], "password": DEMO_PASSWORD}
+    account = (await operator.command(f"{INTAKE}/accounts", account_request))["id"]
+    await case.stage.move_clock(parse_local_time("2021-05-06 10:00", "Asia/Almaty"))
+    await operator.command(f"{INTAKE}/persons/{account}/erasure")
+    executor = await case.stage.get_client("executor")
+    lines = (await executor.get(f"{INTAKE}/applications/{case.application}/people"))["lines"]
+    assert [(line["name"], line["number"]) for line in lines] == [(None, None), ("Бекзат", kept)]
+
+
+async def test_listed_person_sees_the_benefit_without_having_applied(installation: Installation) -> None:
+    number = installation.new_iin()
+    case = await propose_list(installation, (number, "Айгүл Серікқызы"))
+    await approve_list(case)
+    await pay_list(installation, case)
+    operator = case.stage.operator
+    account_request = {"number": number, "name": "Айгүл Серікқызы", "grants": [], "password": DEMO_PASSWORD}
+    await operator.command(f"{INTAKE}/accounts", account_request)
+    caller: Client = await operator.log_in(number, DEMO_PASSWORD)
+    [received] = await caller.get("/api/cabinet/v1/received")
+    assert (received["sum"], received["day"]) == ("10\N{NO-BREAK SPACE}605 tenge", "2016-05-09")
+    assert received["paid_at"].startswith("2016-05-05")
+
+
+async def test_stopped_person_is_shown_as_struck_and_not_erased_while_in_debt(installation: Installation) -> None:
+    """Paid 10 605 on 5 May, having left on 17 April."""
+    left = installation.new_iin()
+    case = await propose_list(installation, (installation.new_iin(), "Бекзат"), (left, "Айгүл"))
+    await approve_list(case)
+    await pay_list(installation, case)
+    executor, request = (
+        await case.stage.get_client("executor"),
+        {"number": left, "ground": "moved-away", "since": "2016-04-17"},
+    )
+    after = (await executor.command(f"{COMMISSION}/payments/sozak-social/circumstances", request))["after"]
+    await installation.wait_until_consistent(f"{case.application}:1")
+    at = f"{INTAKE}/applications/{case.application}/people"
+    [line] = (await (await case.get_applicant_client()).get(f"{at}/struck"))["lines"]
+    assert (line["name"], line["struck"], (await executor.get(at))["letters"]) == ("Айгүл", "Moved away for good", 1)
+    herself = installation.make_applicant_client(line["person"])
+    assert (await installation.send(herself, at, method="GET")).status_code == 404
+    [received] = await herself.get("/api/cabinet/v1/received", after=after)
+    assert (received["stopped"], received["owed"]) == (line["struck"], "10605.00")
+    await case.stage.move_clock(parse_local_time("2021-05-06 10:00", "Asia/Almaty"))
+    erasure = f"{INTAKE}/persons/{line['person']}/erasure"
+    await installation.send_refused(installation.operator, erasure, code="grant-runs", status=409)
+    owing = await executor.get(f"{COMMISSION}/payments/sozak-social/entitlements", part="owing", after=after)
+    [share] = [entry["id"] for entry in owing["items"] if entry["iin"] == left]
+    await executor.command(f"{COMMISSION}/entitlements/{share}/returns", {"sum": "10605.00"})
+    await installation.wait_until_consistent(f"{case.application}:1")
+    await installation.send_ok(installation.operator, erasure)
+    assert (await executor.get(f"{COMMISSION}/entitlements/{share}"))["name"] == ""
+
+
+@EMBEDDED_ONLY
+async def test_list_pages_and_letters_can_be_filtered_by_rural_district(
+    installation: Installation, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Sozak's 99 come first, so Taukent's two stand in two parts."""
+    people = [("Айгүл", "Таукент"), *[("Бекзат", "Созақ")] * 99, ("Дана", "Таукент")]
+    rows = ["ЖСН;Аты-жөні;Ауылдық округ", *(f"{installation.new_iin()};{name};{unit}" for name, unit in people)]
+    monkeypatch.setattr(InventedApplicant, "build_beneficiary_csv", lambda _: "\n".join(rows).encode())
+    case = await propose_list(installation, ("", ""))
+    await approve_list(case)
+    await pay_list(installation, case)
+    await installation.wait_until_consistent(f"{case.application}:2")
+    clerk, at = await case.stage.get_client("clerk"), f"{INTAKE}/applications/{case.application}/people"
+    last = await clerk.get(at, unit=1, page=2)
+    assert (last["units"], last["pages"], len(last["lines"])) == ([["Созақ", 99], ["Таукент", 2]], 2, 49)
+    stored_rows = await installation.system.nodes["intake"].store.read_streams(
+        [f"people:{case.application}", f"people:{case.application}:2"]
+    )
+    assert ["Таукент" in row.data for row in stored_rows] == [False, False]
+    pdf_text = extract_pdf_text((await clerk.file(f"{at}/letters?unit=2"))[1])
+    assert [name in pdf_text for name in ("Айгүл", "Бекзат", "Дана")] == [True, False, True]

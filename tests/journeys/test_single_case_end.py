@@ -1,0 +1,228 @@
+"""A command in one service and the closing command in another at once, the links between them cut: one end comes of it.
+
+While the links are cut no service knows what another has just written. Afterwards every service, and the cabinet, makes
+the same single end of the facts.
+"""
+
+import asyncio
+from contextlib import AbstractAsyncContextManager
+from datetime import datetime
+
+import pytest
+
+from tests.journeys.filing import (
+    ApplicationDriver,
+    create_approved_sitting,
+    create_convened_sitting,
+    create_decided_sitting,
+    create_discussed_sitting,
+    create_registered_application,
+    take_granted_application,
+)
+from tests.journeys.installation import CASE_SERVICES, Installation, Json
+
+pytestmark = pytest.mark.both_modes
+
+
+async def assert_single_end(installation: Installation, filing: ApplicationDriver) -> str:
+    """How the case ended: the same by the same fact in every service and in the cabinet; asserts that it did."""
+    state: Json = await filing.get_cabinet_state()
+    assert state["result"], [(e["event"], e["standing"]) for e in state["timeline"]]
+    cabinet_end = {
+        (state["result"]["event"], state["result"]["outcome"], datetime.fromisoformat(state["result"]["at"]))
+    }
+    cases = [await installation.load_case(service, filing.id) for service in CASE_SERVICES]
+    ends = [case.progress.ended for case in cases if case.progress.ended]
+    assert len(ends) == len(cases)
+    assert len({end.ending_event.id for end in ends}) == 1
+    assert {(e.ending_event.name, e.outcome, e.at.replace(microsecond=0)) for e in ends} == cabinet_end
+    assert [case.progress.open_steps for case in cases] == [()] * len(cases)
+    explicit_ends = [f for f in cases[0].events.values() if f.body.ends and f not in cases[0].progress.late_events]
+    assert len(explicit_ends) <= 1
+    return str(state["result"]["event"])
+
+
+def cut_links(installation: Installation) -> AbstractAsyncContextManager[None]:
+    return installation.system.links.cut()
+
+
+class TestApplicationRefusedByIntake:
+    async def test_refusal_racing_with_a_withdrawal_ends_the_case_once(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await installation.wait_until_consistent(filing.id)
+        await installation.set_clock("2019-11-26 15:00")
+        refusal = {"ground": "incomplete-package", "reasons": "Смета жоқ."}
+        executor = await installation.stage.get_client("executor")
+        async with cut_links(installation):
+            answers = await asyncio.gather(
+                installation.send(executor, f"{filing.path}/refusal", refusal),
+                installation.send(filing.applicant, f"{filing.path}/withdrawal", {}),
+            )
+        # a refusal ends the case when it is told, so a request after it is recorded, and declined
+        assert (answers[0].status_code in (200, 409), answers[1].status_code) == (True, 200)
+        refused = answers[0].status_code == 200
+        assert await assert_single_end(installation, filing) == (
+            "ApplicantNotified" if refused else "ApplicationWithdrawn"
+        )
+
+    async def test_refused_application_cannot_be_scheduled_while_links_are_cut(
+        self, installation: Installation
+    ) -> None:
+        filing = await create_registered_application(installation)
+        await installation.wait_until_consistent(filing.id)
+        async with cut_links(installation):
+            await filing.refuse()
+            agenda = {"body": installation.stage.body, "starts_at": "2019-12-03T10:00:00+06:00", "place": "3"}
+            body = {**agenda, "agenda": [filing.id]}
+            path = "/api/commission/v1/sittings"
+            await installation.send_refused("executor", path, body, code="step-not-open-yet", status=409)
+        assert await assert_single_end(installation, filing) == "ApplicantNotified"
+
+
+class TestApplicationWithdrawnByIntake:
+    async def test_withdrawal_racing_with_the_admission_ends_the_case_once(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await installation.wait_until_consistent(filing.id)
+        await installation.set_clock("2019-11-26 15:00")
+        executor = await installation.stage.get_client("executor")
+        async with cut_links(installation):
+            await asyncio.gather(
+                installation.send(executor, f"{filing.path}/admission", {}),
+                installation.send(filing.applicant, f"{filing.path}/withdrawal", {}),
+            )
+        # granted by intake before the admission, or by the commission after it
+        assert await assert_single_end(installation, filing) == "ApplicationWithdrawn"
+
+
+class TestApplicationWithdrawnByTheCommission:
+    async def test_withdrawal_that_arrives_before_the_vote_closes_ends_the_case(
+        self, installation: Installation
+    ) -> None:
+        sitting = await create_discussed_sitting(installation)
+        filing = sitting.applications[0]
+        await installation.wait_until_consistent(filing.id)
+        async with cut_links(installation):
+            await filing.withdraw()
+            await sitting.vote(dict.fromkeys(sitting.present, "for"))
+        assert await assert_single_end(installation, filing) == "ApplicationWithdrawn"
+
+    async def test_withdrawal_that_arrives_after_the_vote_closed_is_declined(self, installation: Installation) -> None:
+        sitting = await create_discussed_sitting(installation)
+        filing = sitting.applications[0]
+        await sitting.vote(dict.fromkeys(sitting.present, "for"))
+        await installation.wait_until_consistent(filing.id)
+        async with cut_links(installation):
+            await filing.withdraw()
+            await sitting.decide()
+        # the order in the custodian's own log counts; who asked before is told what remains
+        state = await filing.get_cabinet_state()
+        templates = [m["template"] for m in state["messages"]]
+        assert (state["result"], "withdrawal-declined-contract" in templates) == (None, True)
+        await sitting.draft_protocol()
+        await sitting.sign("member-1", "member-2")
+        await sitting.approve()
+        await filing.notify_applicant()
+        await installation.send_ok(filing.applicant, f"{filing.contract_path}/decline", {})
+        assert await assert_single_end(installation, filing) == "ContractDeclined"
+
+    async def test_withdrawal_racing_with_a_registration_correction_ends_the_case_once(
+        self, installation: Installation
+    ) -> None:
+        filing = (await create_convened_sitting(installation)).applications[0]
+        await installation.wait_until_consistent(filing.id)
+        await filing.withdraw()
+        async with cut_links(installation):
+            await installation.send(
+                await installation.stage.get_client("clerk"),
+                f"{filing.path}/corrections",
+                {"reason": "misspelt", "name": "Әлия"},
+            )
+        assert await assert_single_end(installation, filing) == "ApplicationWithdrawn"
+
+
+class TestApplicantNotifiedOfARefusal:
+    async def test_refusal_notice_racing_with_a_withdrawal_ends_the_case_once(self, installation: Installation) -> None:
+        filing = (await create_approved_sitting(installation, "against")).applications[0]
+        await installation.wait_until_consistent(filing.id)
+        async with cut_links(installation):
+            await filing.notify_applicant()
+            await filing.withdraw()
+        assert await assert_single_end(installation, filing) == "ApplicantNotified"
+
+
+class TestContractDeclined:
+    async def test_declined_contract_racing_with_a_withdrawal_ends_the_case_once(
+        self, installation: Installation
+    ) -> None:
+        filing = await take_granted_application(installation)
+        await installation.wait_until_consistent(filing.id)
+        async with cut_links(installation):
+            await installation.send_ok(filing.applicant, f"{filing.contract_path}/decline", {})
+            await installation.send_ok("clerk", f"{filing.path}/withdrawal", {})
+        assert await assert_single_end(installation, filing) == "ContractDeclined"
+
+    async def test_decline_racing_with_the_last_signature_ends_the_case_once(self, installation: Installation) -> None:
+        filing = await take_granted_application(installation)
+        for party in ("provider", "applicant"):
+            await filing.sign_contract(party)
+        await installation.wait_until_consistent(filing.id)
+        request = {"party": "financial-agency", "digest": (await filing.get_contract())["digest"]}
+        agency = await installation.stage.get_client("agency")
+        async with cut_links(installation):
+            answers = await asyncio.gather(
+                installation.send(filing.applicant, f"{filing.contract_path}/decline", {}),
+                installation.send(agency, f"{filing.contract_path}/signatures", request),
+            )
+        assert sorted(a.status_code for a in answers) == [200, 409]
+        declined = answers[0].status_code == 200
+        assert await assert_single_end(installation, filing) == ("ContractDeclined" if declined else "ContractSigned")
+
+
+class TestContractSigned:
+    async def test_last_signature_racing_with_a_withdrawal_ends_the_case_once(self, installation: Installation) -> None:
+        filing = await take_granted_application(installation)
+        for party in ("provider", "financial-agency"):
+            await filing.sign_contract(party)
+        await installation.wait_until_consistent(filing.id)
+        async with cut_links(installation):
+            await filing.sign_contract("applicant")
+            await filing.withdraw()
+        assert await assert_single_end(installation, filing) == "ContractSigned"
+
+
+class TestCaseClosed:
+    async def test_closure_racing_with_signature_and_withdrawal_ends_the_case_once(
+        self, installation: Installation
+    ) -> None:
+        filing = await take_granted_application(installation)
+        for party in ("provider", "applicant"):
+            await filing.sign_contract(party)
+        await installation.wait_until_consistent(filing.id)
+        await installation.set_clock("2019-12-25 09:00")
+        request = {"party": "financial-agency", "digest": (await filing.get_contract())["digest"]}
+        agency, head = await installation.stage.get_client("agency"), await installation.stage.get_client("head")
+        async with cut_links(installation):
+            answers = await asyncio.gather(
+                installation.send(head, f"{filing.contract_path}/closure", {"reason": "Мерзімі өтті."}),
+                installation.send(agency, f"{filing.contract_path}/signatures", request),
+                installation.send(filing.applicant, f"{filing.path}/withdrawal", {}),
+            )
+        assert [a.status_code for a in answers[:2]].count(200) == 1
+        closed = answers[0].status_code == 200
+        assert await assert_single_end(installation, filing) == ("CaseClosed" if closed else "ContractSigned")
+
+
+class TestDecisionThatDoesNotEndTheCase:
+    async def test_withdrawal_requested_while_links_are_cut_is_answered_once(self, installation: Installation) -> None:
+        sitting = await create_decided_sitting(installation)
+        filing = sitting.applications[0]
+        await installation.wait_until_consistent(filing.id)
+        async with cut_links(installation):
+            await filing.withdraw()
+            await filing.withdraw()
+            await sitting.draft_protocol()
+        await filing.get_cabinet_state()
+        case = await installation.load_case("intake", filing.id)
+        names = sorted(f.name for f in case.events.values() if f.name.startswith("Withdrawal"))
+        assert names == ["WithdrawalDeclined", "WithdrawalRequested"]
+        assert case.progress.ended is None

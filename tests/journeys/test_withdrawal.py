@@ -1,0 +1,107 @@
+"""The applicant asks to withdraw: granted until the vote is closed, declined after it with both instants."""
+
+import pytest
+
+from tests.journeys.filing import (
+    DECIDED_AT,
+    create_admitted_application,
+    create_approved_sitting,
+    create_convened_sitting,
+    create_decided_sitting,
+    create_discussed_sitting,
+    create_registered_application,
+)
+from tests.journeys.installation import Installation, format_karaganda_time
+
+
+class TestBeforeTheVoteIsClosed:
+    async def test_intake_accepts_a_withdrawal_while_it_has_custody(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await filing.withdraw()
+        state = await filing.get_cabinet_state()
+        assert (state["status"]["code"], state["result"]["event"]) == ("withdrawn", "ApplicationWithdrawn")
+        assert state["withdrawal"] is None
+
+    async def test_commission_accepts_a_withdrawal_once_it_has_custody(self, installation: Installation) -> None:
+        filing = await create_admitted_application(installation)
+        await filing.withdraw()
+        assert (await filing.get_cabinet_state())["status"]["code"] == "withdrawn"
+
+    async def test_withdrawn_application_leaves_the_agenda_and_others_stay(self, installation: Installation) -> None:
+        sitting = await create_convened_sitting(installation, 2)
+        withdrawn, remaining = sitting.applications
+        await withdrawn.withdraw()
+        assert (await withdrawn.get_cabinet_state())["status"]["code"] == "withdrawn"
+        items = {i["application"]: i["off"] for i in (await sitting.get_details())["items"]}
+        assert items == {withdrawn.id: "withdrawn", remaining.id: None}
+        await sitting.call_roll()
+        await sitting.discuss(remaining)
+        await sitting.vote(dict.fromkeys(sitting.present, "for"), remaining)
+        await sitting.decide(remaining)
+        assert await remaining.get_open_steps() == ["draw-protocol"]
+
+    async def test_withdrawal_is_accepted_while_the_vote_is_open(self, installation: Installation) -> None:
+        sitting = await create_discussed_sitting(installation)
+        await sitting.vote({"chair": "for", "member-1": "for"})
+        filing = sitting.applications[0]
+        await filing.withdraw()
+        assert (await filing.get_cabinet_state())["status"]["code"] == "withdrawn"
+        path = f"{filing.item_path}/votes"
+        await installation.send_refused("member-2", path, {"choice": "for"}, code="not-on-agenda", status=409)
+
+    async def test_clerk_can_record_a_withdrawal_at_the_counter(self, installation: Installation) -> None:
+        filing = await create_admitted_application(installation)
+        await installation.set_clock("2019-11-27 10:00")
+        request = {"at": format_karaganda_time("2019-11-27 09:30")}
+        await installation.send_ok("clerk", f"{filing.path}/withdrawal", request)
+        state = await filing.get_cabinet_state()
+        message = next(m for m in state["messages"] if m["template"] == "withdrawal-granted")
+        assert (state["status"]["code"], "09:30" in message["text"]) == ("withdrawn", True)
+
+    async def test_ended_case_cannot_be_withdrawn(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await filing.withdraw()
+        path = f"{filing.path}/withdrawal"
+        await installation.send_refused(filing.applicant, path, {}, code="case-ended", status=409)
+
+    async def test_cannot_withdraw_another_persons_application(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        stranger = installation.make_applicant_client(installation.get_account_id("agency"))
+        await installation.send_refused(
+            stranger, f"{filing.path}/withdrawal", {}, code="unknown-application", status=404
+        )
+
+
+class TestAfterTheVoteIsClosed:
+    async def test_late_withdrawal_is_declined_with_both_times(self, installation: Installation) -> None:
+        sitting = await create_decided_sitting(installation)
+        await installation.set_clock("2019-12-04 09:00")
+        filing = sitting.applications[0]
+        await filing.withdraw()
+        state = await filing.get_cabinet_state()
+        message = next(m for m in state["messages"] if m["template"] == "withdrawal-declined")
+        assert (state["status"]["code"], state["withdrawal"]) == ("in-progress", None)
+        for moment in ("4 December 2019", "09:00", "3 December 2019", "11:00"):
+            assert moment in message["text"].replace("\u202f", " "), message
+        assert await filing.get_open_steps() == ["draw-protocol"]
+
+    async def test_withdrawal_recorded_late_points_to_declining_the_contract(self, installation: Installation) -> None:
+        sitting = await create_discussed_sitting(installation)
+        filing = sitting.applications[0]
+        await sitting.vote(dict.fromkeys(sitting.present, "for"))
+        await sitting.decide(at=DECIDED_AT)
+        # asked at the counter at 10:45, recorded only after the vote was closed at 11:00
+        await installation.send_ok(
+            "clerk", f"{filing.path}/withdrawal", {"at": format_karaganda_time("2019-12-03 10:45")}
+        )
+        templates = [m["template"] for m in (await filing.get_cabinet_state())["messages"]]
+        assert "withdrawal-declined-contract" in templates
+
+    @pytest.mark.parametrize("told", [False, True])
+    async def test_case_continues_after_a_declined_withdrawal(self, installation: Installation, told: bool) -> None:
+        filing = (await create_approved_sitting(installation)).applications[0]
+        if told:
+            await filing.notify_applicant()
+        before = await filing.get_open_steps()
+        await filing.withdraw()
+        assert await filing.get_open_steps() == before

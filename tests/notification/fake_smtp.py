@@ -1,0 +1,48 @@
+"""A mail server as the tests need one: it speaks SMTP over a real socket, and answers a recipient as it is told to."""
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from dataclasses import dataclass, field
+from email import message_from_bytes, policy
+from email.message import EmailMessage
+
+
+@dataclass
+class FakeSmtpServer:
+    """What it took, in order. `senders`, `answers`: what the next senders, recipients are told; 250 once they are used up."""
+
+    port: int = 0
+    accepted: list[EmailMessage] = field(default_factory=list)
+    sender_replies: list[str] = field(default_factory=list)
+    recipient_replies: list[str] = field(default_factory=list)
+    quit_reply: str = "221 bye"
+
+    @asynccontextmanager
+    async def open(self) -> AsyncIterator["FakeSmtpServer"]:
+        async with await asyncio.start_server(self._serve, "127.0.0.1", 0) as server:
+            self.port = server.sockets[0].getsockname()[1]
+            yield self
+
+    async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        def reply(line: str) -> None:
+            writer.write(f"{line}\r\n".encode())
+
+        reply("220 post office")
+        while line := await reader.readline():
+            match line.decode().split()[0].upper():
+                case "MAIL":
+                    reply(self.sender_replies.pop(0) if self.sender_replies else "250 well")
+                case "RCPT":
+                    reply(self.recipient_replies.pop(0) if self.recipient_replies else "250 taken")
+                case "DATA":
+                    reply("354 go on")
+                    raw = await reader.readuntil(b"\r\n.\r\n")
+                    self.accepted.append(message_from_bytes(raw[:-3], policy=policy.default))
+                    reply("250 taken")
+                case "QUIT":
+                    reply(self.quit_reply)
+                    break
+                case _:
+                    reply("250 well")
+        writer.close()

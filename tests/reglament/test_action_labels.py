@@ -1,0 +1,36 @@
+"""Worked cases as a play: every act has words and somebody who does it."""
+
+import pytest
+
+from reglament.demo.action_labels import get_action_title, list_actors
+from reglament.demo.people import DEMO_USERS
+from reglament.demo.worked_case import OVERDUE
+from reglament.demo.worked_cases import find_case_files, read_worked_case
+from reglament.storage.demonstration_start import choose_initial_clock_time
+from shared.procedure.editions import load_all_editions
+from shared.texts.languages import LANGUAGES
+
+
+@pytest.mark.parametrize("code", sorted(load_all_editions()))
+def test_every_scripted_action_has_translated_titles_and_an_actor(code: str) -> None:
+    procedure = load_all_editions()[code].edition.procedure
+    for path in find_case_files(code).values():
+        for act in read_worked_case(path, procedure).acts:
+            assert len({get_action_title(act.do, language) for language in LANGUAGES}) == 3
+            assert bool(list_actors(act, procedure)) is (act.do != OVERDUE), act
+
+
+def test_paper_contract_is_signed_by_the_applicant_and_recorded_by_the_clerk() -> None:
+    procedure = load_all_editions()["karaganda-2019/new-business-ideas"].edition.procedure
+    path = find_case_files("karaganda-2019/new-business-ideas")["granted"]
+    signing = [act for act in read_worked_case(path, procedure).acts if act.do == "sign-contract"]
+    handles = [[person.handle for person in list_actors(act, procedure)] for act in signing]
+    assert handles == [["agency"], ["applicant", "clerk"], ["head"]]
+
+
+def test_demo_users_have_distinct_iins() -> None:
+    assert len({person.number for person in DEMO_USERS.values()}) == len(DEMO_USERS)
+
+
+def test_demo_clock_starts_on_the_morning_shared_by_most_procedures() -> None:
+    assert choose_initial_clock_time().isoformat() == "2019-11-25T09:00:00+06:00"

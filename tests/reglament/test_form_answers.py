@@ -1,0 +1,45 @@
+"""The invented applicant answers whatever a region's form asks."""
+
+import pytest
+from jsonschema import Draft202012Validator
+
+from reglament.demo.case_checks import find_faults
+from reglament.demo.form_answers import fill_project_form, find_valid_answer
+from reglament.demo.worked_cases import load_worked_case
+from shared.procedure.editions import load_all_editions
+
+TENGE_SCHEMA = {"type": "string", "pattern": r"^[1-9][0-9]{0,11}(\.[0-9]{2})?$"}
+
+
+@pytest.mark.parametrize(
+    "schema",
+    [
+        TENGE_SCHEMA,
+        {"type": "string", "format": "date"},
+        {"type": "string", "pattern": "^[0-9]{6}$"},
+        {"type": "string", "pattern": r"^\d{2}\.\d{2}\.\d{4}$"},
+        {"type": "string", "minLength": 80},
+        {"type": "string", "maxLength": 2},
+        {"type": "string", "enum": ["сүт", "ет"]},
+        {"type": "string", "pattern": "^[A-Z]{3}-[0-9]$", "examples": ["ABC-7"]},
+    ],
+    ids=lambda schema: schema.get("pattern") or "-".join(map(str, schema)),
+)
+def test_demo_applicant_finds_a_valid_answer_for_each_question_type(schema):
+    assert Draft202012Validator(schema).is_valid(find_valid_answer("own_money", schema))
+
+
+def test_demo_applicant_can_fill_every_built_in_form():
+    for published in load_all_editions().values():
+        form = published.edition.procedure.form.project
+        assert Draft202012Validator(form).is_valid(fill_project_form(form))
+
+
+def test_lint_names_the_question_that_needs_an_example():
+    published, worked = load_worked_case("karaganda-2019/new-business-ideas", "granted")
+    procedure = published.edition.procedure
+    schema = procedure.form.project["properties"] | {"plot": {"type": "string", "pattern": "^[A-Z]{3}-[0-9]$"}}
+    project = procedure.form.project | {"properties": schema, "required": ["title", "amount", "plot"]}
+    other = procedure.model_copy(update={"form": procedure.form.model_copy(update={"project": project})})
+    [fault] = find_faults(worked, other)
+    assert "knows no answer to plot" in fault.message

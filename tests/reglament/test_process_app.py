@@ -1,0 +1,25 @@
+"""What a process answers itself: each route says whom it is for, each command takes a key or needs none."""
+
+from typing import Any
+
+from reglament.process_app import build_process_app
+from shared.kernel.runtime.demonstration_clock import DemonstrationClock
+from shared.web.access import routes_without_role
+from shared.web.idempotency import commands_without_key
+from tests.notification.conftest import SIGNING_KEY
+
+
+class FakeKeys:
+    public_key = SIGNING_KEY.public_key()
+    private_key = SIGNING_KEY
+    secret = b"secret"
+
+
+async def always_ready() -> dict[str, str]:
+    return {}
+
+
+def test_process_routes_declare_their_roles_and_idempotency_key() -> None:
+    pool: Any = None
+    app = build_process_app(DemonstrationClock(pool), FakeKeys(), always_ready, lambda: "")
+    assert (routes_without_role(app), commands_without_key(app)) == ([], [])

@@ -1,0 +1,80 @@
+"""Pages through the front door: what goes there, what a browser sees while the portal is away, and answers without an end."""
+
+import asyncio
+from collections.abc import AsyncIterator
+
+import httpx
+import pytest
+from starlette.responses import StreamingResponse
+from starlette.types import Receive, Scope, Send
+
+from services.portal import main as portal
+from tests.stack.gateway_helpers import gateway_to_portal, make_client, running_app, send_response
+
+
+class TestPortalRouting:
+    async def test_paths_of_no_service_are_forwarded_to_the_portal(self) -> None:
+        async def echo_path(scope: Scope, receive: Receive, send: Send) -> None:
+            await send_response(send, 200, scope["path"].encode())
+
+        async with (
+            running_app(echo_path) as upstream_url,
+            gateway_to_portal(upstream_url) as url,
+            make_client(url) as http,
+        ):
+            assert [(await http.get(path)).text for path in ("/", "/cases/1")] == ["/", "/cases/1"]
+
+    async def test_waiting_page_is_shown_in_the_users_language_while_the_portal_is_down(
+        self, unreachable_url: str
+    ) -> None:
+        async with gateway_to_portal(unreachable_url) as url, make_client(url) as http:
+            get_response = await http.get("/", headers={"Accept-Language": "ru"})
+            post_response = await http.post("/login", headers={"Accept-Language": "en"})
+        assert (get_response.status_code, get_response.headers["retry-after"]) == (503, "2")
+        assert "Страница вот-вот откроется" in get_response.text
+        assert "refresh" in get_response.text
+        assert "refresh" not in post_response.text  # else the form would be lost
+
+
+class TestOversizedForm:
+    @pytest.mark.parametrize("header", [{"Content-Length": "100000001"}, {"Transfer-Encoding": "chunked"}])
+    async def test_oversized_form_is_refused_with_a_message_before_it_is_read(
+        self, header: dict[str, str], unreachable_url: str
+    ) -> None:
+        async with portal.create_http_client(unreachable_url) as interfaces:
+            pages = httpx.ASGITransport(portal.create_portal_app(interfaces, b"secret"))
+            async with httpx.AsyncClient(transport=pages, base_url="http://test") as http:
+                refused = await http.post("/login", headers={**header, "Accept-Language": "ru"})
+        assert refused.status_code == 413
+        assert "Файлы слишком большие" in refused.text
+
+
+class EventStreamApp:
+    """Tells of a change, then of nothing; knows when its listener has gone."""
+
+    def __init__(self) -> None:
+        self.disconnected = asyncio.Event()
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        async def changes() -> AsyncIterator[str]:
+            try:
+                yield "data: 1\n\n"
+                await asyncio.Event().wait()
+            finally:
+                self.disconnected.set()
+
+        await StreamingResponse(changes(), media_type="text/event-stream")(scope, receive, send)
+
+
+class TestServerSentEvents:
+    async def test_events_pass_immediately_and_a_disconnect_reaches_the_portal(self) -> None:
+        stream_app = EventStreamApp()
+        async with (
+            running_app(stream_app) as upstream_url,
+            gateway_to_portal(upstream_url) as url,
+            httpx.AsyncClient(base_url=url) as http,
+        ):
+            async with http.stream("GET", "/cases/1/live") as live, asyncio.timeout(10):
+                assert await anext(live.aiter_text()) == "data: 1\n\n"
+            async with asyncio.timeout(10):
+                await stream_app.disconnected.wait()

@@ -1,0 +1,78 @@
+"""What may stand between the services and PostgreSQL: a port that leads to the server's socket."""
+
+import asyncio
+import ssl
+import struct
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, suppress
+
+from deploy.postgres.embedded import EmbeddedPostgres
+from deploy.postgres.folders import SOCKET_FILE_NAME
+
+SSL_REQUEST_CODE = 80877103
+
+
+class PostgresProxy:
+    """Carries bytes both ways. `tls`: who asks for it gets it here; `takes`: whether settings of sessions are taken,
+    which a pooler refuses."""
+
+    def __init__(
+        self, postgres: EmbeddedPostgres, tls: ssl.SSLContext | None = None, accepts_settings: bool = True
+    ) -> None:
+        self._socket, self._tls, self._accepts_settings = str(postgres.socket / SOCKET_FILE_NAME), tls, accepts_settings
+        self._forwarding_tasks: list[asyncio.Task[None]] = []
+        self._writers: list[asyncio.StreamWriter] = []
+
+    def freeze_connections(self) -> None:
+        """Nothing more comes through the connections of this moment, and nobody is told; new ones work."""
+        for task in self._forwarding_tasks:
+            task.cancel()
+
+    def close(self) -> None:
+        self.freeze_connections()
+        for writer in self._writers:
+            writer.close()
+
+    async def serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        startup_packet = await _read_packet(reader)
+        while struct.unpack("!I", startup_packet[4:8])[0] == SSL_REQUEST_CODE:
+            writer.write(b"S" if self._tls else b"N")
+            if self._tls:
+                await writer.start_tls(self._tls)
+            startup_packet = await _read_packet(reader)
+        if not self._accepts_settings and b"timeout" in startup_packet:
+            error_message = b"SFATAL\0C08P01\0Munsupported startup parameter: idle_in_transaction_session_timeout\0\0"
+            writer.write(b"E" + struct.pack("!I", len(error_message) + 4) + error_message)
+            writer.close()
+            return
+        from_server, to_server = await asyncio.open_unix_connection(self._socket)
+        to_server.write(startup_packet)
+        self._writers += [writer, to_server]
+        self._forwarding_tasks += [
+            asyncio.create_task(_forward(reader, to_server)),
+            asyncio.create_task(_forward(from_server, writer)),
+        ]
+
+
+async def _read_packet(reader: asyncio.StreamReader) -> bytes:
+    length = await reader.readexactly(4)
+    return length + await reader.readexactly(struct.unpack("!I", length)[0] - 4)
+
+
+async def _forward(source: asyncio.StreamReader, target: asyncio.StreamWriter) -> None:
+    with suppress(ConnectionError):
+        while data := await source.read(65536):
+            target.write(data)
+            await target.drain()
+    target.close()
+
+
+@asynccontextmanager
+async def run_proxy(proxy: PostgresProxy) -> AsyncIterator[int]:
+    """Its port on this machine."""
+    server = await asyncio.start_server(proxy.serve, "127.0.0.1", 0)
+    try:
+        yield server.sockets[0].getsockname()[1]
+    finally:
+        server.close()
+        proxy.close()

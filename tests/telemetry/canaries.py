@@ -1,0 +1,28 @@
+"""Data of invented persons, chosen so that each can be found wherever it got to."""
+
+from typing import Any
+
+from tests.journeys.filing import build_registration_request
+
+NAME = "Таңбалы Белгібайұлы"
+PHONE = "+77019998877"
+EMAIL = "belgi.tanba@example.kz"
+TITLE = "Белгілі наубайхана"
+
+
+def build_canary_application(number: str) -> dict[str, Any]:
+    """A clerk's input about somebody marked."""
+    application = build_registration_request(number)
+    applicant = {**application["applicant"], "name": NAME, "phone": PHONE, "email": EMAIL}
+    return {**application, "applicant": applicant, "project": {**application["project"], "title": TITLE}}
+
+
+def list_canaries(*numbers: str) -> tuple[str, ...]:
+    """What mustn't be found, as people write it and as JSON or a URL may."""
+    plain_values = (*numbers, NAME, NAME.split()[0], PHONE, PHONE[1:], EMAIL)
+    escaped = [canary.encode("ascii", "backslashreplace").decode() for canary in plain_values]
+    return tuple(dict.fromkeys((*plain_values, *escaped)))
+
+
+def find_canaries(text: str, canaries: tuple[str, ...]) -> set[str]:
+    return {canary for canary in canaries if canary in text}

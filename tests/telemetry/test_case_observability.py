@@ -1,0 +1,300 @@
+"""What is seen of cases from outside an installation: one connected story of each command, and nothing of the persons."""
+
+import asyncio
+import json
+import re
+from collections.abc import AsyncIterator
+from dataclasses import dataclass
+from uuid import uuid4
+
+import pytest
+import pytest_asyncio
+from aiokafka import AIOKafkaConsumer
+from prometheus_client.parser import text_string_to_metric_families
+
+from reglament.client.client import Client
+from reglament.demo.people import DEMO_PASSWORD, OFFICIALS
+from services.notification.queues.sweep import measure_overdue
+from shared.contracts.topics import TOPICS
+from tests.journeys.filing import (
+    INTAKE,
+    PRESENT_MEMBERS,
+    ApplicationDriver,
+    convene_sitting,
+    create_convened_sitting,
+    create_registered_application,
+)
+from tests.journeys.installation import Installation, Json
+from tests.journeys.live import watch_cabinet
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
+from tests.telemetry.canaries import EMAIL, NAME, build_canary_application, find_canaries, list_canaries
+from tests.telemetry.collector import CollectedSpan
+from tests.telemetry.conftest import ObservedInstallation
+from tests.telemetry.queries import (
+    PROMETHEUS_OWN_SERIES,
+    get_grouping_labels,
+    list_alert_queries,
+    list_panel_queries,
+    parse_selectors,
+    parse_series,
+)
+
+APPLICATIONS_URL = f"{INTAKE}/applications"
+TRACE_ID = "0af7651916cd43dd8448eb211c80319c"
+LIST_TABLES_SQL = (
+    "select format('%I.%I', schemaname, tablename) as name from pg_tables"
+    " where schemaname = 'public' and tablename not in ('migrations')"
+)
+
+
+def build_trace_headers(trace: str) -> dict[str, str]:
+    return {"traceparent": f"00-{trace}-b7ad6b7169203331-01"}
+
+
+async def send_command(town: Installation, caller: Client, path: str, body: Json, headers: dict[str, str]) -> Json:
+    """A command that is taken at once, with these headers."""
+    response = await town.send(caller, path, body, headers=headers)
+    assert response.is_success, response.text
+    result: Json = response.json()
+    return result
+
+
+async def wait_for_spans(watched: ObservedInstallation, trace: str, names: set[str]) -> list[CollectedSpan]:
+    """The spans of a trace once all of these have come; sends what is kept until then."""
+    async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
+        while not names <= {f"{s.service} {s.name}" for s in watched.collected.get_trace_spans(trace)}:
+            await asyncio.to_thread(watched.flush)
+            await asyncio.sleep(0.05)
+    return watched.collected.get_trace_spans(trace)
+
+
+async def withdraw_before_open_cabinet(town: Installation) -> tuple[ApplicationDriver, Json]:
+    """A case that the commission has, its applicant looking on, who then asks to withdraw under a known trace."""
+    filing = (await create_convened_sitting(town)).applications[0]
+    await filing.get_cabinet_state()
+    async with watch_cabinet(town, filing.applicant.token) as reader:
+        await reader.receive_frame()
+        await send_command(town, filing.applicant, f"{filing.path}/withdrawal", {}, build_trace_headers(TRACE_ID))
+        return filing, await reader.wait_for_version(reader.versions[-1] + 2)
+
+
+class TestCommandTrace:
+    """The applicant asks at the counter's service, the commission answers, notification tells: three services."""
+
+    async def test_command_forms_one_trace_from_request_to_cabinet_update(self, observed: ObservedInstallation) -> None:
+        _, frame = await withdraw_before_open_cabinet(observed.town)
+        assert frame["state"]["status"]["code"] == "withdrawn"
+        wanted = {
+            f"reglament-intake POST {INTAKE}/applications/{{application}}/withdrawal",
+            "reglament-intake command",
+            "reglament-intake append",
+            "reglament-commission reaction WithdrawalRequested",
+            "reglament-notification reaction ApplicationWithdrawn",
+            "reglament-notification view cabinet WithdrawalRequested",
+            "reglament-notification view cabinet ApplicationWithdrawn",
+            "reglament-intake view applications ApplicationWithdrawn",
+            "reglament-notification frame",
+            *self.get_transport_span_names(observed.town.mode, "WithdrawalRequested", "intake", "commission"),
+            *self.get_transport_span_names(observed.town.mode, "ApplicationWithdrawn", "commission", "notification"),
+        }
+        spans = await wait_for_spans(observed, TRACE_ID, wanted)
+        ids = {span.id for span in spans} | {"b7ad6b7169203331"}
+        assert {span.name for span in spans if span.parent not in ids} == set()
+
+    def get_transport_span_names(self, mode: str, event: str, source: str, reader: str) -> set[str]:
+        """The spans in which a fact goes from one service to another."""
+        if mode == "embedded":
+            return {f"reglament-{reader} copy {event}"}
+        return {f"reglament-{source} relay {event}", f"reglament-{reader} receive {event}"}
+
+    async def test_command_links_to_the_trace_of_its_causal_dependency(self, observed: ObservedInstallation) -> None:
+        first, second = uuid4().hex, uuid4().hex
+        filing = ApplicationDriver(observed.town, observed.town.new_iin())
+        await observed.town.set_clock("2019-11-25 10:10")
+        clerk, executor = [await observed.town.stage.get_client(role_name) for role_name in ("clerk", "executor")]
+        path = APPLICATIONS_URL
+        filing.id = (
+            await send_command(
+                observed.town, clerk, path, build_canary_application(filing.number), build_trace_headers(first)
+            )
+        )["id"]
+        await observed.town.set_clock("2019-11-26 15:00")
+        await send_command(observed.town, executor, f"{filing.path}/admission", {}, build_trace_headers(second))
+        spans = await wait_for_spans(observed, second, {"reglament-intake command"})
+        assert first in {link for span in spans for link in span.links}
+
+    async def test_trace_and_correlation_are_stored_with_events_and_logged(
+        self, observed: ObservedInstallation
+    ) -> None:
+        trace, correlation, filing = uuid4().hex, str(uuid4()), await create_registered_application(observed.town)
+        headers = {**build_trace_headers(trace), "X-Correlation-Id": correlation}
+        await send_command(observed.town, filing.applicant, f"{filing.path}/withdrawal", {}, headers)
+        [row] = await observed.town.system.nodes["intake"].store.pool.fetch(
+            "select meta from events where subject = $1 and type = 'WithdrawalRequested'", filing.id
+        )
+        meta = json.loads(row.meta)
+        assert (meta["traceparent"][3:35], meta["correlation"]) == (trace, correlation)
+        lines = [json.loads(line) for line in observed.log_output.getvalue().splitlines()]
+        [line] = [line for line in lines if line.get("correlation") == correlation]
+        assert (line["action"], line["service"], line["traceparent"][3:35]) == ("request", "intake", trace)
+        assert (line["method"], line["route"]) == ("POST", f"{INTAKE}/applications/{{application}}/withdrawal")
+
+
+@dataclass
+class CanaryRun:
+    """Cases of marked persons were run: one to its contract, one erased from nothing but refusals and bad input."""
+
+    observed: ObservedInstallation
+    canaries: tuple[str, ...]
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def canary_run(observed: ObservedInstallation) -> AsyncIterator[CanaryRun]:
+    town, person, clumsy = observed.town, observed.town.new_iin(), observed.town.new_iin()
+    filing = ApplicationDriver(town, person)
+    await town.set_clock("2019-11-25 10:10")
+    # a caller's own program may well make its keys of people's numbers
+    filing.id = (
+        await town.send(
+            await town.stage.get_client("clerk"), APPLICATIONS_URL, build_canary_application(person), key=person
+        )
+    ).json()["id"]
+    filing.account = str((await town.load_case("intake", filing.id)).registered.applicant.account)
+    await _send_misplaced_personal_data(observed, clumsy)
+    await _run_case_to_contract(filing)
+    await asyncio.to_thread(observed.flush)
+    yield CanaryRun(observed, (*list_canaries(person, clumsy, *(p.number for p in OFFICIALS)), DEMO_PASSWORD))
+
+
+async def _send_misplaced_personal_data(watched: ObservedInstallation, number: str) -> None:
+    """Personal data where none belongs: headers, an unknown address, a body that is refused, a wrong log-in."""
+    town, clerk = watched.town, await watched.town.stage.get_client("clerk")
+    canary_headers = {"traceparent": NAME.encode().hex(), "tracestate": f"x={number}", "baggage": f"iin={number}"}
+    canary_headers |= {"X-Correlation-Id": number, "User-Agent": EMAIL, "Accept-Language": "kk"}
+    sent = len(watched.urls)
+    await town.send(clerk, f"{INTAKE}/{number}", {}, headers=canary_headers)
+    await town.send(clerk, f"{INTAKE}/applications/{number}/admission", {"email": EMAIL}, headers=canary_headers)
+    await town.send(
+        clerk, APPLICATIONS_URL, {**build_canary_application(number), "receipt": EMAIL}, headers=canary_headers
+    )
+    await town.send(
+        clerk, APPLICATIONS_URL, build_canary_application(number[:-1] + "x"), headers=canary_headers, key=number
+    )
+    await town.http.post(
+        f"{INTAKE}/sessions", json={"number": number, "password": DEMO_PASSWORD}, headers=canary_headers
+    )
+    del watched.urls[sent:]  # what a caller puts there is theirs
+
+
+async def _run_case_to_contract(filing: ApplicationDriver) -> None:
+    town = filing.installation
+    await filing.admit()
+    async with watch_cabinet(town, filing.applicant.token) as reader:
+        await reader.receive_frame()
+    sitting = await (await convene_sitting(town, filing)).call_roll()
+    await sitting.discuss()
+    await sitting.vote({"chair": "for"})
+    await sitting.decide(silent=PRESENT_MEMBERS[1:])
+    await sitting.draft_protocol()
+    await sitting.sign("member-1", "member-2")
+    await sitting.approve()
+    await filing.notify_applicant()
+    await town.set_clock("2019-12-09 10:00")
+    for party in ("provider", "financial-agency", "applicant"):
+        await filing.sign_contract(party)
+    await town.wait_until_consistent(filing.id)
+
+
+class TestNoPersonalDataLeaks:
+    async def test_no_personal_data_in_logs(self, canary_run: CanaryRun) -> None:
+        lines = canary_run.observed.log_output.getvalue()
+        assert '"action": "request"' in lines
+        assert find_canaries(lines, canary_run.canaries) == set()
+
+    async def test_no_personal_data_in_spans(self, canary_run: CanaryRun) -> None:
+        assert len(canary_run.observed.collected.spans) > 100
+        assert (
+            find_canaries("\n".join(s.text for s in canary_run.observed.collected.spans), canary_run.canaries) == set()
+        )
+
+    async def test_no_personal_data_in_metrics(self, canary_run: CanaryRun) -> None:
+        assert find_canaries(await canary_run.observed.fetch_metrics(), canary_run.canaries) == set()
+
+    async def test_no_personal_data_in_urls(self, canary_run: CanaryRun) -> None:
+        assert find_canaries("\n".join(canary_run.observed.urls), canary_run.canaries) == set()
+
+    async def test_no_personal_data_in_tables_other_than_read_models(self, canary_run: CanaryRun) -> None:
+        """Facts among them, which are copied everywhere, and answers to idempotency keys."""
+        for node in canary_run.observed.town.system.nodes.values():
+            for table in await node.store.pool.fetch(LIST_TABLES_SQL):
+                rows = await node.store.pool.fetch(f"select t::text as text from {table['name']} t")
+                text = "\n".join(r["text"] for r in rows)
+                assert (table["name"], find_canaries(text, canary_run.canaries)) == (table["name"], set())
+
+    async def test_canary_search_finds_data_that_is_present(self, canary_run: CanaryRun) -> None:
+        """The search finds what is there: the cabinet's view shows persons their own data."""
+        store = canary_run.observed.town.system.nodes["notification"].store
+        text = "\n".join(r["text"] for r in await store.pool.fetch("select t::text as text from views.cabinet t"))
+        assert NAME in find_canaries(text, canary_run.canaries)
+
+    async def test_no_personal_data_in_kafka_topics(self, canary_run: CanaryRun) -> None:
+        cluster = canary_run.observed.cluster
+        if cluster is None:
+            pytest.skip("facts don't go over Kafka here")
+        consumer = AIOKafkaConsumer(
+            *(cluster.prefix + t.name for t in TOPICS), **cluster.client_options, auto_offset_reset="earliest"
+        )
+        async with consumer:
+            records = [r for batch in (await consumer.getmany(timeout_ms=5000)).values() for r in batch]
+        assert len(records) > 10
+        assert find_canaries("\n".join(str(r) for r in records), canary_run.canaries) == set()
+
+
+def find_unmatched_selectors(exposition: str) -> list[str]:
+    series = parse_series(exposition)
+    return [
+        str(s)
+        for query in (*list_panel_queries(), *list_alert_queries())
+        for s in parse_selectors(query)
+        if not s.matches_any(series)
+    ]
+
+
+class TestExposedMetrics:
+    async def test_every_dashboard_and_alert_selector_matches_a_series(self, canary_run: CanaryRun) -> None:
+        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):  # what is asked of the database comes every five seconds
+            while missing := find_unmatched_selectors(await canary_run.observed.fetch_metrics()):
+                await asyncio.sleep(0.5)
+        assert missing == []
+
+    async def test_metrics_have_every_label_that_a_query_groups_by(self, canary_run: CanaryRun) -> None:
+        series = parse_series(await canary_run.observed.fetch_metrics())
+        for query in (*list_panel_queries(), *list_alert_queries()):
+            metric_names = {s.name for s in parse_selectors(query)}
+            known_labels = {label for name, labels in series if name in metric_names for label in labels}
+            known_labels.update(*(labels for name, labels in PROMETHEUS_OWN_SERIES.items() if name in metric_names))
+            assert get_grouping_labels(query) <= known_labels, query
+
+    async def test_metrics_contain_no_ids(self, canary_run: CanaryRun) -> None:
+        assert re.findall(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}", await canary_run.observed.fetch_metrics()) == []
+
+    async def test_metrics_count_command_outcomes(self, canary_run: CanaryRun) -> None:
+        series = parse_series(await canary_run.observed.fetch_metrics())
+        seen = {(s["service"], s["outcome"]) for name, s in series if name == "reglament_commands_total"}
+        assert {(service, "accepted") for service in ("intake", "commission", "notification")} <= seen
+
+    async def test_metrics_count_overdue_steps(self, canary_run: CanaryRun) -> None:
+        town = canary_run.observed.town
+        filing = await create_registered_application(town)
+        await filing.get_cabinet_state()
+        node = town.system.nodes["notification"]
+        await measure_overdue(node)
+        before = sum_overdue_steps(await canary_run.observed.fetch_metrics())
+        await town.set_clock("2020-01-20 10:00")  # two months on: its check was to be done within days
+        await measure_overdue(node)
+        assert sum_overdue_steps(await canary_run.observed.fetch_metrics()) > before
+
+
+def sum_overdue_steps(exposition: str) -> float:
+    families = text_string_to_metric_families(exposition)
+    return sum(s.value for f in families for s in f.samples if s.name == "reglament_overdue_steps")
