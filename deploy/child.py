@@ -13,10 +13,11 @@ _libc = ctypes.CDLL(None, use_errno=True)
 
 
 def exit_with_parent(death_signal: signal.Signals, switch_user: Callable[[], None] | None = None) -> Callable[[], None]:
-    """A `preexec_fn` after which the kernel sends `death` to the child when this process ends, however it ends.
+    """Return a `preexec_fn` that makes the kernel send `death_signal` to the child when this process ends, for any
+    reason.
 
-    `become` changes the child's identity first, since such a change clears the death signal.
-    The kernel watches the thread that forked, so another one than the main thread is refused with RuntimeError.
+    `switch_user` runs first, because changing the user clears the death signal. The kernel watches the thread that
+    forked, so calling this outside the main thread raises RuntimeError.
     """
     _require_main_thread()
     parent = os.getpid()
@@ -25,7 +26,7 @@ def exit_with_parent(death_signal: signal.Signals, switch_user: Callable[[], Non
         if switch_user is not None:
             switch_user()
         _libc.prctl(_PR_SET_PDEATHSIG, death_signal)
-        if os.getppid() != parent:  # it ended before the signal was armed
+        if os.getppid() != parent:  # the parent exited before the signal was armed
             os._exit(1)
 
     return prepare_child
@@ -33,10 +34,10 @@ def exit_with_parent(death_signal: signal.Signals, switch_user: Callable[[], Non
 
 @contextlib.contextmanager
 def defer_signals() -> Iterator[None]:
-    """Within, Ctrl-C and SIGTERM wait until it is over; from the main thread, else RuntimeError.
+    """Delay Ctrl-C and SIGTERM until the `with` block ends. Raises RuntimeError outside the main thread.
 
-    For forks: what a signal's handler raises in the hooks that Python calls around a fork is swallowed, or leaves a lock
-    of theirs taken for ever. And for noting down the child, so that it is stopped too.
+    Use it around a fork. An exception from a signal handler inside Python's fork hooks is swallowed, or leaves a lock
+    held forever. It also ensures that the child is recorded, so that it gets stopped too.
     """
     _require_main_thread()
     received_signals: list[int] = []
@@ -60,7 +61,7 @@ def _require_main_thread() -> None:
 
 
 class ServerStartFailed(RuntimeError):
-    """A server didn't come up; the message ends with its log, where it came so far."""
+    """A server failed to start. The message ends with the last lines of its log, if it wrote any."""
 
     def __init__(self, message: str, log: Path | None = None) -> None:
         super().__init__(f"{message}:\n{_read_log_tail(log)}" if log else message)

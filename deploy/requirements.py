@@ -1,4 +1,4 @@
-"""What an installation needs of the servers that it runs on, in sentences by which an operator can set it right."""
+"""The requirements that an installation has of its servers, with messages that tell an operator how to meet them."""
 
 import resource
 from collections.abc import Iterable
@@ -8,28 +8,28 @@ from logging import WARNING
 from shared.telemetry.log import log
 
 MIN_OPEN_FILES = 4096
-"""Descriptors of one process: an open page takes one, at the front door two."""
+"""File descriptors that one process needs. Each open page uses one, or two in the gateway."""
 
 
 @dataclass(frozen=True)
 class ServerRequirement:
-    """One thing that a server must have, and whether it has it."""
+    """One requirement on a server, and whether the server meets it."""
 
     server: str
     name: str
     met: bool
     says: str
-    """What is, what it should be, how to set it."""
+    """A message that gives the actual value, the required value and how to set it."""
     to_start: bool = True
-    """Whether nothing starts without it; otherwise it is only told."""
+    """True if the installation cannot start without it. Otherwise it only causes a warning."""
 
 
 class RequirementsNotMet(Exception):
-    """A server lacks what an installation can't do without; the message says all of it."""
+    """A server does not meet a mandatory requirement. The message lists all that are not met."""
 
 
 def enforce_requirements(requirements: Iterable[ServerRequirement]) -> None:
-    """Raises ServersUnfit; what one can do without is noted in the log."""
+    """Log a warning for each unmet requirement. Raise RequirementsNotMet if any of them is mandatory."""
     unmet = [requirement for requirement in requirements if not requirement.met]
     for requirement in unmet:
         log("server-lacks", level=WARNING, server=requirement.server, need=requirement.name, says=requirement.says)
@@ -40,7 +40,7 @@ def enforce_requirements(requirements: Iterable[ServerRequirement]) -> None:
 
 
 def check_open_file_limit() -> ServerRequirement:
-    """How many files and connections a process may have open: each raises its limit to the highest that it may."""
+    """Check the hard limit on open files and connections. Each process raises its own limit to that value."""
     _, limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     enough = limit == resource.RLIM_INFINITY or limit >= MIN_OPEN_FILES
     message = f"a process may open {limit} files and connections; {MIN_OPEN_FILES} or more are wanted (ulimit -Hn, LimitNOFILE)"

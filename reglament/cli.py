@@ -1,4 +1,4 @@
-"""The command line: `reglament --help`."""
+"""Entry point of the `reglament` command line: command groups, `run` and `demo`."""
 
 import sys
 from io import TextIOWrapper
@@ -32,7 +32,7 @@ app = typer.Typer(
 
 
 def _add_help_section(heading: str, commands: typer.Typer | None = None, **groups: typer.Typer) -> None:
-    """Commands that stand together in the help."""
+    """Register commands and command groups under one heading of `reglament --help`."""
     if commands:
         for command in commands.registered_commands:
             command.rich_help_panel = heading
@@ -71,7 +71,7 @@ def reglament(
         bool, typer.Option("--version", is_eager=True, callback=_print_version, help="Name the version.")
     ] = False,
 ) -> None:
-    """Runs Kazakh public-service regulations end to end."""
+    """Case management for Kazakhstan's public services."""
 
 
 @app.command()
@@ -81,7 +81,7 @@ def run(
     ] = False,
     mode: Annotated[str, typer.Option(help="embedded, or kafka (one process, facts copied by Kafka)")] = "embedded",
 ) -> None:
-    """Start everything on 127.0.0.1:8000 (PORT) and keep serving until Ctrl-C."""
+    """Start all services on 127.0.0.1:8000 and serve until Ctrl-C. Set PORT to use another port."""
     from reglament.embedded import running
 
     raise typer.Exit(running.run(demo, mode))
@@ -97,7 +97,11 @@ def demo(
     url: Annotated[str | None, typer.Option(help="Where the demonstration of this home already serves.")] = None,
     as_json: AsJson = False,
 ) -> None:
-    """Run one case in a throw-away home (or in REGLAMENT_HOME, where that is given; with --url where it serves)."""
+    """Run one sample case from start to end and print its timeline.
+
+    Uses a temporary data folder, or REGLAMENT_HOME if it is set. With --url, the case runs on a demo that is already
+    running.
+    """
     from reglament.embedded import running
 
     raise typer.Exit(running.demo(procedure, channel, case or outcome, mode, as_json, url))

@@ -1,4 +1,4 @@
-"""What a program in the foreground is told: on which port it serves, and to stop."""
+"""Port selection and signal handling for commands that serve in the foreground."""
 
 import os
 import signal
@@ -11,11 +11,11 @@ DEFAULT_PORT = 8000
 
 
 class PortUnavailable(Exception):
-    """There is no such address, or another program listens there."""
+    """The port or address is invalid, or another program is using it."""
 
 
 def read_port(default: int = DEFAULT_PORT) -> int:
-    """PORT, or the default; 0 lets the system choose. Raises NoPort."""
+    """Return the PORT variable, or the default. Port 0 lets the system choose. Raises PortUnavailable."""
     value = os.environ.get("PORT") or str(default)
     if not (value.isascii() and value.isdigit() and int(value) < 2**16):
         raise PortUnavailable(f"PORT is {value!r}; set it to a number from 0 to 65535")
@@ -23,7 +23,7 @@ def read_port(default: int = DEFAULT_PORT) -> int:
 
 
 def bind_port(port: int) -> socket.socket:
-    """A socket there, on the loopback or HOST. Raises NoPort."""
+    """Return a socket bound to this port on HOST, or on 127.0.0.1 by default. Raises PortUnavailable."""
     try:
         return bind_socket(os.environ.get("HOST") or "127.0.0.1", port)
     except OSError as error:
@@ -32,12 +32,12 @@ def bind_port(port: int) -> socket.socket:
 
 
 def ignore_stop_signals() -> None:
-    """From here on everything is being stopped already; what hurries it would leave something behind."""
+    """Ignore SIGINT and SIGTERM during shutdown, because interrupting it would leave processes or files behind."""
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, signal.SIG_IGN)
 
 
 def stop_on_sigterm() -> None:
-    """At any moment like Ctrl-C, also where a shell has had that ignored."""
+    """Make SIGTERM act like Ctrl-C, and enable Ctrl-C even if the parent shell disabled it."""
     signal.signal(signal.SIGINT, signal.default_int_handler)
     signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))

@@ -1,4 +1,4 @@
-"""The HTTP server of a process."""
+"""Run an ASGI app with Uvicorn on a socket that is already bound."""
 
 import asyncio
 import socket
@@ -9,10 +9,11 @@ import uvicorn
 
 
 def bind_socket(host: str, port: int) -> socket.socket:
-    """A socket bound there. Raises OSError where somebody else listens."""
+    """Return a TCP socket bound to the address. Raises OSError if the address is in use."""
     listener = socket.socket()
     listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-    listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)  # else each answer waits for an acknowledgement
+    # Otherwise each response waits for a TCP acknowledgement.
+    listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     try:
         listener.bind((host, port))
     except OSError:
@@ -23,22 +24,23 @@ def bind_socket(host: str, port: int) -> socket.socket:
 
 @asynccontextmanager
 async def serve_app(app: object, listener: socket.socket) -> AsyncIterator["asyncio.Future[None]"]:
-    """Answer while within; the future is done when the process was told to stop (Ctrl-C, SIGTERM)."""
+    """Serve the app inside the `async with` block. The yielded future completes on Ctrl-C or SIGTERM."""
     config = uvicorn.Config(
         app,  # type: ignore[arg-type]
         log_config=None,
         access_log=False,
-        http="h11",  # strict, and bounds what isn't complete; the parser in C that would be taken if it were there isn't
+        # h11 is strict and limits incomplete requests. The C parser, the default if installed, is not and does not.
+        http="h11",
         lifespan="off",
         timeout_graceful_shutdown=3,
-        timeout_keep_alive=15,  # longer than clients keep an idle connection, else they write to one that is just closing
+        timeout_keep_alive=15,  # Longer than the clients' keep-alive, so they never write to a closing connection.
         ws="websockets-sansio",
         ws_max_size=16_384,
         backlog=4096,
     )
     server = uvicorn.Server(config)
     serving = asyncio.ensure_future(server.serve(sockets=[listener]))
-    while not server.started and not serving.done():  # noqa: ASYNC110 - uvicorn tells it by this flag alone
+    while not server.started and not serving.done():  # noqa: ASYNC110 - Uvicorn offers only this flag
         await asyncio.sleep(0.01)
     try:
         yield serving

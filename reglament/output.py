@@ -1,4 +1,4 @@
-"""What commands print, for people and for programs."""
+"""Output helpers for commands: text for people, or JSON with `--json`."""
 
 import json
 from collections.abc import Callable, Iterable
@@ -10,7 +10,7 @@ AsJson = Annotated[bool, typer.Option("--json", help="Print JSON instead of text
 
 
 def print_result(result: Any, as_json: bool, format_text: Callable[[Any], str]) -> None:
-    """`text` words it for people."""
+    """Print the result as JSON, or as the text that `format_text` makes of it."""
     if as_json:
         print_json(result)
     else:

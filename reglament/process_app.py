@@ -1,4 +1,4 @@
-"""What a process itself answers: whether all of it is ready, and what a demonstration alone has, such as its legal clock."""
+"""Routes that a process serves itself: health, readiness and metrics, plus the demo API in a demo."""
 
 from collections.abc import Callable
 
@@ -18,13 +18,16 @@ from shared.web.service_app import ReadinessCheck, create_app
 
 DEMO_API_PREFIX = "/api/demonstration/v1"
 PROCESS_PATH_PREFIXES = ("/api", "/health", "/ready", "/metrics")
-"""What begins so and belongs to no service is answered here; pages begin otherwise."""
+"""Paths with these prefixes go to the process's own app unless a service claims them. Other paths go to the portal."""
 
 
 def build_process_app(
     clock: Clock, keys: ApiKeys, readiness: ReadinessCheck, get_operator_token: Callable[[], str] | None = None
 ) -> FastAPI:
-    """`operator`: gives the token with which a demonstration sets its stage, where all interfaces answer."""
+    """Build the process's own app.
+
+    Pass `get_operator_token` only in a process that can reach all APIs; the demo routes use it to create their data.
+    """
     app = create_app("Reglament", "1.0.0", DEMO_API_PREFIX, keys.public_key, keys.secret)
     app.state.readiness = readiness
     if isinstance(clock, DemonstrationClock):

@@ -1,7 +1,7 @@
-"""What is published about the facts and the format of regulations, written from the code: `python -m
-reglament.published`, then read the difference.
+"""Generate the JSON Schemas of events and regulations and the AsyncAPI file from the code.
 
-A change that breaks readers is no new text of an old file but a new version of the event (tests/contracts say so).
+Run `python -m reglament.published` and review the diff. A change that breaks subscribers needs a new version of the
+event, not an edit to an existing file; tests/contracts enforces this.
 """
 
 import json
@@ -18,7 +18,7 @@ ASYNCAPI = HERE / "asyncapi.yaml"
 
 
 def generate_files() -> dict[Path, str]:
-    """Every generated file with the text that it has to have."""
+    """Return the expected content of every generated file, by path."""
     schemas = {SCHEMAS / file_name(f): json.dumps(schema(f), ensure_ascii=False, indent=2) + "\n" for f in FACTS}
     return {
         **schemas,

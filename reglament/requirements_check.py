@@ -1,4 +1,4 @@
-"""What an installation needs of its servers: those that POSTGRES_HOST and KAFKA_BOOTSTRAP name, else the home's own."""
+"""`reglament check`: check that PostgreSQL, Kafka and this machine meet the installation's requirements."""
 
 import os
 from contextlib import suppress
@@ -18,7 +18,11 @@ from shared.environment import ConfigurationError
 
 
 async def check_requirements(home: Path) -> list[ServerRequirement]:
-    """What the servers must have, and whether they have it. Where Kafka alone is named, PostgreSQL isn't looked at."""
+    """Return each requirement and whether it is met.
+
+    Check the servers in POSTGRES_HOST and KAFKA_BOOTSTRAP, or else the data folder's own. If only Kafka is configured,
+    PostgreSQL is not checked.
+    """
     requirements = [check_open_file_limit(), _check_public_address()]
     if os.environ.get("POSTGRES_HOST") or not os.environ.get("KAFKA_BOOTSTRAP"):
         try:
@@ -44,7 +48,7 @@ async def check_requirements(home: Path) -> list[ServerRequirement]:
 
 
 def _check_public_address() -> ServerRequirement:
-    """Nothing fails without one, but papers and e-mails don't say then where people go."""
+    """Check the ADDRESS variable. It is optional, but without it documents and e-mails cannot link to the portal."""
     unnamed = "none, so papers and e-mails name no place; ADDRESS=https://grants.example.kz does"
     try:
         return ServerRequirement("This installation", "address", True, get_public_address() or unnamed, to_start=False)
@@ -53,7 +57,7 @@ def _check_public_address() -> ServerRequirement:
 
 
 def _find_local_brokers(home: Path) -> str:
-    """Those of the stack that runs here, if one does."""
+    """Return the broker addresses of the stack running in this data folder, or an empty string."""
     with suppress(StackNotRunning):
         return ",".join(f"127.0.0.1:{row.port}" for row in read_state(home).processes if row.role == "broker")
     return ""

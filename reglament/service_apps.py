@@ -1,4 +1,4 @@
-"""Which services there are, and what answers for each: the same in one process and in many."""
+"""Registry of the services and their ASGI apps, shared by the single-process and distributed modes."""
 
 from typing import Protocol
 
@@ -30,7 +30,7 @@ NODE_BUILDERS = {
 
 
 class ApiKeys(Protocol):
-    """What interfaces check and make tokens with; only intake asks for the private key."""
+    """Keys with which the APIs verify and issue tokens. Only the intake service reads the private key."""
 
     @property
     def public_key(self) -> Ed25519PublicKey: ...
@@ -43,7 +43,7 @@ class ApiKeys(Protocol):
 
 
 def build_service_apps(node: Node, keys: ApiKeys, notary: SignatureVerifier | None = None) -> dict[str, ASGIApp]:
-    """The interfaces of a service by the beginning of their paths. `notary`: checks signatures; without one none is taken."""
+    """Return a service's API apps by path prefix. `notary` verifies signatures; without it, none is accepted."""
     apps_by_prefix = _create_apps(node, keys)
     for app in apps_by_prefix.values() if notary else ():
         app.state.notary = notary
@@ -70,7 +70,7 @@ def _create_apps(node: Node, keys: ApiKeys) -> dict[str, FastAPI]:
 
 
 def build_portal_app(http: httpx.AsyncClient, secret: str) -> ASGIApp:
-    """The portal, each of its requests logged and measured as a service's. `http`: the public interfaces."""
+    """Build the portal's app, with the same request logging and metrics as a service. `http` calls the public APIs."""
     encrypted = (get_public_address() or "").startswith("https:")
     instrumented = RequestContextMiddleware(
         portal.create_portal_app(http, secret.encode(), encrypted, get_trace_viewer_url())

@@ -1,4 +1,4 @@
-"""What a process of a distributed installation is told: by its environment, and by files that hold secrets."""
+"""Settings of a process in a distributed installation, read from environment variables and secret files."""
 
 import os
 import re
@@ -16,11 +16,11 @@ from shared.identity.tokens import load_private_key, load_public_key
 from shared.transport.cluster import KafkaCluster
 
 BROKER_ADDRESS_PATTERN = re.compile(r"[^,:]*(:[0-9]+)?|\[[^,\]]*\](:[0-9]+)?|[^,:]*:[^,:]*:[^,]*")
-"""A name or number with its port or without, or one of IPv6."""
+"""A host name, IPv4 address or IPv6 address, with an optional port."""
 
 
 class Settings(BaseModel):
-    """Field names are the variables' names in lower case."""
+    """Settings of one process. Each field is read from the environment variable of the same name in upper case."""
 
     model_config = ConfigDict(frozen=True, ignored_types=(cached_property,))
 
@@ -51,33 +51,36 @@ class Settings(BaseModel):
 
     @classmethod
     def from_environment(cls, environment: Mapping[str, str] = os.environ) -> "Settings":
-        """Raises Unset."""
+        """Read the settings from environment variables. Raises Unset if a value is invalid."""
         return load_settings(cls, environment)
 
     @property
     def prefix(self) -> str:
-        """PostgreSQL's."""
+        """Prefix of PostgreSQL database and role names."""
         return self.postgres_prefix
 
     @property
     def address(self) -> tuple[str, int]:
-        """Where this process answers."""
+        """Host and port on which this process listens."""
         host, _, port = self.listen.partition(":")
         return host, int(port)
 
     def find_secret(self, name: str) -> str | None:
-        """A secret, if this process was given it."""
+        """Return the content of a secret file, or None if this process was not given it."""
         path = self.secrets / name
         return path.read_text().strip() if path.exists() else None
 
     def require_secret(self, name: str) -> str:
-        """A secret that this process can't do without. Raises Unset."""
+        """Return the content of a secret file. Raises Unset if it is missing."""
         if (secret := self.find_secret(name)) is None:
             raise ConfigurationError(f"the secret {name} isn't in {self.secrets} (SECRETS)")
         return secret
 
     def dsn(self, database: str, user: str = "postgres") -> str:
-        """Address of a database; owners have no password: the administrator takes their role. Raises Unset."""
+        """Return the connection URL of a database. Raises Unset if a password is missing.
+
+        Owner roles have no password: the administrator logs in and assumes the role.
+        """
         query: dict[str, str | int] = {"host": self.postgres_host, "port": self.postgres_port}
         if user.endswith("_owner"):
             query["role"] = self.prefix + user
@@ -89,7 +92,7 @@ class Settings(BaseModel):
         return f"postgresql://{quote(login, safe='')}:{quote(password, safe='')}@/{name}?{urlencode(query)}"
 
     def kafka_cluster(self, user: str) -> KafkaCluster:
-        """Kafka, as this user. Raises Unset."""
+        """Return the Kafka connection settings for this user. Raises Unset if the password is missing."""
         name = self.kafka_admin if user == "admin" else self.kafka_prefix + user
         password = self.require_secret(f"kafka-{user}")
         tls = self.kafka_tls or self.kafka_ca is not None

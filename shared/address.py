@@ -1,4 +1,4 @@
-"""Where people reach this installation from outside: the variable ADDRESS. Papers and letters name it."""
+"""The installation's public URL, from the ADDRESS environment variable. Documents and e-mails print it."""
 
 import os
 import re
@@ -9,7 +9,10 @@ ADDRESS_PATTERN = re.compile(r"https?://[^/?#\s]+")
 
 
 def get_public_address() -> str | None:
-    """Without a slash at its end; None where the operator has named none. Raises Unset."""
+    """Return the public URL without a trailing slash, or None if it is not set.
+
+    Raises ConfigurationError if it is invalid.
+    """
     url = os.environ.get("ADDRESS", "").strip().rstrip("/")
     if url and not ADDRESS_PATTERN.fullmatch(url):
         raise ConfigurationError("ADDRESS: write it as https://grants.example.kz, without anything behind the name")

@@ -1,4 +1,4 @@
-"""What a process is told by its environment: checked as one model; what is wrong names the variable."""
+"""Load settings from environment variables into a pydantic model. An error names the variable that is wrong."""
 
 from collections.abc import Mapping
 from typing import TypeVar
@@ -14,16 +14,18 @@ HINT_BY_ERROR_TYPE = {
     "bool_parsing": "write 1 or 0",
     "path_not_file": "there is no such file",
 }
-"""How a value has to be, for errors whose own words are the library's."""
+"""Plain hints that replace pydantic's own messages for common errors."""
 
 
 class ConfigurationError(Exception):
-    """A variable or a secret is missing or isn't what it must be; the message names it."""
+    """An environment variable or a secret is missing or invalid. The message names it."""
 
 
 def load_settings(model: type[Model], environment: Mapping[str, str], prefix: str = "", **extra_values: str) -> Model:
-    """The model from the variables that are called as its fields in capitals, behind the prefix; an empty one counts as
-    missing. `known`: fields whose value comes from elsewhere. Raises Unset."""
+    """Build the model from environment variables named as the prefix plus each field name in upper case.
+
+    An empty variable counts as missing. `extra_values` supplies fields from other sources. Raises ConfigurationError.
+    """
     names = {name: f"{prefix}{name.upper()}" for name in model.model_fields}
     values = {name: environment[variable] for name, variable in names.items() if environment.get(variable)}
     try:

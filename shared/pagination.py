@@ -1,4 +1,4 @@
-"""Pages of a list: an opaque cursor that says after which place the next page begins."""
+"""Cursor pagination. An opaque cursor holds the sort key after which the next page starts."""
 
 from base64 import urlsafe_b64decode, urlsafe_b64encode
 from typing import Annotated, Generic, TypeVar
@@ -16,19 +16,22 @@ Cursor = Annotated[str | None, Query(max_length=1000, description="`next` of the
 
 
 class Page(BaseModel, Generic[T]):
-    """Some items of a list in its order; `next` is the cursor of the rest, absent on the last page."""
+    """One page of a list. `next` is the cursor of the next page, and is absent on the last page."""
 
     items: list[T]
     next: str | None = Field(default=None, description="Cursor of the next page; absent on the last one")
 
 
 def encode_cursor(*sort_key: object) -> str:
-    """The cursor of a place: the sort key of a page's last item."""
+    """Encode the sort key of a page's last item as an opaque cursor."""
     return urlsafe_b64encode(to_json(sort_key)).decode().rstrip("=")
 
 
 def decode_cursor(text: str, key_type: type[T]) -> T:
-    """The place of a cursor, as a tuple type (`tuple[datetime, UUID]`); raises BadCursor for what we didn't give."""
+    """Decode a cursor into a sort key of a tuple type such as `tuple[datetime, UUID]`.
+
+    Raises BadCursor if it is invalid.
+    """
     try:
         return TypeAdapter(key_type).validate_json(urlsafe_b64decode(text + "=" * (-len(text) % 4)))
     except ValueError as error:

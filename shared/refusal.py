@@ -1,4 +1,7 @@
-"""How a rule says no: one exception class per reason, free of any web framework so that domain code may raise it."""
+"""Refusals: one exception class per reason for rejecting a request.
+
+No web framework is imported, so domain code can use them.
+"""
 
 import re
 from collections.abc import Collection, Iterable, Mapping
@@ -7,33 +10,36 @@ from typing import Any, ClassVar, Self
 
 
 class Refused(Exception):
-    """A request that a rule doesn't allow; the base of every reason.
+    """The base class of all errors that reject a request because a rule forbids it.
 
-    A subclass says what is wrong by its name (the problem's code is that name in kebab-case), why by its docstring,
-    which status answers it by `status`, and which values its text in three languages shows by `takes`. Values never
-    hold personal data: they may be logged. `paragraph` names the place in the act that the rule comes from.
+    A subclass's name, in kebab-case, is the error code, and its docstring gives the reason. `status` is the HTTP
+    status. `param_names` lists the values that its message shows in three languages. These values may be logged, so
+    they must never be personal data. `paragraph` cites the part of the act that the rule comes from.
     """
 
     status: ClassVar[int] = 409
     param_names: ClassVar[tuple[str, ...]] = ()
     default_retry_after: ClassVar[int | None] = None
-    """Seconds after which a repetition makes sense, when nothing better is known."""
+    """The default Retry-After value, in seconds."""
     is_temporary: ClassVar[bool] = False
-    """It becomes possible by itself, by time or by what others do: a page says so in the command's place."""
+    """True if time or other people's actions will make the command possible.
+
+    A page then shows this reason in its place.
+    """
 
     headers: ClassVar[Mapping[str, str]] = {}
-    """What HTTP wants said beside the problem."""
+    """Extra HTTP headers for the problem response."""
 
     field: str = ""
-    """JSON pointer of the field of the body that it is about; empty where it is about none, or several."""
+    """The JSON pointer of the body field that was refused. It is empty if the refusal concerns no field, or several."""
     schema_violations: Collection[tuple[str, str, object]] = ()
-    """Fields that don't fit a JSON Schema: pointer, rule, and what that allows."""
+    """The fields that violate a JSON Schema, as (pointer, keyword, allowed value)."""
     other_refusals: Collection["Refused"] = ()
-    """What else is wrong with the same request, told in the same answer."""
+    """Further refusals of the same request, which are reported in the same response."""
     text_to_sign: str | None = None
     """The text whose signature is missing."""
     signer_bin: str | None = None
-    """The BIN of the organisation for which it is to be signed."""
+    """The BIN of the organisation on whose behalf the text must be signed."""
 
     def __init__(self, *, paragraph: str | None = None, retry_after: int | None = None, **params: object) -> None:
         if set(params) != set(self.param_names):
@@ -44,23 +50,23 @@ class Refused(Exception):
         self.params = params
 
     def __reduce__(self) -> tuple[Any, ...]:
-        """It may come from a process that helps this one."""
+        """Support pickling, so that a worker process can raise a refusal."""
         refusal_class: Any = type(self)
         return partial(refusal_class, **self.params), (), vars(self)
 
     def for_field(self, field: str) -> Self:
-        """The same of another field than usual."""
+        """Attach this refusal to another body field than its default, and return it."""
         self.field = field
         return self
 
     @classmethod
     def code(cls) -> str:
-        """The name in kebab-case: `NotYourProvider` is `not-your-provider`."""
+        """Return the error code, which is the class name in kebab-case: `NotYourProvider` gives `not-your-provider`."""
         return re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "-", cls.__name__).lower()
 
 
 def raise_together(refusals: Iterable[Refused]) -> None:
-    """Raises the first of these, if there are any, with the others beside it."""
+    """Raise the first refusal, if there is any, with the others attached to it."""
     reasons = list(refusals)
     if reasons:
         reasons[0].other_refusals = reasons[1:]
@@ -68,129 +74,129 @@ def raise_together(refusals: Iterable[Refused]) -> None:
 
 
 class NotFound(Refused):
-    """There is nothing under this address, or nothing that the caller may know of."""
+    """The resource does not exist, or the caller may not know that it exists."""
 
     status = 404
 
 
 class Forbidden(Refused):
-    """The caller is known but may not do this; the base of the reasons why."""
+    """The base class of refusals for a caller who is authenticated but lacks permission."""
 
     status = 403
 
 
 class Unauthenticated(Refused):
-    """The request doesn't say who makes it."""
+    """The request has no valid access token."""
 
     status = 401
     headers: ClassVar[Mapping[str, str]] = {"WWW-Authenticate": "Bearer"}
 
 
 class Stale(Refused):
-    """The caller decided on a version (If-Match) that is no longer the current one."""
+    """The version in If-Match is no longer the current one."""
 
     status = 412
     param_names = ("current",)
 
 
 class BadVersion(Refused):
-    """If-Match names no version of ours: quoted whole numbers, as ETag gave them."""
+    """The If-Match header is malformed. It must contain quoted whole numbers, as returned in ETag."""
 
     status = 400
 
 
 class KeyNeeded(Refused):
-    """A command came without a usable Idempotency-Key, so a repetition couldn't be told from a second command."""
+    """The command has no valid Idempotency-Key, so a retry could not be distinguished from a new command."""
 
     status = 400
 
 
 class KeyReused(Refused):
-    """The Idempotency-Key was used before with another body."""
+    """The Idempotency-Key was already used with a different request body."""
 
     status = 422
 
 
 class NotOpenYet(Refused):
-    """The step isn't open here yet because facts are still on their way."""
+    """The step is not open in this service yet, because events from another service have not arrived."""
 
     status = 409
     default_retry_after = 1
 
 
 class TooLarge(Refused):
-    """The body is larger than this address takes; `megabytes` is the limit."""
+    """The request body is larger than this route accepts. `megabytes` is the limit."""
 
     status = 413
     param_names = ("megabytes",)
 
 
 class InvalidInput(Refused):
-    """Fields of the request are missing or wrong; the problem lists each of them."""
+    """Fields of the request are missing or invalid. The response lists each of them."""
 
     status = 422
 
 
 class Malformed(Refused):
-    """The body can't be read at all as what its Content-Type says."""
+    """The request body cannot be parsed as its Content-Type."""
 
     status = 400
 
 
 class OtherMediaType(Refused):
-    """The body comes as another type than this address takes."""
+    """The request body has a media type that this route does not accept."""
 
     status = 415
     param_names = ("expected",)
 
 
 class BadCursor(Refused):
-    """The cursor of a page isn't one that this address gave."""
+    """The pagination cursor was not issued by this route."""
 
     status = 400
 
 
 class UnknownRoute(Refused):
-    """No resource has this address."""
+    """No route matches this URL."""
 
     status = 404
 
 
 class MethodNotAllowed(Refused):
-    """The resource is there but doesn't take this method."""
+    """The URL exists but does not accept this HTTP method."""
 
     status = 405
 
 
 class BadAfter(Refused):
-    """`after` is no token that a command answered with."""
+    """The `after` parameter is not a token from a command's response."""
 
     status = 400
 
 
 class TooManyRequests(Refused):
-    """The caller has to slow down."""
+    """The caller has exceeded a rate limit."""
 
     status = 429
     default_retry_after = 10
 
 
 class Overloaded(Refused):
-    """More is asked at once than the system bears; nothing was begun for this request."""
+    """The service is overloaded and did not start to process this request."""
 
     status = 503
     default_retry_after = 1
 
 
 class InternalError(Refused):
-    """Our fault: something unforeseen, found in the log by its correlation id."""
+    """An unexpected server error. Its correlation id identifies it in the logs."""
 
     status = 500
     param_names = ("correlation",)
 
 
 class Unavailable(Refused):
-    """The store doesn't answer; whether the command was carried out is unknown until it is repeated with its key."""
+    """The database is not responding. Retry with the same Idempotency-Key to learn whether the command ran."""
 
     status = 503
     default_retry_after = 2

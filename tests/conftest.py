@@ -1,4 +1,4 @@
-"""What many tests stand on: one PostgreSQL and one Kafka per run, each started when the first test asks for it."""
+"""Shared fixtures: one PostgreSQL server and one Kafka broker per test run, each started when a test first needs it."""
 
 import os
 import shutil
@@ -19,18 +19,18 @@ from reglament.interpreter import tune_after_startup
 from shared.identity import passwords
 from tests.support.containers import ContainerPostgres, postgres_container
 
-settings.register_profile("untimed", deadline=None)  # a machine may stand still for a second
+settings.register_profile("untimed", deadline=None)  # a loaded machine may pause for a second
 settings.load_profile("untimed")
 
 
 def pytest_collection_finish() -> None:
-    """As in the product's processes."""
+    """Run the same after-import step as the product's processes."""
     tune_after_startup()
 
 
 @pytest.fixture(scope="session", autouse=True)
 def fast_password_hashing() -> Iterator[None]:
-    """What makes a password's hash slow on purpose is left to the tests of passwords."""
+    """Make password hashing cheap. Only the password tests use the real, slow parameters."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(passwords, "_HASHER", PasswordHasher(time_cost=1, memory_cost=8, parallelism=1))
         yield
@@ -38,7 +38,7 @@ def fast_password_hashing() -> Iterator[None]:
 
 @pytest.fixture(scope="session")
 def closed_port() -> Iterator[int]:
-    """A port of the loopback that is ours and on which nobody answers."""
+    """Reserve a loopback port on which nothing listens."""
     with socket.socket() as reserved:
         reserved.bind(("127.0.0.1", 0))
         yield reserved.getsockname()[1]
@@ -46,19 +46,22 @@ def closed_port() -> Iterator[int]:
 
 @pytest.fixture(scope="session")
 def unreachable_url(closed_port: int) -> str:
-    """A base URL there."""
+    """Return a base URL that refuses connections."""
     return f"http://127.0.0.1:{closed_port}"
 
 
 @pytest.fixture(scope="session")
 def locales(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Empty until a test has `localedef` make one."""
+    """Return a folder for locales. It is empty until a test creates one with `localedef`."""
     return tmp_path_factory.mktemp("locales")
 
 
 @pytest.fixture(scope="session")
 def embedded_postgres(locales: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmbeddedPostgres]:
-    """The run's server; a test provisions databases under names of its own. It knows the locales in `locales`."""
+    """Start the test run's PostgreSQL server, which can use the locales in `locales`.
+
+    Each test names its own databases.
+    """
     with pytest.MonkeyPatch.context() as patch:
         patch.setitem(CLEAN_ENVIRONMENT, "LOCPATH", str(locales))
         server = EmbeddedPostgres(tmp_path_factory.mktemp("postgres"))
@@ -82,9 +85,9 @@ def postgres(request: pytest.FixtureRequest) -> Iterator[ContainerPostgres | Emb
 
 @pytest.fixture(scope="session")
 def kafka(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """The address of the run's Kafka; a test makes topics under names of its own.
+    """Yield the address of the test run's Kafka. Each test names its own topics.
 
-    KAFKA_BOOTSTRAP names one; else a container where a Docker engine answers; else the broker from its Maven jars.
+    Use KAFKA_BOOTSTRAP if it is set, else a container if Docker is available, else a broker from the Maven jars.
     """
     if bootstrap := os.environ.get("KAFKA_BOOTSTRAP"):
         yield bootstrap
@@ -110,10 +113,10 @@ def _run_kafka_container() -> Iterator[str]:
 
 
 def _run_local_broker(root: Path) -> Iterator[str]:
-    broker = Broker(root, "-Xmx1g")  # it keeps some 20 KB for each of the thousands of partitions that tests make
+    broker = Broker(root, "-Xmx1g")  # the broker needs about 20 KB for each of the tests' thousands of partitions
     try:
         broker.start()
     except KafkaUnavailable as reason:
         pytest.fail(f"No Kafka to test with: KAFKA_BOOTSTRAP isn't set, no Docker engine answers. {reason}")
     yield broker.bootstrap
-    broker.kill()  # to close thousands of partitions takes ten seconds
+    broker.kill()  # a clean stop would take ten seconds to close all partitions

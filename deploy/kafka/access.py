@@ -1,6 +1,6 @@
-"""Who may do what on a secured Kafka: users, and what each may write and read. What isn't granted is refused.
+"""Manage Kafka users and their ACLs on a secured cluster. Anything that is not granted is denied.
 
-Others may use the same Kafka. Only users made here are changed or taken away: each has a grant by which it is known again.
+Other systems may share the cluster, so only users created here are changed or removed. A marker ACL identifies them.
 """
 
 import asyncio
@@ -33,7 +33,7 @@ from shared.transport.cluster import KafkaCluster, cluster_id
 
 _ALL_ACLS_FILTER = AclBindingFilter(
     ResourceType.ANY,
-    None,  # type: ignore[arg-type]  # None is any, against its own types
+    None,  # type: ignore[arg-type]  # None matches anything, although the type hints forbid it
     ResourcePatternType.ANY,
     None,  # type: ignore[arg-type]
     None,  # type: ignore[arg-type]
@@ -42,7 +42,7 @@ _ALL_ACLS_FILTER = AclBindingFilter(
 )
 _SCRAM = ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096)
 _MARKER_GROUP = "reglament.users"
-"""A group in which nobody ever is: whoever may ask about it was made here."""
+"""A consumer group that is never used. Permission to describe it marks a user as created by Reglament."""
 _FOREIGN_USER_MESSAGE = (
     "Kafka has a user {} that isn't Reglament's. Set a prefix for the names of Reglament's own users, topics and groups, or"
     " give that user's password as the secret of this name."
@@ -52,14 +52,16 @@ _FOREIGN_USER_MESSAGE = (
 async def sync_users_and_acls(
     admin: KafkaCluster, passwords: Mapping[str, str], agencies: Mapping[str, Sequence[str]]
 ) -> None:
-    """Make users and grants what they should be; what is no longer allowed is taken away, a user with his last grant.
+    """Create or update the users and ACLs, and revoke ACLs that are no longer wanted. A user with no ACL left is
+    deleted.
 
-    A service writes just the topics that it owns, reads just those it subscribes to, in the group of its own name. An
-    agency reads just these topics, in groups whose names begin with its own and a dot. What others were granted, or made
-    here but granted elsewhere, stays. Doing it again changes nothing.
+    A service may write only its own topics, and read only its subscriptions, in the group of its own name. An agency
+    may read only its listed topics, in groups that start with its name and a dot. Other systems' users and ACLs are
+    left alone, as are ACLs on other resources for our users. The call is idempotent.
 
-    `passwords`: of every service and agency. Raises KeyError without one, KafkaException, TimeoutError,
-    ClusterAuthorizationFailedError when this administrator grants nothing, Unset when a user is somebody else's.
+    `passwords` must cover every service and agency, or KeyError is raised. Also raises KafkaException, TimeoutError,
+    ClusterAuthorizationFailedError if the administrator may not grant, and ConfigurationError if a user belongs to
+    another system.
     """
     users = {admin.prefix + name: passwords[name] for name in (*SERVICES, *agencies)}
     client = create_admin_client(admin)
@@ -100,25 +102,28 @@ def _build_allow_acl(
     name: str,
     pattern: ResourcePatternType = ResourcePatternType.LITERAL,
 ) -> AclBinding:
-    """Whoever may write or read also sees the topic, and a writer may do so idempotently: Kafka adds that itself."""
+    """Build an ACL that allows one operation.
+
+    Kafka itself adds Describe for readers and writers, and idempotent writes.
+    """
     return AclBinding(kind, name, pattern, f"User:{user}", "*", operation, AclPermissionType.ALLOW)
 
 
 def _find_unmarked_users(client: AdminClient, prefix: str, users: Iterable[str]) -> list[str]:
-    """Those of these users that are there and weren't made here, or by a release that didn't mark them.
+    """Return the users that exist without our marker: other systems' users, or ours from a release before markers.
 
-    Whether it may be asked for users comes first: librdkafka 2.16 ends the process when it is refused that.
+    The permission to list users is checked first, because librdkafka 2.16 aborts the process when it is denied.
     """
     (description,) = wait_for_results([client.describe_cluster(include_authorized_operations=True)])
     if not {AclOperation.ALTER, AclOperation.DESCRIBE} <= {*(description.authorized_operations or ())}:
         raise ClusterAuthorizationFailedError
-    (existing,) = wait_for_results([client.describe_user_scram_credentials()])  # type: ignore[list-item]  # of all users it is one
+    (existing,) = wait_for_results([client.describe_user_scram_credentials()])  # type: ignore[list-item]  # a request for all users returns a single future
     granted = _list_acls(client)
     return [user for user in users if user in existing and _build_marker_acl(prefix, user) not in granted]
 
 
 async def _can_log_in(user: KafkaCluster) -> bool:
-    """Whether the password is the user's."""
+    """Return True if Kafka accepts this user's password."""
     try:
         return bool(await cluster_id(user))
     except KafkaError:
@@ -144,7 +149,7 @@ def _apply_users_and_acls(
 
 
 def _list_acls(client: AdminClient) -> set[AclBinding]:
-    """All that anybody may do with topics and groups."""
+    """Return all users' ACLs on topics and groups."""
     return {
         acl
         for acl in client.describe_acls(_ALL_ACLS_FILTER).result()
@@ -153,7 +158,7 @@ def _list_acls(client: AdminClient) -> set[AclBinding]:
 
 
 def _is_managed_acl(prefix: str, grant: AclBinding) -> bool:
-    """Whether it is about a topic of ours, the user's own groups or the mark."""
+    """Return True if the ACL is for one of our topics, the user's own groups or the marker group."""
     user = grant.principal.removeprefix("User:")
     return grant.name in {prefix + name for name in (*BY_NAME, *WATERMARKS, _MARKER_GROUP)} | {user, f"{user}."}
 
@@ -162,7 +167,7 @@ def _delete_users(client: AdminClient, principals: Iterable[str]) -> None:
     names = [principal.removeprefix("User:") for principal in principals]
     deletions = [UserScramCredentialDeletion(name, ScramMechanism.SCRAM_SHA_512) for name in names]
     for deleted in client.alter_user_scram_credentials([*deletions]).values() if deletions else ():
-        with suppress(KafkaException):  # who has no password any more
+        with suppress(KafkaException):  # the user's password is already gone
             deleted.result()
 
 
@@ -179,7 +184,7 @@ def _build_exact_filter(grant: AclBinding) -> AclBindingFilter:
 
 
 def _wait_for_acls(client: AdminClient, wanted: set[AclBinding], revoked: set[AclBinding]) -> None:
-    """A broker learns of new grants a moment after they are kept."""
+    """Wait until the broker reports the ACL changes. It learns of them shortly after they are stored."""
     deadline = time.monotonic() + PROPAGATION_TIMEOUT_SECONDS
     while not wanted <= (existing := _list_acls(client)) or existing & revoked:
         if time.monotonic() > deadline:

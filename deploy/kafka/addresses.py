@@ -1,4 +1,4 @@
-"""What a cluster of ours is known by: its id, and ports of the loopback that stay its own over a restart."""
+"""Generate a Kafka cluster id, and find loopback ports that stay free across a restart."""
 
 import base64
 import random
@@ -11,21 +11,22 @@ _LOWEST_PORT = 10_000
 
 
 def generate_cluster_id() -> str:
-    """Sixteen random bytes; Kafka's tool would take a leading dash for an option."""
+    """Return 16 random bytes in base64, never with a leading dash, which Kafka's tool would read as an option."""
     while (candidate := base64.urlsafe_b64encode(secrets.token_bytes(16)).decode().rstrip("=")).startswith("-"):
         pass
     return candidate
 
 
 def find_free_ports(count: int) -> list[int]:
-    """Ports on which nobody listens, below those that the system gives to outgoing connections.
+    """Return unused ports below the ephemeral range.
 
-    Those it could give away while a broker is down, even to a client that tries to reach this very broker.
+    The system could assign an ephemeral port to an outgoing connection while a broker is down, even to that broker's
+    client.
     """
     highest = int(_EPHEMERAL_PORT_RANGE_FILE.read_text().split()[0])
     ports: list[int] = []
     while len(ports) < count:
-        port = random.randrange(_LOWEST_PORT, highest)  # noqa: S311 - no secret
+        port = random.randrange(_LOWEST_PORT, highest)  # noqa: S311 - not used for security
         if port not in ports and _is_free(port):
             ports.append(port)
     return ports

@@ -1,4 +1,6 @@
-"""Kafka's administration by librdkafka, which knows the requests for users, grants and settings that aiokafka lacks."""
+"""Kafka administration through librdkafka, which supports the requests for users, ACLs and settings that aiokafka
+lacks.
+"""
 
 from collections.abc import Iterable, Iterator
 from concurrent.futures import Future
@@ -18,7 +20,7 @@ from shared.transport.cluster import KafkaCluster
 
 Result = TypeVar("Result")
 PROPAGATION_TIMEOUT_SECONDS = 10.0
-"""Seconds in which every broker has learnt what was set."""
+"""How long to wait for a change to reach every broker."""
 _NOT_PERMITTED_CODES = (
     KafkaError.CLUSTER_AUTHORIZATION_FAILED,
     KafkaError.TOPIC_AUTHORIZATION_FAILED,
@@ -40,13 +42,16 @@ def create_admin_client(cluster: KafkaCluster) -> AdminClient:
 
 
 def wait_for_results(futures: Iterable[Future[Result]]) -> list[Result]:
-    """Once all have come. Raises KafkaException."""
+    """Wait for all futures and return their results. Raises KafkaException."""
     return [future.result() for future in futures]
 
 
 @contextmanager
 def skip_if_not_permitted(task_name: str) -> Iterator[None]:
-    """What this Kafka doesn't let its administrator do within it is left to whoever may."""
+    """Log and ignore an authorisation error in the `with` block.
+
+    The cluster's own administrator must then do that task.
+    """
     try:
         yield
     except (ClusterAuthorizationFailedError, TopicAuthorizationFailedError, GroupAuthorizationFailedError):

@@ -1,4 +1,4 @@
-"""Agencies outside the system that read some of its topics straight from Kafka: data, in agencies.yaml."""
+"""Load agencies.yaml: the external agencies that read some of the system's topics directly from Kafka."""
 
 from collections import Counter
 from pathlib import Path
@@ -15,7 +15,7 @@ _RESERVED_USER_NAMES = ("admin", *SERVICES)
 
 
 class InvalidAgenciesFile(ValueError):
-    """The file doesn't say what an agency may read; the message says where and why."""
+    """The agencies file is invalid. The message says where and why."""
 
 
 def _reject_reserved_name(name: str) -> str:
@@ -41,7 +41,10 @@ _AGENCIES_ADAPTER = TypeAdapter(list[_Agency])
 
 
 def load_agencies(path: Path = KAFKA_DEPLOY_DIR / "agencies.yaml") -> dict[str, tuple[str, ...]]:
-    """The topics that each agency may read, by its name, which is its user's. Raises WrongAgencies, OSError."""
+    """Return the topics that each agency may read, keyed by its Kafka user name.
+
+    Raises InvalidAgenciesFile or OSError.
+    """
     try:
         entries = _AGENCIES_ADAPTER.validate_python(strict_yaml.load_unique(path.read_text()))
     except yaml.YAMLError as error:
@@ -58,6 +61,6 @@ def load_agencies(path: Path = KAFKA_DEPLOY_DIR / "agencies.yaml") -> dict[str, 
 
 
 def _format_error(location: tuple[int | str, ...], message: str) -> str:
-    """Agencies and topics are counted from 1, as a reader does."""
+    """Format a validation error. Agencies and topics are numbered from 1, as a person would count them."""
     position = " ".join(str(part + 1) if isinstance(part, int) else part for part in location)
     return f"{f'agency {position}: ' if position else ''}{message.removeprefix('Value error, ')}"

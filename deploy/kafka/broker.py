@@ -14,14 +14,14 @@ _MAX_START_ATTEMPTS = 5
 
 
 class Broker:
-    """One broker on the loopback, open to everybody there, with its data in `root`; they outlive it, the process doesn't
-    outlive this one.
+    """A single unauthenticated Kafka broker on the loopback interface, with its data in `root`.
 
-    The address stays the same from the first start of this object on. Data of an earlier broker are taken up again.
+    The broker exits with this process, but its data remains and is reused by the next broker. The address stays the
+    same after this object's first start.
     """
 
     def __init__(self, root: Path, *options: str) -> None:
-        """`options`: for Java, beside our own."""
+        """`options` are extra JVM options."""
         self.root = root.absolute()
         self._node = BrokerProcess(root)
         self._options = options
@@ -36,14 +36,14 @@ class Broker:
 
     @property
     def bootstrap(self) -> str:
-        """Address for clients; RuntimeError before the first start."""
+        """The address for clients. Raises RuntimeError before the first start."""
         if self._ports is None:
             raise RuntimeError("the broker hasn't been started")
         return f"127.0.0.1:{self._ports[0]}"
 
     @property
     def pid(self) -> int:
-        """The broker's process id; RuntimeError when it isn't running."""
+        """The broker's process id. Raises RuntimeError if it is not running."""
         return self._node.pid
 
     @property
@@ -51,19 +51,24 @@ class Broker:
         return self._node.is_running
 
     def start(self) -> None:
-        """Start and return when the broker serves: a second or two; the first start on a machine also fetches the jars.
+        """Start the broker and wait until it serves, which takes a second or two. The first start also downloads the
+        jars.
 
-        To be called from the main thread. Raises KafkaUnavailable where no broker can be had, StartFailed otherwise.
+        Call this from the main thread. Raises KafkaUnavailable if this machine cannot run a broker, or
+        ServerStartFailed.
         """
         prepare_broker_files()
         self._start_with_retries()
 
     def stop(self, seconds: float = 15) -> None:
-        """Stop cleanly, or by force when that takes longer than `seconds`; does nothing when not running."""
+        """Stop the broker cleanly, or kill it after `seconds`. Do nothing if it is not running."""
         self._node.stop(signal.SIGTERM, seconds)
 
     def kill(self) -> None:
-        """Kill as a crash would. The next start takes some two seconds: the old session has to expire."""
+        """Kill the broker to simulate a crash.
+
+        The next start takes about two seconds, because the old session must expire.
+        """
         self._node.stop(signal.SIGKILL)
 
     def restart(self) -> None:
@@ -71,7 +76,7 @@ class Broker:
         self.start()
 
     def _start_with_retries(self) -> None:
-        """Ports are free only until somebody takes them, so a start may need another try."""
+        """Start on free ports, and retry if another program takes one of them first."""
         for attempt in range(1, _MAX_START_ATTEMPTS + 1):
             ports = self._ports or find_free_ports(2)
             try:
@@ -95,9 +100,9 @@ class Broker:
 
 
 def prepare_broker_files() -> None:
-    """Have the jars, and an archive of the classes that a broker loads, which halves every start.
+    """Download the jars and build the class-data archive that halves the broker's start time.
 
-    Does something only the first time on a machine: some ten seconds. Raises KafkaUnavailable.
+    This takes about ten seconds, once per machine. Raises KafkaUnavailable.
     """
     fetch_jars()
     if get_class_archive_path().exists():

@@ -1,4 +1,4 @@
-"""One Kafka process, broker and controller in one, with its folder: configured, formatted, started, ended."""
+"""Configure, format, start and stop one Kafka process, which is both broker and controller."""
 
 import re
 import signal
@@ -15,11 +15,11 @@ _PORT_TAKEN_LOG_TEXT = "Address already in use"
 
 
 class PortTaken(ServerStartFailed):
-    """Another program listens where the broker was to listen."""
+    """Another program is already listening on the broker's port."""
 
 
 class BrokerProcess:
-    """Its data lie in `root` and outlive it; the process doesn't outlive the one that started it."""
+    """One Kafka process with its data in `root`. The process exits with its parent, but the data remains."""
 
     def __init__(self, root: Path) -> None:
         self.root = root.absolute()
@@ -30,7 +30,7 @@ class BrokerProcess:
 
     @property
     def pid(self) -> int:
-        """The process id; RuntimeError when it isn't running."""
+        """The process id. Raises RuntimeError if the broker is not running."""
         if self._process is None:
             raise RuntimeError("the broker isn't running")
         return self._process.pid
@@ -41,12 +41,12 @@ class BrokerProcess:
 
     @property
     def cluster_id(self) -> str | None:
-        """The cluster's id, by which its data are known; None before they are formatted."""
+        """The cluster id stored in the data folder, or None if the folder is not formatted yet."""
         meta_file = self.root / "data" / "meta.properties"
         return re.findall(r"^cluster\.id=(.+)$", meta_file.read_text(), re.M)[0] if meta_file.exists() else None
 
     def configure(self, *files: str, **values: object) -> None:
-        """Write its settings from these files of ours; a setting that stands twice holds as it stands last."""
+        """Write the broker's settings from these template files. If a setting occurs twice, the last one wins."""
         self.root.mkdir(parents=True, exist_ok=True, mode=0o700)
         text = "\n".join((KAFKA_DEPLOY_DIR / file).read_text() for file in files)
         for name, value in {**values, "ROOT": self.root}.items():
@@ -56,7 +56,10 @@ class BrokerProcess:
         self.log_path.touch()
 
     def format_storage(self, cluster_id: str, *options: str) -> None:
-        """Give the data folder the cluster's id. What is said goes by a file: other users see every command line."""
+        """Format the data folder with the cluster id.
+
+        Arguments go through a file, because other users can see command lines.
+        """
         arguments = self.root / "format.arguments"
         arguments.touch(mode=0o600)
         arguments.write_text("\n".join(["format", "-t", cluster_id, "-c", str(self._properties), *options]))
@@ -68,7 +71,7 @@ class BrokerProcess:
             raise ServerStartFailed(f"Kafka couldn't prepare {self.root}", self.log_path)
 
     def launch(self, *options: str) -> None:
-        """Start the process, from the main thread; `wait` tells when it serves."""
+        """Start the process without waiting until it serves. Call this from the main thread."""
         self._log_start_offset = self.log_path.stat().st_size
         preexec = exit_with_parent(signal.SIGKILL)
         with self.log_path.open("ab") as log, defer_signals():
@@ -82,9 +85,9 @@ class BrokerProcess:
             )
 
     def wait_until_ready(self, seconds: float = 60) -> None:
-        """Return when it serves, by its own word: the port alone could be somebody else's.
+        """Wait until the broker's log says that it has started. An open port could belong to another program.
 
-        Raises StartFailed, and ends the process, when it doesn't; PortTaken where the reason is that.
+        On failure, kill the process and raise ServerStartFailed, or PortTaken if that is the cause.
         """
         deadline = time.monotonic() + seconds
         while self.is_running and time.monotonic() < deadline:
@@ -101,13 +104,13 @@ class BrokerProcess:
             self._process.send_signal(stop_signal)
 
     def stop(self, stop_signal: signal.Signals, seconds: float = 15) -> None:
-        """End it, by force when that takes longer than `seconds`; does nothing when it isn't running."""
+        """Signal the process and wait, killing it after `seconds`. Do nothing if it is not running."""
         if self._process is None:
             return
         self._process.send_signal(stop_signal)
         try:
             self._process.wait(seconds)
-        except subprocess.TimeoutExpired:  # without its controllers' quorum a broker never finishes
+        except subprocess.TimeoutExpired:  # without a controller quorum, a broker never finishes shutting down
             self._process.kill()
             self._process.wait()
         self._process = None

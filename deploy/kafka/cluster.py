@@ -1,4 +1,4 @@
-"""A secured Kafka of one or three brokers without Docker, as children of this process."""
+"""A secured Kafka cluster of one or three brokers without Docker, run as child processes."""
 
 import json
 import re
@@ -17,14 +17,15 @@ _SAFE_PASSWORD_PATTERN = re.compile(r"[A-Za-z0-9_.~-]+")
 
 
 Ports = list[list[int]]
-"""Of each broker, its clients' and its controller's."""
+"""The client port and the controller port of each broker."""
 
 
 class BrokerCluster:
-    """`count` brokers on the loopback with their data in `root`; of three, one may be down and nothing stands still.
+    """`count` Kafka brokers on the loopback interface, with their data in `root`. A cluster of three survives one
+    failure.
 
-    Clients log in by SCRAM-SHA-512; at first there is only the user `admin`, who may do everything. Brokers are numbered
-    from 0. Addresses and data stay over a stop. ValueError for a password that Kafka's settings can't hold.
+    Clients log in with SCRAM-SHA-512. At first there is only the superuser `admin`. Brokers are numbered from 0.
+    Addresses and data survive a restart. Raises ValueError for a password that Kafka's settings cannot hold.
     """
 
     def __init__(self, root: Path, count: int, admin_password: str) -> None:
@@ -42,29 +43,29 @@ class BrokerCluster:
 
     @property
     def ports(self) -> tuple[int, ...]:
-        """Each broker's for clients; FileNotFoundError before the first start."""
+        """The client port of each broker. Raises FileNotFoundError before the first start."""
         return tuple(port for port, _ in self._read_ports())
 
     @property
     def bootstrap(self) -> str:
-        """Addresses for clients; FileNotFoundError before the first start."""
+        """The comma-separated addresses for clients. Raises FileNotFoundError before the first start."""
         return ",".join(f"127.0.0.1:{port}" for port in self.ports)
 
     @property
     def pids(self) -> tuple[int | None, ...]:
-        """Each broker's process id; None of one that isn't running."""
+        """The process id of each broker, or None for a broker that is not running."""
         return tuple(node.pid if node.is_running else None for node in self._nodes)
 
     @property
     def is_running(self) -> bool:
-        """Whether all of them are."""
+        """True if all brokers are running."""
         return all(node.is_running for node in self._nodes)
 
     def start(self) -> None:
-        """Start all and return when they serve: two to four seconds, the very first time more (see `prepare`).
+        """Start all brokers and wait until they serve. This takes two to four seconds, and longer the first time.
 
-        To be called from the main thread. Raises ValueError when the data are of another number of brokers,
-        KafkaUnavailable where no broker can be had, StartFailed otherwise.
+        Call this from the main thread. Raises ValueError if the data belongs to a different number of brokers,
+        KafkaUnavailable if this machine cannot run a broker, or ServerStartFailed.
         """
         prepare_broker_files()
         for attempt in range(1, _MAX_START_ATTEMPTS + 1):
@@ -79,20 +80,23 @@ class BrokerCluster:
                 return
 
     def stop(self, seconds: float = 15) -> None:
-        """Stop all cleanly, or by force what takes longer than `seconds`."""
+        """Stop all brokers cleanly, and kill any that takes longer than `seconds`."""
         self._stop_all(signal.SIGTERM, seconds)
 
     def kill(self, broker: int) -> None:
-        """Kill one as a crash would."""
+        """Kill one broker to simulate a crash."""
         self._nodes[broker].stop(signal.SIGKILL)
 
     def launch_one(self, broker: int) -> None:
-        """Start one that isn't running, without waiting until it serves; from the main thread."""
+        """Start a stopped broker without waiting until it serves. Call this from the main thread."""
         self._nodes[broker].stop(signal.SIGKILL)
         self._nodes[broker].launch()
 
     def restart_one(self, broker: int) -> None:
-        """Start one again, whether it runs or not, and return when it serves; from the main thread."""
+        """Restart one broker, whether or not it is running, and wait until it serves.
+
+        Call this from the main thread.
+        """
         self._nodes[broker].stop(signal.SIGTERM)
         self._nodes[broker].launch()
         self._nodes[broker].wait_until_ready()
@@ -125,7 +129,10 @@ class BrokerCluster:
             node.wait_until_ready()
 
     def _format_storage(self) -> None:
-        """Without any data it is a new cluster: by its id whoever sends sees that everything is to be sent again."""
+        """Format the brokers that have no data.
+
+        If none has any, use a new cluster id, so that relays resend all events.
+        """
         cluster = next((node.cluster_id for node in self._nodes if node.cluster_id), None) or generate_cluster_id()
         admin = f"SCRAM-SHA-512=[name={ADMIN_USER},password={self._password}]"
         with ThreadPoolExecutor() as executor:

@@ -1,4 +1,4 @@
-"""The broker's jars: fetched once by Maven, checked against the sums committed here, never taken on trust."""
+"""Download the Kafka broker's jars once with Maven, and verify them against the committed checksums."""
 
 import fcntl
 import functools
@@ -24,12 +24,14 @@ _REQUIREMENTS_MESSAGE = (
 
 
 class KafkaUnavailable(RuntimeError):
-    """No broker can be had on this machine; the message says what to install."""
+    """This machine cannot run a Kafka broker. The message says what to install."""
 
 
 @functools.cache
 def get_jars_dir() -> Path:
-    """The folder of just these jars in the user's cache, or beside this file, where they once were fetched to."""
+    """Return the folder for this exact set of jars: in the user's cache, or next to this file if they are already
+    there.
+    """
     local_dir = KAFKA_DEPLOY_DIR / "libs"
     return (
         local_dir
@@ -40,9 +42,9 @@ def get_jars_dir() -> Path:
 
 @functools.cache
 def fetch_jars() -> Path:
-    """The folder with all jars, complete and checked; Maven fetches them if it isn't (some seconds, once).
+    """Return the folder with all verified jars. Maven downloads them on first use, which takes a few seconds.
 
-    Raises KafkaUnavailable without Java or Maven, when Maven fails, or when a jar isn't the expected one.
+    Raises KafkaUnavailable if Java or Maven is missing, Maven fails, or a checksum does not match.
     """
     find_java()
     if not _has_all_jars(get_jars_dir()):
@@ -54,7 +56,7 @@ def fetch_jars() -> Path:
 
 @contextmanager
 def lock_jar_cache() -> Iterator[None]:
-    """Parallel first starts wait for one another here."""
+    """Hold a file lock on the jar cache, so that parallel first starts wait for each other."""
     try:
         get_jars_dir().parent.mkdir(parents=True, exist_ok=True)
     except OSError as error:
@@ -69,7 +71,7 @@ def lock_jar_cache() -> Iterator[None]:
 
 @functools.cache
 def find_java() -> str:
-    """The Java to run; KafkaUnavailable when there is none or it is too old."""
+    """Return the path of the `java` program. Raises KafkaUnavailable if it is missing or too old."""
     program = shutil.which("java")
     if program is None:
         raise KafkaUnavailable(f"{_REQUIREMENTS_MESSAGE}; there is no java on the PATH.")

@@ -1,4 +1,4 @@
-"""How the broker's Java programs are run: small, quick to start, from an archive of loaded classes."""
+"""Build the Java command line for Kafka's programs, tuned for low memory use and a fast start."""
 
 from pathlib import Path
 
@@ -13,12 +13,18 @@ _JVM_OPTIONS += [
 
 
 def get_class_archive_path() -> Path:
-    """Of loaded classes; bound to these very jars and the Java at hand, so made on each machine."""
+    """Return the path of the JVM's class-data archive.
+
+    It depends on the exact jars and JVM, so each machine builds its own.
+    """
     return get_jars_dir() / "broker.jsa"
 
 
 def build_java_command(main_class: str, *arguments: str, options: tuple[str, ...] = ()) -> list[str]:
-    """The archive serves one exact class path only, so the jars are listed in order."""
+    """Return the command line that runs a Java class.
+
+    The jars are sorted, because the archive fits only one exact class path.
+    """
     jars = ":".join(map(str, sorted(get_jars_dir().glob("*.jar"))))
     archived = [f"-XX:SharedArchiveFile={get_class_archive_path()}"] if get_class_archive_path().exists() else []
     return [find_java(), *_JVM_OPTIONS, *archived, *options, "-cp", jars, main_class, *arguments]

@@ -1,4 +1,4 @@
-"""What an installation needs of Kafka, whoever runs it."""
+"""Check that a Kafka cluster meets an installation's requirements, whoever operates it."""
 
 import asyncio
 import time
@@ -20,16 +20,17 @@ from shared.transport.cluster import KafkaCluster, cluster_id, open_admin_client
 
 MAX_LISTED_NAMES = 3
 ALTER_SCRAM_CREDENTIALS_API_KEY = 51
-"""The request that makes users."""
+"""The id of the Kafka request that creates users."""
 _build_requirement = partial(ServerRequirement, "Kafka")
 
 
 async def check_kafka_requirements(
     admin: KafkaCluster, services: Mapping[str, KafkaCluster]
 ) -> list[ServerRequirement]:
-    """All that its administrator and the services can see; of one that can't be reached, that alone.
+    """Check every requirement that the administrator and the services can see. If Kafka is unreachable, report only
+    that.
 
-    `services`: as whom each speaks to it.
+    `services` holds each service's connection settings.
     """
     if not (connection_check := await check_connection(admin)).met:
         return [connection_check]
@@ -56,9 +57,12 @@ async def check_kafka_requirements(
 
 
 async def check_connection(admin: KafkaCluster, timeout_seconds: float = 0.0) -> ServerRequirement:
-    """Whether it lets its administrator in. `patience`: seconds for one that takes no connections yet, since it starts."""
+    """Check that the administrator can log in.
+
+    Wait up to `timeout_seconds` for a starting broker to accept connections.
+    """
     deadline = time.monotonic() + timeout_seconds
-    while time.monotonic() < deadline and not await _is_listening(admin):  # noqa: ASYNC110 - it tells nobody
+    while time.monotonic() < deadline and not await _is_listening(admin):  # noqa: ASYNC110 - there is no event to wait for
         await asyncio.sleep(0.1)
     target = f"{admin.user} at {admin.bootstrap} over {admin.security_protocol}"
     try:
@@ -82,7 +86,7 @@ async def _is_listening(cluster: KafkaCluster) -> bool:
 
 
 async def _check_version(admin: KafkaCluster) -> ServerRequirement:
-    """Kafka doesn't tell it, but which requests it knows."""
+    """Check Kafka's version. Kafka does not report it, so it is inferred from the supported requests."""
     async with open_admin_client(admin) as client:
         await client.list_topics()
         (api_versions, *_) = [connection._versions for connection in client._client._conns.values()]
@@ -113,7 +117,7 @@ def _check_retention(client: AdminClient, prefix: str) -> ServerRequirement:
 
 
 async def _find_missing_rights(name: str, service: KafkaCluster) -> list[str]:
-    """What it should be allowed and isn't."""
+    """Describe the permissions that a service needs but does not have."""
     try:
         async with open_admin_client(service) as client:
             await client.find_coordinator(service.prefix + name)
@@ -132,7 +136,7 @@ async def _find_missing_rights(name: str, service: KafkaCluster) -> list[str]:
 
 
 def _fetch_allowed_operations(client: AdminClient, topics: list[str]) -> dict[str, list[AclOperation]]:
-    """What the client's user may do with each of these topics."""
+    """Return the operations that the client's user may perform on each of these topics."""
     descriptions = client.describe_topics(TopicCollection(topics), include_authorized_operations=True)
     return {
         topic: [] if future.exception() else future.result().authorized_operations
@@ -141,7 +145,7 @@ def _fetch_allowed_operations(client: AdminClient, topics: list[str]) -> dict[st
 
 
 def _abbreviate_list(names: Iterable[str], separator: str = ", ") -> str:
-    """The first few, and how many more."""
+    """Join the first few names, and add how many more there are."""
     all_names = list(names)
     more = f"{separator}{len(all_names) - MAX_LISTED_NAMES} more" if len(all_names) > MAX_LISTED_NAMES else ""
     return separator.join(all_names[:MAX_LISTED_NAMES]) + more

@@ -1,4 +1,4 @@
-"""The settings by which topics keep every fact, looked at in topics that exist, and mended."""
+"""Check and repair the settings of existing topics, so that Kafka keeps every event forever."""
 
 import asyncio
 import time
@@ -13,16 +13,19 @@ from shared.transport.relay import MAX_BATCH_BYTES
 
 MAX_MESSAGE_BYTES_SETTING = "max.message.bytes"
 REQUIRED_MAX_MESSAGE_BYTES = MAX_BATCH_BYTES + 16 * 1024
-"""Bytes that a relay may send at once."""
+"""The largest batch that the outbox relay may send."""
 
 
 async def enforce_retention(admin: KafkaCluster) -> None:
-    """Set what differs, whoever made the topic. Raises KafkaException, TimeoutError."""
+    """Correct the retention and size settings of all event topics, whoever created them.
+
+    Raises KafkaException or TimeoutError.
+    """
     await asyncio.to_thread(_repair_settings, create_admin_client(admin), admin.prefix)
 
 
 def find_wrong_settings(client: AdminClient, prefix: str) -> dict[str, dict[str, str]]:
-    """By topic of facts, what isn't set as it must be, with the value it needs. Raises KafkaException."""
+    """Return each event topic's incorrect settings, with the required values. Raises KafkaException."""
     existing_topics = client.list_topics(timeout=30).topics
     topics = [name for topic in TOPICS if (name := prefix + topic.name) in existing_topics]
     configs = (

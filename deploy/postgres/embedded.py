@@ -1,4 +1,7 @@
-"""PostgreSQL as a child of this process: the binaries come with a wheel, the data lie under the installation's home."""
+"""Run PostgreSQL as a child process.
+
+The binaries come from a wheel, and the data is stored in the installation's home.
+"""
 
 import fcntl
 import os
@@ -25,24 +28,24 @@ SERVER_SETTINGS = {
     "max_wal_size": "512MB",
     "jit": "off",
     "timezone": "UTC",
-    # An open writing transaction delays every reader of the logs in this cluster.
+    # An open writing transaction delays every subscription in this cluster.
     "idle_in_transaction_session_timeout": "10s",
     "transaction_timeout": "60s",
-    # Values of a refused row or statement may be personal data.
+    # The values of a rejected row or statement may be personal data.
     "log_error_verbosity": "terse",
     "log_min_error_statement": "panic",
     "log_timezone": "UTC",
     "log_checkpoints": "off",
 }
 START_TIMEOUT_SECONDS = 60
-"""Seconds for a start; after a crash the server first replays what was written last."""
+"""How long a start may take. After a crash, the server first replays its write-ahead log."""
 MEGABYTE = 2**20
 REQUIRED_DISK_MEGABYTES = 150
-"""Megabytes that a new installation takes."""
+"""The disk space that a new installation needs."""
 
 
 class AlreadyRunning(RuntimeError):
-    """Another process serves this home."""
+    """Another process is already running PostgreSQL in this home directory."""
 
     def __init__(self, home: Path, owner: int | None) -> None:
         by = f" (process {owner})" if owner else ""
@@ -50,16 +53,19 @@ class AlreadyRunning(RuntimeError):
 
 
 class EmbeddedPostgres:
-    """One PostgreSQL server whose life is bounded by this process, on a socket that only this user can reach.
+    """A PostgreSQL server that exits with this process and listens on a socket that only this user can reach.
 
-    Everything lies in `home/postgres`. Killed at any moment, it starts again with all that was acknowledged.
+    All its files are in `home/postgres`. After a kill at any moment, it restarts with every acknowledged commit.
     """
 
     prefix = ""
-    """It has no databases but ours."""
+    """No name prefix is needed, because this server has only our databases."""
 
     def __init__(self, home: Path, hba_file: Path | None = None) -> None:
-        """`access`: rules of who logs in how (pg_hba.conf); without, who reaches the socket may be anyone."""
+        """`hba_file` is a pg_hba.conf with login rules.
+
+        Without it, anyone who reaches the socket may connect as any role.
+        """
         self.home = home.absolute()
         self._hba_settings = {"hba_file": str(hba_file.absolute())} if hba_file else {}
         self.folder = self.home / "postgres"
@@ -77,7 +83,7 @@ class EmbeddedPostgres:
 
     @property
     def pid(self) -> int:
-        """The server's process id; RuntimeError before the start."""
+        """The server's process id. Raises RuntimeError before the start."""
         if self._server is None:
             raise RuntimeError("PostgreSQL isn't started")
         return self._server.pid
@@ -88,7 +94,7 @@ class EmbeddedPostgres:
 
     @property
     def owner_pid(self) -> int | None:
-        """The process that serves this home now, where it lives."""
+        """The id of the live process that currently runs PostgreSQL in this home, or None."""
         path = self.folder / "lock"
         if not path.exists():
             return None
@@ -97,14 +103,14 @@ class EmbeddedPostgres:
         return owner if owner and Path(f"/proc/{owner}").exists() else None
 
     def dsn(self, database: str, user: str = "postgres") -> str:
-        """Address for asyncpg and libpq; the same in every process that knows the home."""
+        """Return the connection URL for asyncpg and libpq. It is the same in every process that uses this home."""
         return f"postgresql://{quote(user)}@/{quote(database)}?host={quote(str(self.socket), safe='')}"
 
     def start(self) -> None:
-        """Start and return when connections are served; makes the cluster at the first start (about half a second).
+        """Start the server and wait until it accepts connections. The first start creates the cluster, in about half a
+        second.
 
-        To be called from the main thread, before an event loop runs.
-        Raises AlreadyRunning, StartFailed.
+        Call this from the main thread, before an event loop runs. Raises AlreadyRunning or ServerStartFailed.
         """
         if sys.platform != "linux":
             raise ServerStartFailed("Reglament runs on Linux; elsewhere start it in a container")
@@ -119,24 +125,27 @@ class EmbeddedPostgres:
         self._wait_until_ready()
 
     def stop(self) -> None:
-        """End all sessions and stop cleanly; does nothing when not running."""
+        """End all sessions and stop the server cleanly. Do nothing if it is not running."""
         self._stop_with_signal(signal.SIGINT)
 
     def stop_immediately(self) -> None:
-        """Stop at once, writing nothing down: for a home that is thrown away."""
+        """Stop the server without a checkpoint. Use this for a home that is about to be deleted."""
         self._stop_with_signal(signal.SIGQUIT)
 
     def kill(self) -> None:
-        """Kill the server as a crash would; `start` recovers."""
+        """Kill the server to simulate a crash. The next `start` recovers."""
         self._stop_with_signal(signal.SIGKILL)
 
     def _acquire_lock(self, lock: IO[str]) -> None:
-        """The lock lives in the server's descriptors: it falls when the last of its processes is gone, not earlier."""
+        """Lock the home directory.
+
+        The server inherits the lock, so it is released only when the server's last process exits.
+        """
         started_at = time.monotonic()
         while not _try_lock(lock):
             lock.seek(0)
             owner = int(lock.read() or 0)
-            # A server whose owner was killed is shutting down: worth waiting for.
+            # If the owner was killed, its server is shutting down, so it is worth waiting.
             timeout_seconds = 1 if owner and Path(f"/proc/{owner}").exists() else 20
             if time.monotonic() - started_at > timeout_seconds:
                 raise AlreadyRunning(self.home, owner)
@@ -146,7 +155,10 @@ class EmbeddedPostgres:
         lock.flush()
 
     def _remove_stale_files(self) -> None:
-        """Whoever holds the lock knows that a pid left by an earlier server means nothing, even if it lives again."""
+        """Remove an earlier server's pid and socket files.
+
+        While we hold the lock, that pid is stale even if it has been reused.
+        """
         for stale_file in (
             self.data / "postmaster.pid",
             self.socket / f"{SOCKET_FILE_NAME}.lock",
@@ -155,7 +167,7 @@ class EmbeddedPostgres:
             stale_file.unlink(missing_ok=True)
 
     def _run_initdb(self, lock: IO[str]) -> None:
-        """Made aside and renamed, so that a start killed in between begins anew."""
+        """Create the cluster in a temporary folder and rename it, so that an interrupted first start begins again."""
         if (free := shutil.disk_usage(self.folder).free // MEGABYTE) < REQUIRED_DISK_MEGABYTES:
             raise ServerStartFailed(
                 f"{self.home} has room for {free} MB; a new installation takes {REQUIRED_DISK_MEGABYTES} MB"
@@ -199,7 +211,7 @@ class EmbeddedPostgres:
                 env=CLEAN_ENVIRONMENT,
                 pass_fds=[lock.fileno()],
                 preexec_fn=preexec,
-                start_new_session=True,  # Ctrl-C in the terminal is for us; we stop the server after our last write
+                start_new_session=True,  # Ctrl-C must reach only us; we stop the server after our last write
             )
 
     def _wait_until_ready(self) -> None:
@@ -229,7 +241,7 @@ class EmbeddedPostgres:
             self._server.wait()
         self._server = None
         if stop_signal is not signal.SIGKILL and self.socket.parent != self.folder:
-            with suppress(OSError):  # not empty: another start has come
+            with suppress(OSError):  # not empty: another server has started
                 self.socket.rmdir()
 
 

@@ -1,4 +1,4 @@
-"""Where the server's socket lies, and who may enter its folders."""
+"""Choose the folder for PostgreSQL's socket, and restrict access to the server's folders."""
 
 import hashlib
 import os
@@ -9,11 +9,11 @@ from pathlib import Path
 from deploy.postgres.server_user import get_allowed_owner_ids
 
 SOCKET_FILE_NAME = ".s.PGSQL.5432"
-_MAX_SOCKET_PATH_BYTES = 95  # bytes; the kernel's limit is 107, and the server makes a lock file beside the socket
+_MAX_SOCKET_PATH_BYTES = 95  # the kernel's limit is 107, and the server adds a lock file next to the socket
 
 
 def choose_socket_folder(folder: Path) -> Path:
-    """Beside the data, unless that path is too long for a socket: then a short one whose name is made from it."""
+    """Return a folder next to the data. If that path is too long for a socket, return a short one derived from it."""
     default_folder = folder / "socket"
     if len(os.fsencode(default_folder / SOCKET_FILE_NAME)) <= _MAX_SOCKET_PATH_BYTES:
         return default_folder
@@ -21,7 +21,7 @@ def choose_socket_folder(folder: Path) -> Path:
 
 
 def make_private_folder(folder: Path) -> None:
-    """Make the folder, for this user alone; PermissionError if it is somebody else's."""
+    """Create a folder that only this user can access. Raises PermissionError if it belongs to another user."""
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     status = folder.lstat()
     if not stat.S_ISDIR(status.st_mode) or status.st_uid not in get_allowed_owner_ids():

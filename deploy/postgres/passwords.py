@@ -1,4 +1,4 @@
-"""What PostgreSQL keeps of a password: sent instead of it, the password stands in no log and no list of what runs."""
+"""Compute PostgreSQL password verifiers. Sending a verifier keeps the password out of logs and `pg_stat_activity`."""
 
 import hmac
 import os
@@ -10,7 +10,7 @@ PBKDF2_ITERATIONS = 4096
 
 
 def compute_scram_verifier(password: str) -> str:
-    """By SCRAM-SHA-256 (RFC 5803), as the server itself would make it."""
+    """Return the password's SCRAM-SHA-256 verifier (RFC 5803), as the server itself would compute it."""
     salt = os.urandom(16)
     salted = pbkdf2_hmac("sha256", normalize("NFKC", password).encode(), salt, PBKDF2_ITERATIONS)
     stored = sha256(hmac.digest(salted, b"Client Key", "sha256")).digest()

@@ -1,4 +1,6 @@
-"""A database per service, reached by two roles: its owner migrates, the service works."""
+"""Create one database per service, with two roles: an owner that runs migrations, and a role for the running
+service.
+"""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -12,24 +14,27 @@ from deploy.requirements import RequirementsNotMet
 
 CREATE_DATABASE_SQL = """create database {name} owner {owner} template template0 encoding 'UTF8'
   locale 'C' locale_provider builtin builtin_locale 'C.UTF-8'"""
-"""Texts are sorted by their code points, whatever the server does by itself."""
+"""Creates a database that sorts text by code point, whatever the server's default is."""
 FORMAT_ALTER_ROLE_SQL = "select format('alter role %I password %L', $1::text, $2::text)"
 CAN_SET_ROLE_SQL = "select pg_has_role(current_user, $1, 'SET')"
 HAS_FOREIGN_DATABASES_SQL = """select exists(select from pg_database
   where datname not in ('postgres', 'template0', 'template1') and datname !~ 'reglament_')"""
-"""Whether other systems have databases there, and so a right to the common ones."""
+"""Tests whether other systems have databases on this server, and so need access to the default databases."""
 
 
 class PostgresCluster(Protocol):
-    """A PostgreSQL cluster as this process may reach it."""
+    """A PostgreSQL cluster that this process can connect to."""
 
     @property
     def prefix(self) -> str:
-        """What the names of our databases and roles begin with there."""
+        """The prefix of our database and role names in this cluster."""
         ...
 
     def dsn(self, database: str, user: str = "postgres") -> str:
-        """Address of a database for a role, both without the prefix; `postgres` administers the cluster."""
+        """Return the connection URL for a database and role, both named without the prefix.
+
+        `postgres` is the administrator.
+        """
         ...
 
 
@@ -44,11 +49,11 @@ def get_owner_role(name: str) -> str:
 async def provision_databases(
     cluster: PostgresCluster, names: Sequence[str], passwords: Mapping[str, str] | None = None
 ) -> None:
-    """Create what is missing for each service; doing it again changes nothing but passwords.
+    """Create each service's missing database and roles. Running it again changes only passwords.
 
-    The service's role owns nothing and may do what migrations grant it; nobody connects to another's database. A role
-    without a password is let in where only this user reaches the socket. Raises ServersUnfit when the administrator may not do
-    that.
+    A service's role owns nothing and has only the rights that migrations grant. It cannot connect to another service's
+    database. A role without a password is meant for a socket that only this user can reach. Raises RequirementsNotMet
+    if the administrator lacks the rights.
     """
     admin = await asyncpg.connect(cluster.dsn("postgres"))
     try:
@@ -67,12 +72,15 @@ async def provision_databases(
 
 
 async def set_password(admin: asyncpg.Connection, role: str, password: str) -> None:
-    """Services see which statements others run (pg_read_all_stats): none holds the password itself."""
+    """Set a role's password by its verifier, because services can see each other's statements (pg_read_all_stats)."""
     await admin.execute(await admin.fetchval(FORMAT_ALTER_ROLE_SQL, role, compute_scram_verifier(password)))
 
 
 async def ensure_database(admin: asyncpg.Connection, name: str, prefix: str = "") -> None:
-    """Database `reglament_<name>` with roles `<name>_owner` and `<name>`; ValueError for a name that needs quoting."""
+    """Create the database `reglament_<name>` and the roles `<name>_owner` and `<name>` if they are missing.
+
+    Raises ValueError for a name that would need quoting.
+    """
     if not re.fullmatch(r"[a-z][a-z_]{0,40}", name):
         raise ValueError(f"not a name for a database and a role: {name!r}")
     service, owner_role, database_name = (
@@ -81,13 +89,15 @@ async def ensure_database(admin: asyncpg.Connection, name: str, prefix: str = ""
     for role in (owner_role, service):
         if not await admin.fetchval("select true from pg_roles where rolname = $1", role):
             await admin.execute(f"create role {role} login")
-    if not await admin.fetchval(CAN_SET_ROLE_SQL, owner_role):  # who made a role may take it, but has to say so
+    if not await admin.fetchval(
+        CAN_SET_ROLE_SQL, owner_role
+    ):  # a role's creator may use it, but must grant it explicitly
         await admin.execute(f"grant {owner_role} to current_user with inherit true, set true")
     if not await admin.fetchval("select true from pg_database where datname = $1", database_name):
         await admin.execute(CREATE_DATABASE_SQL.format(name=database_name, owner=owner_role))
     with suppress(
         asyncpg.InsufficientPrivilegeError
-    ):  # then `stuck` can't tell since when another's transaction is open
+    ):  # without this, `reglament stuck` cannot show when another role's transaction began
         await admin.execute(f"grant pg_read_all_stats to {service}")
     await admin.execute(f"revoke all on database {database_name} from public")
     await admin.execute(f"grant connect on database {database_name} to {service}")

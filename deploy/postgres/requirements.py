@@ -1,4 +1,4 @@
-"""What an installation needs of PostgreSQL, whoever runs it."""
+"""Check that a PostgreSQL server meets an installation's requirements, whoever operates it."""
 
 from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime, timedelta
@@ -16,7 +16,7 @@ MIN_CONNECTIONS = 200
 LONG_TRANSACTION_AGE = timedelta(seconds=10)
 MAX_CLOCK_SKEW = timedelta(seconds=5)
 PROBE_TIMEOUT_SETTING = "61s"
-"""One that no server has by itself: by it one sees whether a session's own settings come to the server."""
+"""An unusual value that no server has by default. Reading it back shows whether session settings reach the server."""
 SELECT_SERVER_INFO_SQL = """select current_setting('server_version_num')::int / 10000 as version, version() as called,
     current_setting('idle_in_transaction_session_timeout') as timeout, pg_backend_pid() as pid, clock_timestamp() as now,
     current_setting('max_connections')::int as connections, rolname as role,
@@ -31,7 +31,10 @@ SELECT_BLOCKING_TRANSACTION_SQL = """select datname as database, application_nam
 
 
 async def check_postgres_requirements(cluster: PostgresCluster, names: Sequence[str]) -> list[ServerRequirement]:
-    """All that its administrator can see; of a server that can't be reached, that alone. `names`: who has a database."""
+    """Check every requirement that the administrator can see. If the server is unreachable, report only that.
+
+    `names` are the services that have a database.
+    """
     try:
         admin = await asyncpg.connect(
             cluster.dsn("postgres"), server_settings={"idle_in_transaction_session_timeout": PROBE_TIMEOUT_SETTING}

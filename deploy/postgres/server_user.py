@@ -1,4 +1,4 @@
-"""PostgreSQL refuses to run as root, and as a user without a name: who the server is then."""
+"""Choose the OS user for PostgreSQL, which refuses to run as root or as a user without a name."""
 
 import ctypes
 import os
@@ -15,7 +15,7 @@ _NOBODY = pwd.getpwnam("nobody")
 
 
 class UserHasNoName(ServerStartFailed):
-    """PostgreSQL's `initdb` looks its user up."""
+    """The current user id has no name in /etc/passwd, which PostgreSQL's `initdb` requires."""
 
     def __init__(self) -> None:
         RuntimeError.__init__(
@@ -26,11 +26,11 @@ class UserHasNoName(ServerStartFailed):
 
 
 def choose_user_switch(*folders: Path) -> Callable[[], None] | None:
-    """What the child does before it becomes PostgreSQL; None when this process may be it.
+    """Return the function that changes the child's user before it runs PostgreSQL, or None if the current user will do.
 
-    In a user namespace where this user is called nobody, files stay its own and no path has to be opened up. Where the
-    container's rules forbid namespaces, root's child really becomes nobody, and `folders` are given to it; the home
-    above them must then be open to all users. Raises Nameless when this user can't do that.
+    The first choice is a user namespace in which this user is `nobody`. Files then keep their owner and permissions. If
+    namespaces are forbidden, root's child really becomes `nobody` and is given `folders`; the home above them must then
+    be open to all users. Raises UserHasNoName if neither is possible.
     """
     if os.geteuid() != 0 and _has_user_name():
         return None
@@ -54,12 +54,12 @@ def _has_user_name() -> bool:
 
 
 def get_allowed_owner_ids() -> set[int]:
-    """Whose the server's folders may be."""
+    """Return the user ids that may own the server's folders."""
     return {os.geteuid()} if os.geteuid() != 0 else {0, _NOBODY.pw_uid}
 
 
 def enter_namespace_as_nobody() -> None:
-    """Enter a user namespace in which this process is nobody; OSError where that is forbidden."""
+    """Enter a user namespace in which this process is `nobody`. Raises OSError if namespaces are forbidden."""
     user, group = os.geteuid(), os.getegid()
     if _libc.unshare(_CLONE_NEWUSER) != 0:
         raise OSError(ctypes.get_errno(), "user namespaces are forbidden here")
@@ -75,7 +75,7 @@ def become_nobody() -> None:
 
 
 def change_owner(folders: Iterable[Path], user: int, group: int) -> None:
-    """The folder itself last: while it isn't given, an interrupted hand-over is done again."""
+    """Change the folders' owner recursively. Each folder itself comes last, so an interrupted run is repeated."""
     for folder in folders:
         if folder.stat().st_uid != user:
             for path in (*folder.rglob("*"), folder):

@@ -1,4 +1,4 @@
-"""One connection to PostgreSQL, as those take it who make, move and look after databases."""
+"""A single PostgreSQL connection for administrative tasks, such as creating, moving and maintaining databases."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -8,7 +8,7 @@ import asyncpg
 
 @asynccontextmanager
 async def open_session(dsn: str) -> AsyncIterator[asyncpg.Connection]:
-    """Open while within."""
+    """Open a connection for the duration of the `with` block."""
     connection = await asyncpg.connect(dsn)
     try:
         yield connection

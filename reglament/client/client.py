@@ -1,4 +1,4 @@
-"""A client of the public REST interface, as a portal or an official's program would be: one person logged in."""
+"""Async client for the public REST API. Each client acts as one logged-in user."""
 
 import asyncio
 from collections.abc import AsyncIterator, Iterator
@@ -9,10 +9,14 @@ from uuid import uuid4
 import httpx
 
 PATIENCE = 20.0
+"""How long a request is retried, in seconds."""
 
 
 class Answered(Exception):
-    """The interface answered with a problem: its status, code and words, then each wrong field on a line."""
+    """Error response from the API.
+
+    The message has the status, the error code and its text, followed by one line for each invalid field.
+    """
 
     def __init__(self, response: httpx.Response) -> None:
         self.status = response.status_code
@@ -26,7 +30,11 @@ class Answered(Exception):
 
 
 def _format_problem_lines(problem: dict[str, Any]) -> Iterator[str]:
-    """A rule about one field says the same of it as of the whole; where several are wrong only they are told how to mend."""
+    """Yield the summary line of an error response, then one line for each invalid field.
+
+    A field error that repeats the title is skipped. If field errors remain, they carry the advice and the general
+    advice is left out.
+    """
     fields = [error for error in problem.get("errors") or () if not error["what"].startswith(problem["title"])]
     yield _join_sentences(problem.get("title"), problem.get("detail"), "" if fields else problem.get("fix"))
     for error in fields:
@@ -44,20 +52,23 @@ def _join_sentences(*texts: str | None) -> str:
 
 @dataclass
 class Client:
-    """One caller. Commands carry an Idempotency-Key; what isn't open yet is tried again for a while."""
+    """REST API client for one user.
+
+    Commands carry an Idempotency-Key. Requests that the server asks to retry are repeated for a limited time.
+    """
 
     http: httpx.AsyncClient
     token: str = ""
     language: str = "en"
     tokens: list[str] = field(default_factory=list)
-    """The tokens by which the cabinet waits for what this caller did."""
+    """The `after` tokens of this client's commands. A read can pass one to wait until the command is visible."""
 
     async def log_in(self, number: str, password: str) -> "Client":
-        """Another caller on the same connection."""
+        """Log in and return a new client for that user, on the same HTTP connection."""
         return Client(self.http, (await self.session(number=number, password=password))["token"], self.language)
 
     async def session(self, path: str = "", **given: str) -> dict[str, str]:
-        """A token and what the next is given for: by a log-in, or at `/renewals`."""
+        """Return an access token and a refresh token, from a login or, with the path `/renewals`, from a refresh."""
         response = await self.http.post(
             f"/api/intake/v1/sessions{path}", json=given, headers={"Accept-Language": self.language}
         )
@@ -65,7 +76,7 @@ class Client:
         return session
 
     async def get(self, path: str, **params: Any) -> Any:
-        """With `after`, what there is once the view has come that far."""
+        """Send a GET request and return the JSON. With `after`, retry until the read model has caught up."""
         deadline = asyncio.get_running_loop().time() + PATIENCE
         while True:
             response = await self.http.get(path, params=params or None, headers=self._build_headers())
@@ -77,14 +88,14 @@ class Client:
                 return _json_or_raise(response)
 
     async def file(self, path: str) -> tuple[str, bytes]:
-        """What a route answers with that isn't JSON, and what it is called."""
+        """Download a file and return its name and content."""
         response = await self.http.get(path, headers=self._build_headers())
         if response.is_error:
             raise Answered(response)
         return response.headers["content-disposition"].partition('filename="')[2].strip('"'), response.content
 
     async def pages(self, path: str, **params: Any) -> AsyncIterator[dict[str, Any]]:
-        """A list page after page."""
+        """Yield every page of a paginated list."""
         page = await self.get(path, **params)
         yield page
         while page["next"] is not None:
@@ -92,11 +103,11 @@ class Client:
             yield page
 
     async def put(self, path: str, body: Any) -> Any:
-        """Set something that isn't a command of the regulation."""
+        """Send a PUT request without an idempotency key, for settings that are not commands of a regulation."""
         return _json_or_raise(await self.http.put(path, json=body, headers=self._build_headers()))
 
     async def command(self, path: str, body: Any = None, *, method: str = "POST", **options: Any) -> dict[str, Any]:
-        """Send a command until it is taken or refused for good."""
+        """Send a command, retrying with the same idempotency key until it is accepted or finally refused."""
         response = await self._request_with_retries(
             method, path, {"Idempotency-Key": str(uuid4())}, json=body, **options
         )
@@ -105,7 +116,9 @@ class Client:
         return result
 
     async def to_sign(self, path: str, body: Any) -> dict[str, str]:
-        """What a signature of this command would be of: its `text`, and the `bin` of the organisation for which it is."""
+        """Return the `text` to sign for a command and, if it is signed for an organisation, that organisation's
+        `bin`.
+        """
         response = await self._request_with_retries("POST", path, {"Reglament-Trial": "text"}, json=body)
         signing_request: dict[str, str] = response.json() if response.content else {}
         if "text" not in signing_request:
@@ -115,7 +128,7 @@ class Client:
     async def _request_with_retries(
         self, method: str, path: str, headers: dict[str, str], **options: Any
     ) -> httpx.Response:
-        """Once it isn't to be asked again."""
+        """Repeat the request while the response has a Retry-After header, up to the retry time limit."""
         deadline = asyncio.get_running_loop().time() + PATIENCE
         while True:
             response = await self.http.request(method, path, headers=self._build_headers() | headers, **options)

@@ -1,4 +1,7 @@
-"""Which installation the command line speaks to, as whom, and how: the one of this home, or one that `login` named."""
+"""Connection from the command line to an installation: its URL, access token and proxy rules.
+
+The target is the installation given to `reglament login`, or else the one running from the local data folder.
+"""
 
 import json
 from collections.abc import AsyncIterator
@@ -15,16 +18,22 @@ from reglament.storage.home_folder import find_home_folder, write_privately
 from shared.tls import allow_home_made_ca
 
 LOGIN = "login.json"
+"""Name of the file in the data folder that stores the session of `reglament login`."""
 PATIENCE = 30.0
+"""Default HTTP timeout, in seconds."""
 NEARLY_OVER = timedelta(minutes=1)
+"""An access token is refreshed when it has less than this time left."""
 
 
 class NotServing(Exception):
-    """There is no running installation to speak to; the message says how to get one."""
+    """No running installation can be reached. The message says how to start or select one."""
 
 
 def known() -> tuple[str, str]:
-    """Address and token: those of `login`, else of the installation that this home serves. Raises NotServing."""
+    """Return the URL and token saved by `reglament login`, or else those of the local running installation.
+
+    Raises NotServing if there is neither.
+    """
     login = find_home_folder() / LOGIN
     if login.exists():
         session: dict[str, str] = json.loads(login.read_text())
@@ -39,7 +48,10 @@ def known() -> tuple[str, str]:
 
 
 def may_go_by_proxy(url: str) -> bool:
-    """Only what is encrypted, and leaves this machine: a proxy would read the token of all else, or not find the way back."""
+    """Return True if requests to the URL may use a proxy: they must be encrypted and leave this machine.
+
+    A proxy could read the token of an unencrypted request, and it cannot reach this machine's loopback address.
+    """
     target = httpx.URL(url)
     return target.scheme in ("https", "wss") and not _is_loopback(target.host)
 
@@ -52,9 +64,10 @@ def _is_loopback(host: str) -> bool:
 
 
 def opened(url: str, patience: float, read: float | None = None) -> httpx.AsyncClient:
-    """What asks the installation at this address; `read`: seconds for each answer, where it may take longer than all else.
+    """Create an HTTP client for the installation at `url`.
 
-    Raises NotServing where the environment names a proxy that can't be used.
+    `patience` is the timeout in seconds. `read` sets a separate read timeout for slow responses. Raises NotServing if
+    the proxy set in the environment cannot be used.
     """
     timeout = httpx.Timeout(patience, read=read or patience)
     ssl_context = allow_home_made_ca(httpx.create_ssl_context())
@@ -66,7 +79,10 @@ def opened(url: str, patience: float, read: float | None = None) -> httpx.AsyncC
 
 @asynccontextmanager
 async def connected(patience: float | None = None) -> AsyncIterator[Client]:
-    """A client of that installation; `patience`: seconds for each answer. Raises NotServing, also when nobody answers."""
+    """Yield a logged-in client for the current installation. `patience` is the read timeout in seconds.
+
+    Raises NotServing if there is no installation or it does not respond.
+    """
     url = known()[0]
     async with opened(url, PATIENCE, patience) as http:
         try:
@@ -77,7 +93,10 @@ async def connected(patience: float | None = None) -> AsyncIterator[Client]:
 
 
 async def log_in(url: str, number: str, password: str) -> None:
-    """Log in elsewhere and keep the session, for this user alone. Raises Answered, NotServing."""
+    """Log in to the installation at `url` and save the session in a file that only this user can read.
+
+    Raises Answered or NotServing.
+    """
     async with opened(url, PATIENCE) as http:
         try:
             _save_session(url, await Client(http).session(number=number, password=password))
@@ -86,7 +105,7 @@ async def log_in(url: str, number: str, password: str) -> None:
 
 
 async def log_out() -> None:
-    """End the session there, if somebody answers, and forget it here."""
+    """End the session on the server, if it is reachable, and delete the saved session."""
     if (find_home_folder() / LOGIN).exists():
         with suppress(NotServing, Answered):
             async with connected() as client:
@@ -95,13 +114,13 @@ async def log_out() -> None:
 
 
 async def has_another(token: str) -> bool:
-    """Whether there is a token after this one, which is over. Raises Answered when the session is."""
+    """Return True if a newer access token can replace the expired `token`. Raises Answered if the session has ended."""
     async with connected() as client:
         return client.token != token
 
 
 async def _refresh_token_if_expiring(http: httpx.AsyncClient) -> None:
-    """Have the next token of the session that `login` opened, when the last is nearly over."""
+    """Refresh the access token saved by `reglament login` if it is about to expire."""
     login = find_home_folder() / LOGIN
     session = json.loads(login.read_text()) if login.exists() else {}
     if "renewal" in session and datetime.fromisoformat(session["expires_at"]) < datetime.now(UTC) + NEARLY_OVER:
@@ -114,7 +133,7 @@ def _save_session(url: str, session: dict[str, str]) -> None:
 
 
 async def application(client: Client, number: str) -> str:
-    """The id of the application with this number. Raises NotServing when there is none."""
+    """Return the id of the application with this number. Raises UnknownNumber if there is none."""
     page: dict[str, Any] = await client.get("/api/intake/v1/applications", number=number)
     if not page["items"]:
         raise UnknownNumber(f"there is no application {number} at this installation")

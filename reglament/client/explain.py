@@ -1,4 +1,4 @@
-"""`reglament explain`: a case's history in order, each fact with its paragraph, its deadline and what it rests on."""
+"""`reglament explain`: a case's events in order, each with its legal paragraph, deadline and causal dependencies."""
 
 from datetime import datetime
 from typing import Any
@@ -13,7 +13,7 @@ from reglament.client.timeline import until
 
 
 async def history(number: str) -> dict[str, Any]:
-    """The state of the case and its facts, numbered in the order in which they were recorded. Raises Answered."""
+    """Fetch a case's state and its events, numbered in the order they were recorded. Raises Answered."""
     async with connected() as client:
         application_id = await application(client, number)
         state = await client.get(f"/api/notification/v1/applications/{application_id}")
@@ -22,7 +22,7 @@ async def history(number: str) -> dict[str, Any]:
 
 
 def tell(state: dict[str, Any], facts: list[dict[str, Any]]) -> dict[str, Any]:
-    """The same, of what the services answered; what happened is told by the act's own hours."""
+    """Build the history of a case from its state and events. Times are given in the time zone of the act."""
     entries = {entry["fact"]: entry for entry in state["timeline"]}
     positions, zone = {event["id"]: position for position, event in enumerate(facts, 1)}, ZoneInfo(state["zone"])
     return {
@@ -36,8 +36,9 @@ def tell(state: dict[str, Any], facts: list[dict[str, Any]]) -> dict[str, Any]:
 
 
 def show(told: dict[str, Any], console: Console) -> None:
+    """Print the case history returned by `history`."""
     console.print(f"[bold]{told['number']}[/]: {told['status']['title']}  [dim]edition {told['edition'][:12]}[/]")
-    calendars = {""}  # each is named once
+    calendars = {""}  # Print each calendar only once.
     for event in told["facts"]:
         paragraph = f" {event['paragraph']}" if event["paragraph"] else ""
         console.print(f"{event['place']:3}. {event['at']} [bold]{event['event']}[/]{paragraph}", highlight=False)
@@ -54,7 +55,7 @@ def show(told: dict[str, Any], console: Console) -> None:
 
 
 def _print_detail(console: Console, line: str) -> None:
-    """Indented, also where it takes several lines."""
+    """Print a dimmed, indented line. Wrapped lines keep the indent."""
     console.print(Padding(f"[dim]{escape(line)}[/]", (0, 0, 0, 7), expand=False), highlight=False)
 
 

@@ -1,4 +1,4 @@
-"""The code with which whoever starts a new installation becomes its operator, in the browser."""
+"""Instructions for creating the first operator of a new installation in the browser, with the installation code."""
 
 from reglament.client.client import Client
 from reglament.client.connection import PATIENCE, opened
@@ -7,11 +7,15 @@ from shared.identity.digests import derive_installation_code
 
 
 def told(url: str, home: Home) -> str:
+    """Return the URL and the installation code that the first operator needs to sign up."""
     return f"The first operator begins at {url}/operator\nwith the code {derive_installation_code(home.secret)}"
 
 
 async def told_if_needed(url: str, home: Home) -> str:
-    """Nothing for an installation that has an operator, and for a demonstration, where one takes that role with a click."""
+    """Return the sign-up instructions if the installation has no operator yet, otherwise an empty string.
+
+    A demo never needs them, because any visitor can take the operator role with one click.
+    """
     if home.demonstration:
         return ""
     async with opened(url, PATIENCE) as http:

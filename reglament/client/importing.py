@@ -1,4 +1,4 @@
-"""`reglament evaluation import`: a table sent, and how far its import has come."""
+"""`reglament evaluation import`: upload a table and show the progress of its import."""
 
 import asyncio
 import hashlib
@@ -15,11 +15,11 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, T
 from reglament.client.client import Answered, Client
 
 EVERY = 0.5
-"""Seconds between two questions."""
+"""Seconds between two polls for the progress of an import."""
 
 
 async def imported(client: Client, path: str, table: Path) -> httpx.Response:
-    """Sent under one key until it is taken or refused for good."""
+    """Upload a table with a progress bar. Retry with one idempotency key until it is accepted or finally refused."""
     columns = (TextColumn("{task.description}"), BarColumn(), MofNCompleteColumn(), TimeRemainingColumn())
     headers = {
         "Authorization": f"Bearer {client.token}",
@@ -39,7 +39,7 @@ async def imported(client: Client, path: str, table: Path) -> httpx.Response:
 async def _upload_with_progress(
     client: Client, path: str, table: Path, headers: dict[str, str], show: Callable[..., None]
 ) -> httpx.Response:
-    """Sent once; meanwhile how far it has come is asked again and again."""
+    """Upload the table once, and poll for the progress of the import until the response arrives."""
     earlier_ids = {upload["id"] for upload in await client.get(path)}
     file_digest = await asyncio.to_thread(_hash_file, table)
     with table.open("rb") as stream:
@@ -47,7 +47,7 @@ async def _upload_with_progress(
         while not sending.done():
             with suppress(TimeoutError):
                 await asyncio.wait_for(asyncio.shield(sending), EVERY)
-            with suppress(Answered):  # the bar stands still for a moment
+            with suppress(Answered):  # A failed poll only pauses the progress bar.
                 matching = (
                     t for t in await client.get(path) if t["file"] == file_digest and t["id"] not in earlier_ids
                 )

@@ -1,4 +1,4 @@
-"""The papers of a case, as files."""
+"""Download the documents of a case to files."""
 
 from collections.abc import Collection
 from pathlib import Path
@@ -7,11 +7,11 @@ from reglament.client.client import Client
 from reglament.client.connection import application
 
 SERVICES = ("intake", "expertise", "commission", "notification")
-"""Each lists its own."""
+"""The services that generate documents. Each service lists only its own."""
 
 
 async def fetch(client: Client, number: str, folder: Path) -> list[Path]:
-    """Every paper of the application with this number that the caller may read. Raises UnknownNumber."""
+    """Download every document of the application that the user may read, and return the paths. Raises UnknownNumber."""
     application_id, written = await application(client, number), list[Path]()
     for service in SERVICES:
         for document in await client.get(f"/api/{service}/v1/applications/{application_id}/papers"):
@@ -21,7 +21,7 @@ async def fetch(client: Client, number: str, folder: Path) -> list[Path]:
 
 
 def _write_file(path: Path, content: bytes, taken: Collection[Path]) -> Path:
-    """Where it was written."""
+    """Write the content under a name that is not taken yet, and return the path."""
     unused_path = _find_unused_path(path, taken)
     unused_path.parent.mkdir(parents=True, exist_ok=True)
     unused_path.write_bytes(content)
@@ -29,6 +29,6 @@ def _write_file(path: Path, content: bytes, taken: Collection[Path]) -> Path:
 
 
 def _find_unused_path(path: Path, taken: Collection[Path]) -> Path:
-    """A case may have several papers of one kind, such as notices."""
+    """Return the path, with a number added if it is taken. A case can have several documents of one kind."""
     names = (path, *(path.with_stem(f"{path.stem}-{n}") for n in range(2, len(taken) + 2)))
     return next(name for name in names if name not in taken)

@@ -1,4 +1,4 @@
-"""`reglament stuck`: what waits and since when, case by case, and who holds the oldest transaction."""
+"""`reglament stuck`: list the work that is waiting, by case, and the oldest open database transaction."""
 
 from collections.abc import Iterable
 from contextlib import suppress
@@ -13,11 +13,15 @@ LATE = {
     "gap": "{name} hasn't come",
     "log": "it takes no commands: neighbours have {name} of its facts that it lacks",
 }
+"""Message template for each kind of delay that a service reports."""
 Entry = dict[str, Any]
 
 
 async def stuck(client: Client) -> dict[str, Any]:
-    """What waits, oldest first, each with service, kind, subject, the case's number, what, since; raises Answered."""
+    """Collect all waiting work from every service, oldest first. Raises Answered.
+
+    Each entry has the service, kind, subject, case number, a description and the time since when it waits.
+    """
     found: list[Entry] = []
     oldest: list[dict[str, Any]] = []
     for service in SERVICES:
@@ -37,7 +41,7 @@ async def stuck(client: Client) -> dict[str, Any]:
 
 
 def lines(told: dict[str, Any]) -> list[str]:
-    """The same for people."""
+    """Format the result of `stuck` as lines for the terminal."""
     output = [
         f"{e['service']}  {e['kind']}  {e['number'] or e['subject'] or '-'}  {e['what']}"
         + (f"  since {e['since']}" if e["since"] else "")
@@ -65,7 +69,7 @@ def _describe_delay(service: str, late: dict[str, Any]) -> Entry:
 
 
 async def _fetch_case_numbers(client: Client, subjects: Iterable[str]) -> dict[str, str]:
-    """The numbers of these cases, where they are cases and their registration is known."""
+    """Return the case number of each subject that is a registered application."""
     found: dict[str, str] = {}
     for subject in subjects:
         with suppress(Answered):
@@ -75,6 +79,9 @@ async def _fetch_case_numbers(client: Client, subjects: Iterable[str]) -> dict[s
 
 
 def _pick_oldest_transaction(found: list[dict[str, Any]]) -> dict[str, Any] | None:
-    """Of the same session, what its own service knows of it: others see neither since when nor in which state."""
+    """Return the oldest of the reported transactions, preferring reports that have a start time.
+
+    Only the service that owns a database session can see its start time and state.
+    """
     with_start_time = [t for t in found if t["since"]]
     return min(with_start_time, key=lambda t: str(t["since"])) if with_start_time else next(iter(found), None)

@@ -1,4 +1,4 @@
-"""A case in the terminal: each action done with its deadline and paragraph, what the applicant is told, what is open."""
+"""Terminal view of a case: completed actions with deadlines and paragraphs, messages to the applicant, open steps."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -8,10 +8,11 @@ from typing import Any
 from rich.console import Console
 
 ASIDE = " " * 20
+"""Indent of the detail lines under a timeline entry."""
 
 
 class Show:
-    """Prints what is new in each state that it is shown."""
+    """Timeline printer. Call it with each new state of a case, and it prints the entries not printed before."""
 
     def __init__(self, console: Console) -> None:
         self.console = console
@@ -27,18 +28,22 @@ class Show:
             self._print_action(entry, times) if "fact" in entry else self._print_message(entry)
 
     def open_steps(self, state: dict[str, Any]) -> None:
-        """Who has to do what now, until when."""
+        """Print each open step with its responsible role and deadline."""
         for step in state["open"]:
             self._print(
                 f"{ASIDE}→ {step['title']}\n{ASIDE}  [dim]{step['role_name']}, {until(step)} ({step['paragraph']})[/]"
             )
 
     def end(self, state: dict[str, Any]) -> None:
+        """Print the final status of the case and the benefit granted, if any."""
         self._print(f"\n[bold]{state['number']}[/]  {state['status']['title']}")
         self._print(f"{_format_benefit(state['given']['gives'])}\n" if state["given"] else "")
 
     def _find_new_entries(self, state: dict[str, Any]) -> Iterator[dict[str, Any]]:
-        """What the system does by itself shows in what it tells."""
+        """Yield the entries not printed yet, in time order.
+
+        System actions are skipped, because their messages are shown.
+        """
         for entry in sorted([*state["timeline"], *state["messages"]], key=_parse_entry_time):
             name = entry.get("fact"), entry.get("id")
             if name not in self.told and entry.get("role") != "system":
@@ -60,7 +65,7 @@ class Show:
 
 
 def until(step: dict[str, Any]) -> str:
-    """When an open step is due, and each outcome that has a term of its own."""
+    """Format the deadline of an open step, and of each outcome that has its own deadline."""
     terms = [f"until {_format_time(step['due'])}"] if step["due"] else []
     return (
         ", ".join([*terms, *(f"{o['title']} until {_format_time(o['due'])}" for o in step["by_outcome"])]) or "untimed"
@@ -68,7 +73,7 @@ def until(step: dict[str, Any]) -> str:
 
 
 def _format_benefit(benefit: dict[str, Any]) -> str:
-    """What was granted: how much of it and why so much, or how long it holds."""
+    """Format a granted benefit: its amount and calculation, or its period of validity."""
     if benefit["last"]:
         return f"{benefit['what']}: last day {benefit['last']}" + (
             f", again from {benefit['renew']}" if benefit["renew"] else ""
@@ -83,7 +88,7 @@ def _parse_entry_time(entry: dict[str, Any]) -> datetime:
 
 
 def _grouping_key(entry: dict[str, Any]) -> tuple[object, ...]:
-    """The same for what several do alike, as members who sign."""
+    """Return a key that is equal for identical actions of several people, such as members who sign a protocol."""
     return tuple(entry.get(key) for key in ("at", "title", "outcome", "role_name", "standing"))
 
 

@@ -1,4 +1,4 @@
-"""`reglament trace`: a case's facts as a tree, each below the newest of those that caused it or that it rests on."""
+"""`reglament trace`: a case's events as a tree. Each event's parent is its newest cause or causal dependency."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -13,11 +13,11 @@ from services.portal.operator.causes import ChildrenByParent, EventJson, extract
 from shared.contracts.services import SERVICES
 
 WIDE = 10_000
-"""Columns of what isn't a terminal: a line is as long as it is."""
+"""Console width used when the output is not a terminal, so that no line is wrapped."""
 
 
 async def trace(client: Client, number: str) -> dict[str, Any]:
-    """The case's number and its facts, as each service that owns them has them. Raises Answered, UnknownNumber."""
+    """Fetch a case's events from all services and return them as a tree. Raises Answered or UnknownNumber."""
     subject = await application(client, number)
     events: dict[str, EventJson] = {}
     for service in SERVICES:
@@ -31,7 +31,7 @@ async def trace(client: Client, number: str) -> dict[str, Any]:
 
 
 def tree(told: dict[str, Any]) -> Tree:
-    """The same for people."""
+    """Convert the result of `trace` to a Rich tree for the terminal."""
     root = Tree(f"[bold]{escape(told['number'])}[/]  [dim]{told['application']}[/]")
     for event in told["facts"]:
         _add_branch(root, event)

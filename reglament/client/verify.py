@@ -1,4 +1,4 @@
-"""`reglament verify`: whether every store is whole and all of them agree, asked of the services over REST, page by page."""
+"""`reglament verify`: check over REST that each event store is intact and that all copies of events agree."""
 
 import asyncio
 from collections import Counter
@@ -12,19 +12,25 @@ from shared.contracts.topics import READERS, SERVICES
 
 CHECKS = ("streams", "effects", "reactions", "views", "papers")
 AGAIN = 0.5
+"""Seconds between two comparisons while waiting for events in transit."""
 
 Difference = dict[str, str]
 Section = dict[str, Any]
 Place = tuple[str, int]
+"""Position of an event: its stream and version."""
 Part = tuple[str, str, str | None, str | None]
-"""Source, reader, and between which cursors their facts are compared."""
+"""A range of events to compare: source service, subscribing service, start cursor and end cursor."""
 Wrong = dict[Place, tuple[str, str]]
+"""Differences by event position: the service at fault and a description."""
 
 
 @dataclass
 class Verification:
-    """`seen` is told each difference as it is found. `patience`: seconds that facts on their way are waited for, when
-    everything has been compared once. `facts` counts what was compared with neighbours, by service."""
+    """One consistency check of all services.
+
+    `seen` is called with each difference when it is found. `patience` is how many seconds to wait for events in transit
+    after the first full comparison. `facts` counts the compared events by source service.
+    """
 
     client: Client
     seen: Callable[[Difference], None]
@@ -34,7 +40,7 @@ class Verification:
     unsettled: dict[Part, Wrong] = field(default_factory=dict)
 
     async def run(self) -> dict[str, Any]:
-        """Raises Answered or httpx's errors when a service can't be asked."""
+        """Run all checks and return the report. Raises Answered or an httpx error if a service cannot be queried."""
         for service in SERVICES:
             for check in CHECKS:
                 async for page in self.client.pages(f"/api/{service}/v1/checks/{check}"):
@@ -53,12 +59,15 @@ class Verification:
         self.seen(self.differences[-1])
 
     async def _compare_copies(self, source: str, reader: str) -> None:
-        """Part by part: what is the same has the same digest and is looked at no further."""
+        """Compare a subscriber's copies with the source's events, range by range.
+
+        Ranges with equal digests are skipped.
+        """
         after = None
         while True:
             original = await self._fetch_range(source, source, after)
             copy = await self._fetch_range(reader, source, after, original["until"])
-            if original["until"] is None and copy["until"]:  # the reader has more
+            if original["until"] is None and copy["until"]:  # The subscriber has more events than the source.
                 original = await self._fetch_range(source, source, after, copy["until"])
             if original["digest"] != copy["digest"]:
                 part = source, reader, after, copy["until"]
@@ -68,7 +77,7 @@ class Verification:
                 return
 
     async def _wait_for_events_in_transit(self) -> None:
-        """Keep what still differs when all that is on its way had the same time to come."""
+        """Compare differing ranges again until the timeout, and keep only the differences that remain."""
         end = monotonic() + self.patience
         while any(self.unsettled.values()) and monotonic() < end:
             await asyncio.sleep(AGAIN)
@@ -77,7 +86,10 @@ class Verification:
                 self.unsettled[part] = {place: now[place] for place in self.unsettled[part] if place in now}
 
     async def _find_differences(self, source: str, reader: str, after: str | None, until: str | None) -> Wrong:
-        """The reader is asked first: what comes in between isn't what it has and the source doesn't know."""
+        """Return the events that differ between source and subscriber in one range.
+
+        The subscriber is queried first, so an event written between the two queries does not look lost at the source.
+        """
         copy = _index_by_position(await self._fetch_range(reader, source, after, until, listed=True))
         original = _index_by_position(await self._fetch_range(source, source, after, until, listed=True))
         not_received = dict.fromkeys(original.keys() - copy.keys(), (reader, "it hasn't come"))

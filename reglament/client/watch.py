@@ -1,4 +1,4 @@
-"""`reglament watch`: the live cabinet of one application in the terminal, over the WebSocket."""
+"""`reglament watch`: follow one application live in the terminal, over the cabinet's WebSocket."""
 
 import asyncio
 import json
@@ -11,13 +11,15 @@ from websockets.exceptions import ConnectionClosed, InvalidHandshake
 from reglament.client.connection import application, connected, has_another, known, may_go_by_proxy
 
 TOKEN_OVER = 4401
+"""WebSocket close code for an expired access token."""
 AGAIN = 1.0
+"""Seconds to wait before reconnecting."""
 
 
 async def watch(number: str, seen: Callable[[dict[str, Any]], None]) -> None:
-    """Hand on each state until the case has ended; a connection that breaks is taken up where it broke.
+    """Call `seen` with each new state of the case until it ends. After a disconnect, resume from the last cursor.
 
-    Raises NotServing, UnknownNumber, Answered, and ConnectionClosed when the token is over and no other is given.
+    Raises NotServing, UnknownNumber or Answered. Raises ConnectionClosed if the token expires and cannot be refreshed.
     """
     async with connected() as client:
         application_id = await application(client, number)
@@ -39,7 +41,7 @@ async def watch(number: str, seen: Callable[[dict[str, Any]], None]) -> None:
         except ConnectionClosed as closed:
             if closed.rcvd and closed.rcvd.code == TOKEN_OVER and not await has_another(token):
                 raise
-        except (OSError, InvalidHandshake):  # nobody answers, or not now
+        except (OSError, InvalidHandshake):  # The server is unreachable or busy: retry.
             pass
         await asyncio.sleep(AGAIN)
 

@@ -1,4 +1,4 @@
-"""A worked case as a play to watch: what each act is called, and who does it."""
+"""Titles and actors of a worked case's scripted actions, for display during playback."""
 
 from functools import cache
 from pathlib import Path
@@ -18,7 +18,7 @@ ACTOR_BY_OPTIONAL_ACTION = {
     **dict.fromkeys(("withdraw", "decline", "correct-package", "bring"), "applicant"),
     "close": "head",
 }
-"""Who does what isn't a step of the procedure."""
+"""The demo user who performs each action that the procedure does not assign to a role."""
 ACTORS_BY_GROUP_ACTION = {"examine": EXPERT_HANDLES, "decide": MEMBER_HANDLES, "sign-protocol": MEMBER_HANDLES}
 
 
@@ -29,17 +29,21 @@ def _load_titles() -> dict[str, Text]:
 
 
 def get_action_title(kind: str, language: Language) -> str:
-    """What an act does, in words: `acts.yaml` has them."""
+    """Return the translated title of a scripted action, from `acts.yaml`."""
     return _load_titles()[kind].render(language, {})
 
 
 def list_actors(act: CaseAct, procedure: Procedure, channel: str = "paper") -> list[DemoUser]:
-    """Nobody where a term runs out."""
+    """Return the demo users who perform a scripted action.
+
+    The list is empty if the action only lets a deadline pass.
+    """
     if act.do == OVERDUE:
         return []
     if channel == "portal" and (act.do == "register" or act.party == APPLICANT.handle):
         return [APPLICANT]
-    if act.party and PARTY_ROLES[act.party] == Role.APPLICANT:  # on paper, which the counter records
+    # The applicant signs on paper and the clerk records it.
+    if act.party and PARTY_ROLES[act.party] == Role.APPLICANT:
         return [APPLICANT, DEMO_USERS["clerk"]]
     return [
         DEMO_USERS[handle] for handle in ACTORS_BY_GROUP_ACTION.get(act.do) or (_find_single_actor(act, procedure),)

@@ -1,6 +1,6 @@
-"""`/api/demonstration/v1`: roles with one click, the legal clock moved on, worked cases to watch.
+"""Demo API at `/api/demonstration/v1`: one-click login, moving the legal clock, and playback of worked cases.
 
-Only a demonstration installation has these routes, and there they are for anyone: all its people are invented.
+Only a demo installation has these routes. They need no authentication, because all demo users are fictional.
 """
 
 from collections.abc import Callable
@@ -26,7 +26,10 @@ SESSIONS_PATH = "/api/intake/v1/sessions"
 
 
 class Begin(BaseModel):
-    """`by_itself`: it goes on without being asked for each act."""
+    """Request to play a worked case.
+
+    If `by_itself` is true, playback advances automatically, without `step` requests.
+    """
 
     procedure: str = Field(examples=["karaganda-2019/new-business-ideas"])
     case: str = Field(examples=["granted"])
@@ -38,7 +41,7 @@ def _get_request_language(request: Request) -> Language:
 
 
 def _get_server_url(request: Request) -> str:
-    """Where this very request came in, and all interfaces answer."""
+    """Return the base URL at which this request arrived. All service APIs are reachable there."""
     host, port = request.scope["server"]
     return f"http://{host}:{port}"
 
@@ -48,7 +51,7 @@ ServerUrl = Annotated[str, Depends(_get_server_url)]
 
 
 def build_router(prefix: str, get_operator_token: Callable[[], str]) -> APIRouter:
-    """`token`: the operator's, with which the stage is set."""
+    """Build the router of the demo API. The operator's token is used to create the demo data."""
     router = APIRouter(prefix=prefix, dependencies=[Depends(allow_anyone), Depends(no_key_needed)])
     demonstration = DemoSession(get_operator_token)
     _add_people_routes(router, demonstration)
@@ -65,14 +68,14 @@ def _add_people_routes(router: APIRouter, demonstration: DemoSession) -> None:
 
     @router.post("/people/{handle}/sessions", summary="Log in as one of them", tags=["people"])
     async def log_in(handle: str, request: Request, address: ServerUrl, language: RequestLanguage) -> Response:
-        """Answers as the log-in of accounts does."""
+        """Log in as a demo user without a password. The response is the same as for a normal login."""
         if handle not in DEMO_USERS:
             raise NotFound
         credentials = {"number": DEMO_USERS[handle].number, "password": DEMO_PASSWORD}
         headers = {"Accept-Language": language, "User-Agent": request.headers.get("user-agent", "")}
         async with demonstration.seeded_operator_client(address, language) as operator:
             response = await operator.http.post(SESSIONS_PATH, json=credentials, headers=headers)
-            if response.status_code == 401:  # who had this role before chose another password
+            if response.status_code == 401:  # An earlier visitor changed this user's password.
                 await create_accounts(operator, [DEMO_USERS[handle]], ())
                 response = await operator.http.post(SESSIONS_PATH, json=credentials, headers=headers)
         return Response(response.content, response.status_code, media_type=response.headers["content-type"])

@@ -1,4 +1,4 @@
-"""What of a worked case can't be, as far as it shows without running it; whether an instant is right, only running it tells."""
+"""Static validation of a worked case against its procedure. Expected times can only be checked by running the case."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
@@ -12,11 +12,11 @@ from shared.procedure.format import Action, After, Procedure, Step
 from shared.procedure.kinds import STEP_KINDS
 
 KINDS_REQUIRING_OUTCOME = ("check", "inquire", "report", "compute-income", "determine")
-"""Kinds of steps whose outcome an act has to say."""
+"""Step kinds for which a scripted action must state its outcome."""
 
 
 def find_faults(worked_case: WorkedCase, procedure: Procedure, in_force: InForce | None = None) -> list[Fault]:
-    """`in_force`: when the act is; None where that isn't asked."""
+    """Return all faults of a worked case. If `in_force` is given, also check that the act is in force on filing day."""
     rules = (
         _check_channel,
         _check_scripted_actions,
@@ -86,7 +86,9 @@ def _check_form_can_be_filled(_: WorkedCase, procedure: Procedure) -> Iterator[F
 
 
 def _check_chronology(worked_case: WorkedCase) -> Iterator[Fault]:
-    """What is done goes forwards in time; what is entered has happened; a sitting lies ahead."""
+    """Check that actions are in time order, that backdated times are in the past, and that sittings are in the
+    future.
+    """
     earlier = worked_case.acts[0].at
     for i, act in enumerate(worked_case.acts):
         if _parse_time(act.at) < _parse_time(earlier):
@@ -100,7 +102,7 @@ def _check_chronology(worked_case: WorkedCase) -> Iterator[Fault]:
 
 
 def _check_prerequisites(worked_case: WorkedCase, procedure: Procedure) -> Iterator[Fault]:
-    """Each step waits for others; of those that somebody does, each must be done before, unless it is passed over."""
+    """Check that each manual step that an action waits for was done earlier with the right outcome, or was skipped."""
     for i, act in enumerate(worked_case.acts):
         done = {a.do: a.outcome for a in worked_case.acts[:i]}
         skipped = _find_skipped_steps(worked_case.acts[:i], procedure)
@@ -115,7 +117,7 @@ def _check_prerequisites(worked_case: WorkedCase, procedure: Procedure) -> Itera
 
 
 def _find_skipped_steps(acts: Sequence[CaseAct], procedure: Procedure) -> set[str]:
-    """Steps for some cases only, where those that they are for ended otherwise or were passed over too."""
+    """Return the conditional steps that are skipped because their condition step ended differently or was skipped."""
     ended = {a.step or step.code: a.outcome for a in acts for step in _find_steps_of_kind(procedure, a.do)[:1]}
     skipped: set[str] = set()
     for _, step in procedure.steps.values():
@@ -153,7 +155,7 @@ def _check_expected_outcome(worked_case: WorkedCase, procedure: Procedure) -> It
 
 
 def _check_expected_actions(worked_case: WorkedCase, procedure: Procedure) -> Iterator[Fault]:
-    """Those expected are done by some act, and those that the acts complete are expected."""
+    """Check that the script starts every expected action, and that every action it completes is listed as expected."""
     expected = [action.code for action in worked_case.expect.actions]
     actions_by_code = {action.code: action for action in procedure.actions}
     for i, code in enumerate(expected):
@@ -174,7 +176,7 @@ def _is_action_started(action: Action, worked_case: WorkedCase) -> bool:
 
 
 def _is_action_completed(action: Action, worked_case: WorkedCase, procedure: Procedure) -> bool:
-    """Whether each of its steps is certainly done, by itself or by somebody, or is kept away by how the check ended."""
+    """Return True if the action has a time limit and each of its steps is certainly done or excluded by an outcome."""
     done = {act.do: act.outcome for act in worked_case.acts}
     timed = action.term is not None and action.term_for is None
     reachable_steps = [step for step in action.steps if not _is_step_excluded(step, done, procedure)]
@@ -192,7 +194,7 @@ def _is_step_excluded(step: Step, done: Mapping[str, str | None], procedure: Pro
 
 
 def _has_different_outcome(after: After, outcome: str | None) -> bool:
-    """Whether what was awaited ended otherwise; where an act doesn't say how it ends, nothing is known."""
+    """Return True if the awaited step ended with another outcome than required. An unstated outcome gives False."""
     return None not in (after.outcome, outcome) and after.outcome != outcome
 
 
@@ -201,7 +203,10 @@ def _find_steps_of_kind(procedure: Procedure, kind: str) -> list[Step]:
 
 
 def _find_unique_step(procedure: Procedure, kind: str) -> list[Step]:
-    """The step of this kind, where there is one alone: which of several an act does, only running it tells."""
+    """Return the step of this kind in a list if there is exactly one, else an empty list.
+
+    With several steps of a kind, only running the case shows which of them an action performs.
+    """
     steps = _find_steps_of_kind(procedure, kind)
     return steps if len(steps) == 1 else []
 

@@ -1,4 +1,4 @@
-"""A worked case being played: the legal clock goes to each act, and what the cabinet shows then is awaited."""
+"""Base class for playing a worked case: move the legal clock to each action, perform it and wait for the result."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -20,8 +20,10 @@ StateCallback = Callable[[dict[str, Any]], None]
 
 @dataclass
 class CasePlayer:
-    """One case under way. `seen` is shown the cabinet's state after each act. `by_certificate`: officials sign so,
-    as everybody does in a case from home."""
+    """Player of one worked case. The `seen` callback receives the cabinet's state after each action.
+
+    If `by_certificate` is true, officials sign with certificates. In a case filed online, everyone always does.
+    """
 
     stage: DemoEnvironment
     worked: WorkedCase
@@ -42,7 +44,7 @@ class CasePlayer:
         return self.worked.channel == "portal"
 
     async def play(self) -> dict[str, Any]:
-        """Do every act; returns the state that the applicant's cabinet shows at the end."""
+        """Perform every scripted action and return the final state shown in the applicant's cabinet."""
         state: dict[str, Any] = {}
         for act in self.worked.acts:
             state = await self.perform_action(act)
@@ -50,14 +52,14 @@ class CasePlayer:
         return state
 
     async def perform_action(self, act: CaseAct) -> dict[str, Any]:
-        """Do it at its instant; returns what the cabinet shows then."""
-        if act.at != self._last:  # the clock runs on: within one minute it would be set back
+        """Perform one scripted action at its legal time and return the cabinet's state afterwards."""
+        if act.at != self._last:  # The clock keeps running, so setting the same minute again would move it back.
             await self.stage.move_clock(self.parse_local_time(act.at))
         self._last = act.at
         return await self.wait_for_automatic_steps(await self.get_action_method(act.do)(act))
 
     async def wait_for_automatic_steps(self, after: str) -> dict[str, Any]:
-        """The state once the system has done its part, before the clock moves on."""
+        """Return the case's state once the system has finished its automatic steps, so that the clock can move on."""
         deadline = asyncio.get_running_loop().time() + PATIENCE
         while True:
             state = await self.fetch_state(after)
@@ -71,7 +73,10 @@ class CasePlayer:
         return dict(await (await self.get_applicant_client()).get(path, **params))
 
     async def get_applicant_client(self) -> Client:
-        """The applicant, who opens the cabinet with the code of the receipt, or from home with a certificate."""
+        """Return the applicant's client.
+
+        It logs in with the code on the receipt, or by certificate for online filing.
+        """
         if self._cabinet is None and self.is_filed_online:
             self._cabinet = await signing.log_in(self.stage.http, self.applicant.number)
         if self._cabinet is None:
@@ -87,16 +92,16 @@ class CasePlayer:
         return parse_local_time(text, self.stage.zone)
 
     def build_backdating_field(self, act: CaseAct) -> dict[str, str]:
-        """The instant that a command states which is entered later."""
+        """Return the `at` field for a command that records an earlier action, or an empty dict."""
         return {"at": self.parse_local_time(act.stated).isoformat()} if act.stated else {}
 
     def get_action_method(self, kind: str) -> Callable[[CaseAct], Awaitable[str]]:
-        """What does an act of this kind: the method of the same name."""
+        """Return the method that performs scripted actions of this kind. It has the same name as the kind."""
         done: Callable[[CaseAct], Awaitable[str]] = getattr(self, kind.replace("-", "_"))
         return done
 
     async def overdue(self, act: CaseAct) -> str:
-        """Until the sweep has told of every open step of which a term is over."""
+        """Wait until the deadline sweep has escalated every overdue open step."""
         deadline, now = asyncio.get_running_loop().time() + PATIENCE, self.parse_local_time(act.at)
         while not are_overdue_steps_escalated(await self.fetch_state(""), now):
             if asyncio.get_running_loop().time() > deadline:
@@ -105,12 +110,12 @@ class CasePlayer:
         return ""
 
     async def send_command(self, handle: str, path: str, body: Any = None, **options: Any) -> str:
-        """A command of this person; returns the token by which the cabinet waits for it."""
+        """Send a command as this demo user and return its `after` token, with which a read can wait for it."""
         done = await (await self.stage.get_client(handle)).command(path, body, **options)
         return str(done["after"])
 
     async def send_signed_command(self, handle: str, path: str, body: dict[str, Any]) -> str:
-        """The same for a command that is signed."""
+        """Send a command that needs a signature as this demo user, and return its `after` token."""
         if self.by_certificate or self.is_filed_online:
             body = await signing.add_signature(
                 await self.stage.get_client(handle), DEMO_USERS[handle].number, path, body
@@ -123,18 +128,21 @@ class CasePlayer:
         return str(done["after"])
 
     def find_step(self, act: CaseAct) -> Step:
-        """Which one the act is about."""
+        """Return the procedure step that a scripted action performs."""
         steps = self.stage.published.edition.procedure.steps.values()
         return next(s for _, s in steps if s.kind == act.do and act.step in (None, s.code))
 
     def build_benefit_fields(self, act: CaseAct) -> dict[str, Any]:
-        """What the act proposes or gives; where it doesn't say, the first thing that the procedure can, and all of it."""
+        """Return the benefit that the action proposes or grants.
+
+        The default is the procedure's first benefit, in full.
+        """
         gives = self.stage.published.edition.procedure.gives
         what = gives and gives.find_benefit(act.what or gives.what[0].code)
         most = str(what.max_amount) if what and what.up_to else None
         return {"what": what.code if what else act.what, "count": act.count or most}
 
     def find_actor_handle(self, kind: str) -> str:
-        """Who does the steps of this kind, by the procedure's role for them."""
+        """Return the handle of the demo user whose role performs steps of this kind."""
         steps = self.stage.published.edition.procedure.steps.values()
         return next(HANDLE_BY_ROLE[step.role] for _, step in steps if step.kind == kind and not step.automatic)

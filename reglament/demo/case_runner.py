@@ -1,4 +1,4 @@
-"""One demonstration case from start to end, and what is told of it."""
+"""Run one worked case from start to end, report the result and compare it with the expected one."""
 
 import time
 from typing import Any
@@ -22,7 +22,10 @@ async def run_worked_case(
     on_state: StateCallback,
     by_certificate: bool = False,
 ) -> dict[str, Any]:
-    """Run a worked case through the interface at `url`; the operator's token sets the stage. Raises Answered."""
+    """Run a worked case through the API at `url`, using the operator's token to create the demo data.
+
+    Raises Answered.
+    """
     started_at = time.monotonic()
     async with opened(url, 30) as http:
         stage = DemoEnvironment(http, Client(http, token), published)
@@ -33,7 +36,7 @@ async def run_worked_case(
 
 
 def build_case_report(state: dict[str, Any], published: PublishedEdition, seconds: float) -> dict[str, Any]:
-    """The one JSON object of `reglament demo --json`."""
+    """Build the JSON object that `reglament demo --json` prints."""
     result = state["result"] or {}
     return {
         "application": {"id": state["id"], "number": state["number"]},
@@ -52,7 +55,7 @@ def build_case_report(state: dict[str, Any], published: PublishedEdition, second
 
 
 def compare_with_expected(result: dict[str, Any], published: PublishedEdition, worked_case: WorkedCase) -> list[str]:
-    """What came otherwise than worked out by hand."""
+    """Return the differences between the case's actual result and the one worked out by hand."""
     zone, differences = (
         published.edition.act.zone,
         [f"outcome {result['outcome']}, expected {worked_case.expect.outcome}"],

@@ -1,6 +1,6 @@
-"""A demonstration's own authority, by GOST: it vouches for everybody who is invented, and has revoked nobody.
+"""Certificate authority of a demo. It issues GOST certificates to fictional users and never revokes any.
 
-Its keys follow from the installation's secret, so every process has them and every home has others.
+Its keys are derived from the installation's secret, so all processes share them and each installation has its own.
 """
 
 from dataclasses import dataclass, field
@@ -40,7 +40,9 @@ class DemonstrationAuthority:
         return self.root.build_ocsp_response(request, await self.clock.now(), {"good": core.Null()})
 
     def get_holder(self, iin: str | None, bin_: str | None = None) -> CertificateHolder:
-        """Whoever has this number, as the head of the organisation where one is named."""
+        """Return the certificate and key for an IIN. If a BIN is given, the person is certified as that organisation's
+        head.
+        """
         number = iin or APPLICANT.number
         if (number, bin_) not in self._holders:
             subject = {
@@ -57,6 +59,9 @@ class DemonstrationAuthority:
 
 
 def build_notary(clock: Clock, secret: bytes) -> SignatureVerifier:
-    """By the operator's file; a demonstration trusts its own authority. Raises InvalidRegulation."""
+    """Build the signature verifier. A demo trusts its own authority; other installations use the operator's trust file.
+
+    Raises InvalidRegulation if that file is invalid.
+    """
     demonstration = isinstance(clock, DemonstrationClock)
     return SignatureVerifier(DemonstrationAuthority(secret, clock).trust if demonstration else load_trust_config())

@@ -1,4 +1,4 @@
-"""Keys and certificates shaped like those of the National Certification Centre, for people who are invented."""
+"""Keys and certificates for fictional users, in the format of Kazakhstan's National Certification Centre."""
 
 import hashlib
 from collections.abc import Iterable, Mapping
@@ -15,13 +15,13 @@ from shared.eds.streebog import streebog
 from shared.identity.digests import keyed_digest
 
 DEFAULT_VALIDITY = datetime(2010, 1, 1, tzinfo=UTC), datetime(2049, 12, 31, tzinfo=UTC)
-"""A demonstration's legal clock stands in any of these years."""
+"""Validity period that covers every year in which a demo's legal clock can be."""
 SIGNER_KEY_USAGE = {"digital_signature", "non_repudiation"}
 AUTHORITY_KEY_USAGE = {"key_cert_sign", "crl_sign"}
 
 
 class SigningKey(Protocol):
-    """`info`: the public one. `hashing`, `signing`: the names of its algorithms."""
+    """A private key. `info` is its public key; `hashing` and `signing` identify its digest and signature algorithms."""
 
     hashing: str
     signing: str
@@ -36,7 +36,7 @@ class SigningKey(Protocol):
 
 @dataclass(frozen=True)
 class GostKey:
-    """Always the same for one secret and name, so that every process of an installation has it."""
+    """GOST key derived from a secret and a name, so that every process of an installation gets the same key."""
 
     secret: bytes
     name: str
@@ -60,7 +60,7 @@ class GostKey:
         return b"".join(part.to_bytes(gost.NUMBER_BYTES, "little") for part in (r, s))
 
     def _derive_scalar(self, label: str = "") -> int:
-        """One that nobody guesses who lacks the secret."""
+        """Derive a number from the secret, the key's name and a label. It cannot be guessed without the secret."""
         return (
             int("".join(keyed_digest(self.secret, "eds", self.name, label, half) for half in "12"), 16)
             % gost.GROUP_ORDER
@@ -69,7 +69,7 @@ class GostKey:
 
 @dataclass(frozen=True)
 class CertificateHolder:
-    """Somebody with a certificate and its key."""
+    """A certificate together with its private key."""
 
     certificate: Certificate
     key: SigningKey
@@ -88,7 +88,7 @@ class CertificateHolder:
         )
 
     def sign(self, content: bytes, at: datetime) -> bytes:
-        """As NCALayer does: beside the text, with its digest and the time among what is signed."""
+        """Return a detached CMS signature, as NCALayer does. The signed attributes include the digest and the time."""
         signed_attributes = cms.CMSAttributes(
             [
                 {"type": "content_type", "values": ["data"]},
@@ -118,7 +118,7 @@ class CertificateHolder:
         return bytes(content_info.dump())
 
     def build_ocsp_response(self, request: bytes, at: datetime, status: Mapping[str, Any]) -> bytes:
-        """What an authority says of a certificate, or its responder."""
+        """Return a signed OCSP response that gives the requested certificate this status."""
         [single_request] = ocsp.OCSPRequest.load(request)["tbs_request"]["request_list"]
         data = ocsp.ResponseData(
             {
@@ -140,7 +140,7 @@ class CertificateHolder:
 
 
 def create_root_authority(name: str, key: SigningKey, *marker_extensions: str) -> CertificateHolder:
-    """One that vouches for itself. `marks`: extensions that say nothing but that they are there."""
+    """Create a self-signed authority. `marker_extensions` are the OIDs of extensions that carry no value."""
     subject = {"country_name": "KZ", "common_name": name}
     issuer_name = x509.Name.build(subject)
     return CertificateHolder(

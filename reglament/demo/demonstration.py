@@ -1,4 +1,4 @@
-"""A demonstration installation, as its own interface works on it: over the public one, as the operator."""
+"""State behind the demo API. It creates the demo data through the public REST API, as the operator."""
 
 import asyncio
 from collections.abc import AsyncIterator, Callable
@@ -18,18 +18,18 @@ from shared.procedure.editions import PublishedEdition, load_all_editions
 from shared.texts.languages import Language
 
 CONNECTION_LIMITS = httpx.Limits(keepalive_expiry=3)
-"""Interfaces close a connection that was idle for five seconds, and a request might meet that."""
+"""Drop idle connections early: the servers close them after five seconds, which could break a request."""
 
 
 @cache
 def _get_ssl_context() -> SSLContext:
-    """Made once: it takes longer than what is asked."""
+    """Return a shared SSL context. Creating one takes longer than a request."""
     return httpx.create_ssl_context(trust_env=False)
 
 
 @dataclass
 class DemoSession:
-    """`token`: the operator's."""
+    """The demo's playbacks and its one-time seeding. `token` returns the operator's access token."""
 
     token: Callable[[], str]
     plays: PlaybackRegistry = field(default_factory=PlaybackRegistry)
@@ -45,18 +45,18 @@ class DemoSession:
             yield Client(http, self.token(), language)
 
     def start_seeding(self, address: str, language: Language) -> None:
-        """Have everybody come while somebody still reads who there is."""
+        """Start creating the demo data in the background, while the visitor reads the list of users."""
         if self._seeding_task is None:
             self._seeding_task = asyncio.create_task(self._seed_ignoring_errors(address, language))
 
     async def _seed_ignoring_errors(self, address: str, language: Language) -> None:
-        with suppress(Answered, httpx.HTTPError):  # whoever needs them tries again
+        with suppress(Answered, httpx.HTTPError):  # The next request that needs the data tries again.
             async with self.seeded_operator_client(address, language):
                 pass
 
     @asynccontextmanager
     async def seeded_operator_client(self, address: str, language: Language) -> AsyncIterator[Client]:
-        """With everybody there for all procedures, which is looked after once in the life of a process."""
+        """Yield the operator's client once the demo data for all procedures exists. Seeding runs once per process."""
         async with self.operator_client(address, language) as operator:
             async with self._seeding_lock:
                 if not self._is_seeded:
@@ -66,7 +66,7 @@ class DemoSession:
 
 
 async def _seed_demo_data(operator: Client, procedures: list[PublishedEdition]) -> None:
-    """A body that decides for several procedures is there from the first of them on."""
+    """Create accounts, bodies and budgets. A body shared by several procedures exists from the earliest one's start."""
     editions = [p.edition for p in procedures]
     providers = dict.fromkeys(place for e in editions for place in list_provider_codes(e))
     accounts = await create_accounts(operator, list(DEMO_USERS.values()), providers)

@@ -1,4 +1,4 @@
-"""What each act of a worked case does: the requests of whoever has to do it."""
+"""The API requests that perform each scripted action of a worked case, sent as the responsible user."""
 
 from typing import Any
 
@@ -12,7 +12,10 @@ from shared.procedure.kinds import PARTY_ROLES
 
 
 class CaseDriver(CasePlayer):
-    """One case under way. An act is done by the method of its name."""
+    """Player of one worked case, with one method for each kind of scripted action.
+
+    The methods are found by name. Each returns the `after` token of its last command, or an empty string.
+    """
 
     # -- intake
 
@@ -89,7 +92,7 @@ class CaseDriver(CasePlayer):
         return await self.send_command(HANDLE_BY_ROLE[procedure.corrections.role], path, payload)
 
     async def correct_package(self, act: CaseAct) -> str:
-        """In the cabinet, with a new scan of what was asked for."""
+        """Upload a new scan of the requested document in the applicant's cabinet."""
         return await self._submit_documents("corrected-documents", self.applicant.documents[0][0])
 
     async def bring(self, act: CaseAct) -> str:
@@ -122,7 +125,7 @@ class CaseDriver(CasePlayer):
     # -- expertise
 
     async def examine(self, act: CaseAct) -> str:
-        """The institute's whole part: experts are named, each gives an opinion, the lead files the conclusion."""
+        """Run the institute's expertise: appoint the experts, submit their opinions, and file the lead's conclusion."""
         path = f"/api/expertise/v1/expertises/{self.application}"
         experts = [self.stage.accounts[e] for e in EXPERT_HANDLES]
         await self.send_command("institute-head", f"{path}/experts", {"experts": experts, "lead": experts[0]})
@@ -152,7 +155,7 @@ class CaseDriver(CasePlayer):
         )
 
     async def compute_income(self, act: CaseAct) -> str:
-        """Of the two in the household one earns: little enough, or far too much, whatever the act's threshold."""
+        """Report the income of a household of two with one earner, clearly below or far above the act's threshold."""
         means = self.stage.published.edition.procedure.means
         assert means
         low_income = 0 if means.at_most.of == MCI else means.at_most.percent * means.months * 1000 // 3
@@ -206,7 +209,7 @@ class CaseDriver(CasePlayer):
         return after
 
     async def sign_or_record_absence(self, member: str, digest: str) -> str:
-        """Who was at the sitting, or keeps its protocol, signs; of anybody else the secretary records why they don't."""
+        """Sign the protocol as an attendee or the secretary. For an absent member, record why they do not sign."""
         handle = next(h for h, account in self.stage.accounts.items() if account == member)
         if handle in (*self.present, "secretary"):
             return await self.send_signed_command(
@@ -292,7 +295,7 @@ class CaseDriver(CasePlayer):
     def _delivery_channel(self) -> str:
         return "cabinet" if self.is_filed_online else "paper"
 
-    # -- addresses
+    # -- API paths
 
     @property
     def _sitting_path(self) -> str:

@@ -1,6 +1,6 @@
-"""The stage of a demonstration: officials with accounts, a body with its members, an applicant, and the legal clock.
+"""Everything that a worked case needs: officials with accounts, a body with members, an applicant, the legal clock.
 
-Everything goes through the public REST interface, as portals and officials' programs do it.
+All of it is created through the public REST API, as any other client would do.
 """
 
 import hashlib
@@ -26,12 +26,12 @@ from shared.procedure.editions import PublishedEdition
 
 BENEFICIARY_NAMES = ("Әбдіқадыр Сейітов", "Мария Ивановна Ким", "Зейнеп Оразбаева")
 RELOGIN_SECONDS = 600.0
-"""Seconds after which somebody logs in anew: tokens last a little longer."""
+"""How long a login is reused. Access tokens last a little longer."""
 
 
 @dataclass
 class DemoEnvironment:
-    """Who acts for one procedure. `as_` gives a caller by handle, logged in when first asked for."""
+    """The demo users and the body for one procedure. `get_client` logs a user in on first use."""
 
     http: httpx.AsyncClient
     operator: Client
@@ -50,7 +50,10 @@ class DemoEnvironment:
         return self.published.edition.act.zone
 
     async def prepare(self, day: datetime) -> "DemoEnvironment":
-        """Officials of the provider and the body that decides; what is there already is used."""
+        """Move the clock to `day` and create the officials, the deciding body and the budgets.
+
+        Existing data is reused.
+        """
         edition = self.published.edition
         await self.move_clock(day)
         self.accounts |= await create_accounts(self.operator, OFFICIALS, list_provider_codes(edition))
@@ -69,7 +72,7 @@ class DemoEnvironment:
         return caller
 
     async def add_user(self, handle: str, number: str, account: str) -> None:
-        """Somebody who came by themselves: the applicant, once the cabinet is open."""
+        """Register a user whose account was created elsewhere, such as the applicant."""
         self._numbers[handle], self.accounts[handle] = number, account
 
     async def move_clock(self, to: datetime) -> None:
@@ -78,7 +81,7 @@ class DemoEnvironment:
 
 @dataclass(frozen=True)
 class InventedApplicant:
-    """An invented applicant with a package of their own, somebody who lives with them, and whom an organisation proposes."""
+    """A fictional applicant with attachments, a household member and, for organisations, a list of beneficiaries."""
 
     number: str
     name: str
@@ -90,7 +93,7 @@ class InventedApplicant:
 
     @classmethod
     def generate(cls, seed: str, published: PublishedEdition) -> "InventedApplicant":
-        rng = random.Random(seed)  # noqa: S311 - invents people, keeps no secrets
+        rng = random.Random(seed)  # noqa: S311 - generates demo data, not secrets
         number, relative = _generate_iin(rng), _generate_iin(rng)
         people = tuple((_generate_iin(rng), name) for name in BENEFICIARY_NAMES)
         codes = [d.code for d in published.edition.procedure.documents if d.required]
@@ -108,7 +111,7 @@ class InventedApplicant:
         )
 
     def build_beneficiary_csv(self) -> bytes:
-        """As an organisation would send it."""
+        """Return the list of beneficiaries as the CSV file that an organisation would send."""
         rows = [f"{index};{number};{name};Таукент, 5-үй" for index, (number, name) in enumerate(self.people, 1)]
         return "\n".join(["№;ЖСН;Аты-жөні;Мекенжайы", *rows]).encode()
 
@@ -123,6 +126,6 @@ def _generate_iin(rng: random.Random) -> str:
 
 
 def make_scan_pdf(text: str) -> bytes:
-    """A small PDF whose bytes are its own."""
+    """Return a minimal PDF whose content is unique to the given text."""
     mark = hashlib.sha256(text.encode()).hexdigest()
     return f"%PDF-1.4\n% {mark}\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n".encode()

@@ -1,4 +1,4 @@
-"""One evaluation of a demonstration, from the import of a prepared table to the approval, through the public interface."""
+"""Demo of one evaluation through the public API, from importing a sample table to the approval."""
 
 import asyncio
 import time
@@ -36,7 +36,7 @@ class ExpectedRow(RegulationModel):
 
 
 class ExpectedSheet(RegulationModel):
-    """The sheet that follows from a prepared table, worked by hand."""
+    """The evaluation sheet expected from a sample table, calculated by hand."""
 
     period: int
     rows: dict[str, ExpectedRow]
@@ -46,7 +46,7 @@ class ExpectedSheet(RegulationModel):
 
 @dataclass(frozen=True)
 class SampleEvaluation:
-    """A part of the sheet, a table of facts for it, and what has to come of that."""
+    """A sample table of facts for one part of the evaluation sheet, with the expected result."""
 
     edition: ScaleEdition
     part: str
@@ -59,7 +59,7 @@ class SampleEvaluation:
 
 
 def load_sample_evaluations() -> dict[str, SampleEvaluation]:
-    """What can be shown, by code. Raises InvalidRegulation."""
+    """Return all sample evaluations by code. Raises InvalidRegulation."""
     editions_by_act = {edition.evaluation.act.code: edition for edition in load_installed_editions()}
     tables = {
         table: code
@@ -83,7 +83,7 @@ def _load_expected_sheet(table: Path) -> ExpectedSheet:
 
 
 def compare_with_expected(result: dict[str, Any], sample: SampleEvaluation) -> list[str]:
-    """What came otherwise than worked out by hand."""
+    """Return the differences between the computed sheet and the one calculated by hand."""
     actual = {row["number"]: (row["outcome"], row["points"]) for row in result["sheet"]["rows"]}
     expected_rows = {number: (row.outcome, row.points) for number, row in sample.expect.rows.items()}
     rows = sorted(n for n in actual.keys() | expected_rows.keys() if actual.get(n) != expected_rows.get(n))
@@ -97,7 +97,10 @@ def compare_with_expected(result: dict[str, Any], sample: SampleEvaluation) -> l
 
 
 def find_sample_evaluation(code: str) -> SampleEvaluation | None:
-    """The evaluation of this code; None when it names something else. Raises UnknownCase for an unknown part."""
+    """Return the sample evaluation with this code, or None if the code does not belong to an evaluation act.
+
+    Raises UnknownCase if the act has no sample for this part.
+    """
     found = load_sample_evaluations()
     acts = {sample.partition("/")[0] for sample in found}
     if code in found:
@@ -110,7 +113,7 @@ def find_sample_evaluation(code: str) -> SampleEvaluation | None:
 async def run_sample_evaluation(
     url: str, token: str, sample: SampleEvaluation, on_progress: ProgressCallback
 ) -> dict[str, Any]:
-    """Run it at `url`; the operator's token sets the stage. Raises Answered."""
+    """Run a sample evaluation at `url`, using the operator's token to create the demo data. Raises Answered."""
     started_at = time.monotonic()
     async with opened(url, 120) as http:
         story = EvaluationScenario(Client(http, token), sample, on_progress)
@@ -120,7 +123,7 @@ async def run_sample_evaluation(
 
 @dataclass
 class EvaluationScenario:
-    """The evaluation of an invented body."""
+    """Scenario that evaluates a fictional body from start to approval."""
 
     operator: Client
     sample: SampleEvaluation
@@ -152,7 +155,7 @@ class EvaluationScenario:
         return await self._build_result(authority, path, body)
 
     async def _create_body(self) -> dict[str, Any]:
-        """Another one each time, so that what was approved before stays."""
+        """Register a new body for each run, so that evaluations approved earlier are unaffected."""
         number = make_valid_number(f"9{int(uuid4()) % 10**10:010d}")
         payload = {"bin": number, "name": DEMO_BODY_NAME, "kind": "local-executive-body"}
         return {
@@ -190,7 +193,7 @@ class EvaluationScenario:
         }
 
     async def _wait_for_approval_event(self, evaluation: str) -> dict[str, Any]:
-        """The public fact, as it stands in the log of a service that keeps a copy of it."""
+        """Wait until the intake service has its copy of the approval event, and return that event."""
         deadline = asyncio.get_running_loop().time() + PATIENCE
         while not (facts := await self._fetch_approval_events(evaluation)):
             if asyncio.get_running_loop().time() > deadline:

@@ -1,4 +1,4 @@
-"""What the invented applicant answers to a procedure's form: whatever fits the question."""
+"""Generate the demo applicant's answers to a procedure's application form."""
 
 from typing import Any
 
@@ -28,11 +28,13 @@ FALLBACK_ANSWERS = (
     LONG_ANSWER * 9,
     *("1" * digits for digits in range(1, 21)),
 )
-"""Words, a sum, days, a moment, an hour, numbers, ways to reach somebody, an account, a plot of land, a long text, and digits."""
+"""Answers tried in order: text, amounts, dates, times, numbers, contacts, a bank account, a land plot, long text,
+digits.
+"""
 
 
 def fill_project_form(form: dict[str, Any]) -> dict[str, str]:
-    """What the form asks, filled in as far as something fits."""
+    """Return answers to the form's required questions, leaving out questions for which no valid answer is known."""
     questions = form.get("properties", {})
     answers = {
         name: find_valid_answer(name, questions[name]) for name in form.get("required", questions) if name in questions
@@ -41,7 +43,10 @@ def fill_project_form(form: dict[str, Any]) -> dict[str, str]:
 
 
 def find_valid_answer(name: str, schema: dict[str, Any]) -> str | None:
-    """Its own `examples` go before what is usual. None: nothing fits."""
+    """Return the first answer that is valid for the question's schema, or None.
+
+    The schema's own values are tried first.
+    """
     validator = Draft202012Validator(schema, format_checker=Draft202012Validator.FORMAT_CHECKER)
     declared = [schema[word] for word in ("const", "default") if word in schema]
     candidates = (

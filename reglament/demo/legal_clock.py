@@ -1,4 +1,4 @@
-"""What comes next by the legal clock: a term that ends, or a sitting that begins."""
+"""Move a demo's legal clock forward by an hour, by a day, or to the next deadline or sitting."""
 
 from datetime import datetime, timedelta
 from typing import Any, Literal
@@ -15,13 +15,13 @@ CLOCK_STEPS = {"hour": timedelta(hours=1), "day": timedelta(days=1)}
 
 
 class LegalTime(BaseModel):
-    """Legal time of the demonstration; it runs on from there."""
+    """Current legal time of the demo. The clock keeps running from this value."""
 
     now: Instant
 
 
 class Coming(BaseModel):
-    """`application` and `number` of a case whose term ends, or the `sitting` that begins."""
+    """The next deadline (with the case's `application` id and `number`) or the next sitting (with its `sitting` id)."""
 
     at: AwareDatetime
     title: str
@@ -31,11 +31,13 @@ class Coming(BaseModel):
 
 
 class Move(BaseModel):
+    """Request to move the legal clock forward by an hour, by a day, or to the next deadline or sitting."""
+
     by: Literal["hour", "day", "next"]
 
 
 async def find_next_milestone(operator: Client, language: Language) -> Coming | None:
-    """The sooner of both; None where nothing is under way."""
+    """Return the next deadline or sitting, whichever is earlier, or None if there is neither."""
     now = datetime.fromisoformat((await operator.get(CLOCK_PATH))["now"])
     found = [
         milestone
@@ -58,7 +60,7 @@ async def _find_next_sitting(operator: Client, now: datetime, language: Language
 
 
 async def move_clock(operator: Client, by: Move, language: Language) -> LegalTime:
-    """Nothing moves where nothing comes."""
+    """Move the legal clock forward. A move to "next" does nothing if no deadline or sitting lies ahead."""
     now = datetime.fromisoformat((await operator.get(CLOCK_PATH))["now"])
     milestone = await find_next_milestone(operator, language) if by.by == "next" else None
     target = milestone.at if milestone else now + CLOCK_STEPS.get(by.by, timedelta())
@@ -66,7 +68,7 @@ async def move_clock(operator: Client, by: Move, language: Language) -> LegalTim
 
 
 def are_overdue_steps_escalated(state: dict[str, Any], now: datetime) -> bool:
-    """Whether a term is over by now, and the head was told of every open step that has such a one."""
+    """Return True if at least one open step is overdue and every overdue step has been escalated to the head."""
 
     def is_overdue(step: dict[str, Any]) -> bool:
         return step["overdue"] or any(datetime.fromisoformat(o["due"]) < now for o in step["by_outcome"])

@@ -1,4 +1,4 @@
-"""What a demonstration has in NCALayer's place: the same message over a socket, answered for whoever is asked for."""
+"""Demo stand-in for NCALayer, the national signing app. It speaks the same WebSocket protocol and signs for anyone."""
 
 import asyncio
 import json
@@ -18,7 +18,7 @@ SUPPORTED_MODULE_AND_METHOD = ("kz.gov.pki.knca.basics", "sign")
 
 
 async def serve_ncalayer_socket(socket: WebSocket, authority: DemonstrationAuthority) -> None:
-    """Until the page goes."""
+    """Answer signing requests until the browser disconnects."""
     await socket.accept()
     await socket.send_json(GREETING)
     try:
@@ -27,7 +27,11 @@ async def serve_ncalayer_socket(socket: WebSocket, authority: DemonstrationAutho
             now = await authority.clock.now()
             response = await asyncio.to_thread(handle_message, message, authority, now)
             await socket.send_text(json.dumps(response, ensure_ascii=False))
-    except (WebSocketDisconnect, ValueError, KeyError):  # gone, or no text of JSON
+    except (
+        WebSocketDisconnect,
+        ValueError,
+        KeyError,
+    ):  # The client disconnected or sent something other than JSON text.
         return
 
 

@@ -1,4 +1,4 @@
-"""What an applicant does at home: fills an application in part by part, as the pages have them do it."""
+"""Fill in an online application for a demo applicant, section by section, as the portal does."""
 
 from typing import Any
 
@@ -10,7 +10,7 @@ DRAFTS_PATH = "/api/intake/v1/drafts"
 
 
 async def fill_draft(caller: Client, applicant: InventedApplicant, edition: Edition) -> str:
-    """All that is asked for; returns the draft."""
+    """Create a draft application, fill in all required data and attachments, and return the draft's id."""
     draft = str((await caller.command(DRAFTS_PATH, {"procedure": edition.code}))["id"])
     own_data = {name: value for name, value in applicant.to_payload().items() if name != "number"}
     units = {"unit": next(iter(edition.act.units))} if edition.act.units else {}

@@ -1,4 +1,4 @@
-"""Who acts in a demonstration installation: invented people with valid numbers and one password for all."""
+"""The fictional users of a demo installation. They have valid IINs and share one password."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from shared.identity.number import compute_check_digit
 from shared.identity.roles import Role
 
-DEMO_PASSWORD = "demonstration-only"  # noqa: S105 - a demonstration installation says it aloud
+DEMO_PASSWORD = "demonstration-only"  # noqa: S105 - a demo installation prints this password
 EXPERT_HANDLES = ("expert-1", "expert-2")
 HANDLE_BY_ROLE = {
     Role.CHANCELLERY: "clerk",
@@ -17,17 +17,17 @@ HANDLE_BY_ROLE = {
     Role.FINANCIAL_AGENCY: "agency",
     Role.INSTITUTE_HEAD: "institute-head",
 }
-"""Who acts in a role, where one person does."""
+"""The demo user for each role that a single person performs."""
 MEMBER_HANDLES = ("chair", "deputy", "member-1", "member-2", "member-3")
 VOTING_ORDER = ("member-1", "member-2", "member-3", "deputy", "chair")
-"""Who votes in this order: those in favour first, then those against, so that the chair is last."""
+"""Order in which members vote. Votes in favour are assigned first, then votes against; the chair is last."""
 SETTLEMENT_OFFICE_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD)
-"""Who acts in the offices of settlements, which have no bodies; a browser keeps no longer list of roles."""
+"""The only roles granted at settlement offices. Offices have no bodies, and a browser cannot store more roles."""
 
 
 @dataclass(frozen=True, slots=True)
 class DemoUser:
-    """Somebody of a demonstration: a handle, a number, a name, and the roles that they hold."""
+    """A fictional user of the demo: handle, IIN, name and roles."""
 
     handle: str
     number: str
@@ -35,7 +35,7 @@ class DemoUser:
     roles: tuple[Role, ...]
 
     def build_grants(self, providers: Iterable[str]) -> list[dict[str, str]]:
-        """Their roles for these providers; applicants and operators belong to none."""
+        """Return the user's role grants at these providers. Applicants and operators belong to no provider."""
         if self.roles in ((Role.APPLICANT,), (Role.OPERATOR,)):
             return [{"role": role} for role in self.roles]
         pairs = [(role, provider) for provider in providers for role in self.roles]
@@ -47,7 +47,7 @@ class DemoUser:
 
 
 def make_valid_number(first_eleven: str) -> str:
-    """A number with its check digit; the first one at or after these eleven digits that can be issued."""
+    """Return a valid IIN or BIN: these eleven digits plus the check digit, or the next number that can be issued."""
     digits = int(first_eleven)
     while (last := compute_check_digit(f"{digits:011d}")) is None:
         digits += 1
@@ -72,4 +72,4 @@ OFFICIALS = (
 APPLICANT = DemoUser("applicant", make_valid_number("90051440021"), "Алия Серікқызы", (Role.APPLICANT,))
 OPERATOR = DemoUser("operator", make_valid_number("83112230022"), "Тимур Ахметов", (Role.OPERATOR,))
 DEMO_USERS = {person.handle: person for person in (APPLICANT, *OFFICIALS, OPERATOR)}
-"""Everybody whose role one can take, by handle."""
+"""All demo users that a visitor can log in as, by handle."""

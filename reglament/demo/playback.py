@@ -1,4 +1,4 @@
-"""Worked cases played in the background, act by act, for whoever watches them on a page."""
+"""Background playback of worked cases, one action at a time, for visitors who watch on the demo page."""
 
 import asyncio
 from contextlib import AbstractAsyncContextManager, suppress
@@ -18,20 +18,20 @@ from shared.telemetry.log import log_failure
 from shared.texts.languages import Language
 
 PAUSE_SECONDS = 1.0
-"""Seconds before an act, and again while it is the one that is being done."""
+"""Pause before each action, and again while the action is shown as current."""
 MAX_PLAYBACKS_KEPT = 20
 
 OperatorConnection = AbstractAsyncContextManager[Client]
-"""Who sets the stage, connected while within."""
+"""Context manager that yields the operator's client, which creates the demo data."""
 PlayState = Literal["playing", "ended", "stopped", "failed"]
 
 
 class CaseUnderWay(Refused):
-    """Another worked case is being played: both would move the one legal clock."""
+    """Another worked case is being played. Only one can run at a time, because both would move the same legal clock."""
 
 
 class PlaybackDriver(CaseDriver):
-    """Its applicant is always the same, whose role one can take."""
+    """Case driver that always uses the demo applicant, so that a visitor can log in as that applicant."""
 
     def __post_init__(self) -> None:
         super().__post_init__()
@@ -43,8 +43,11 @@ class PlaybackDriver(CaseDriver):
 
 @dataclass
 class Playback:
-    """One worked case under way. `done`: how many of its acts are; `problem`: why the next couldn't be, in
-    the `language` of whoever began it."""
+    """Playback of one worked case.
+
+    `done` counts the completed actions. `problem` says why the next action failed, in the `language` of the visitor who
+    started the playback.
+    """
 
     published: PublishedEdition
     worked_case: WorkedCase
@@ -64,7 +67,7 @@ class Playback:
         self._task = asyncio.create_task(self._play(operator))
 
     def step(self) -> None:
-        """Do the next act at once, and wait for another step then."""
+        """Perform the next action now, then pause until the next `step`."""
         self.autoplay = False
         if not self.is_performing:
             self._wake_up.set()
@@ -75,7 +78,7 @@ class Playback:
             self._wake_up.set()
 
     async def stop(self) -> None:
-        """Leave the case as it is, once the act that is being done is over."""
+        """Stop the playback after the current action and leave the case as it is."""
         if self.state == "playing" and self._task:
             self.state = "stopped"
             self._wake_up.set()
@@ -108,7 +111,7 @@ class Playback:
         self.state = "ended"
 
     async def _wait_for_next_action(self) -> None:
-        """Until it is time for the next act, or somebody asks for it."""
+        """Wait until the pause is over or a visitor requests the next action."""
         with suppress(TimeoutError):
             async with asyncio.timeout(PAUSE_SECONDS if self.autoplay else None):
                 await self._wake_up.wait()
@@ -117,12 +120,12 @@ class Playback:
 
 @dataclass
 class PlaybackRegistry:
-    """Those since the start of this process, the newest first."""
+    """The most recent playbacks of this process, newest first."""
 
     recent: list[Playback] = field(default_factory=list)
 
     def start(self, play: Playback, operator: OperatorConnection) -> Playback:
-        """Raises CaseUnderWay."""
+        """Register and start a playback. Raises CaseUnderWay if another one is running."""
         if any(p.state == "playing" for p in self.recent):
             raise CaseUnderWay
         self.recent = [play, *self.recent][:MAX_PLAYBACKS_KEPT]
@@ -130,7 +133,7 @@ class PlaybackRegistry:
         return play
 
     def find(self, play: UUID) -> Playback:
-        """Raises NotFound."""
+        """Return the playback with this id. Raises NotFound."""
         if found := next((p for p in self.recent if p.id == play), None):
             return found
         raise NotFound

@@ -1,4 +1,4 @@
-"""What the demonstration's interface answers with, in the language of whoever asks."""
+"""Response schemas of the demo API. Texts are in the language of the request."""
 
 from functools import cache
 from typing import Literal
@@ -24,7 +24,7 @@ class RoleShown(BaseModel):
 
 
 class PersonShown(BaseModel):
-    """Somebody whose role one can take. `number`: the invented IIN, for forms that ask for it."""
+    """A demo user that a visitor can log in as. `number` is the fictional IIN, for forms that ask for it."""
 
     handle: str = Field(examples=["clerk"])
     name: str
@@ -54,7 +54,7 @@ class CasesShown(BaseModel):
 
 @cache
 def list_worked_cases(language: Language) -> list[CasesShown]:
-    """Of every procedure that has some."""
+    """Return the worked cases of every procedure that has any."""
     found = ((published.edition, _load_case_titles(code)) for code, published in load_all_editions().items())
     return [
         CasesShown(
@@ -70,7 +70,10 @@ def list_worked_cases(language: Language) -> list[CasesShown]:
 
 
 def _load_case_titles(procedure: str) -> dict[str, dict[str, str]]:
-    """What its worked cases are called by language; a case is looked at whole only once it is played."""
+    """Return the titles of a procedure's worked cases by name and language.
+
+    A case is validated only when it is played.
+    """
     return {
         name: yaml.load(path.read_text(), yaml.CSafeLoader)["title"]
         for name, path in find_case_files(procedure).items()
@@ -84,7 +87,10 @@ class ActorShown(BaseModel):
 
 
 class ActShown(BaseModel):
-    """`at`: its legal instant. `by`: nobody where a term runs out."""
+    """One scripted action of a playback.
+
+    `at` is its legal time. `by` is empty if the action only lets a deadline pass.
+    """
 
     title: str
     at: AwareDatetime
@@ -93,7 +99,7 @@ class ActShown(BaseModel):
 
 
 class PlayShown(BaseModel):
-    """A worked case that is being played, or was. `application`, once it is registered."""
+    """A running or finished playback of a worked case. `application` is set once the application is registered."""
 
     id: UUID
     procedure: str

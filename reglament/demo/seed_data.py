@@ -1,4 +1,4 @@
-"""The people of a demonstration at an installation: their accounts, and the bodies in which they decide."""
+"""Seed data for a demo: accounts of the demo users, decision-making bodies, budgets and statutory figures."""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
@@ -18,9 +18,9 @@ SEAT_BY_HANDLE = {"chair": "chair", "deputy": "deputy", "secretary": "secretary"
 
 
 async def create_accounts(operator: Client, people: Sequence[DemoUser], providers: Iterable[str]) -> dict[str, str]:
-    """Their accounts by handle, with their roles for these providers.
+    """Create or update the users' accounts with their roles at these providers. Return the account ids by handle.
 
-    Where the last of them can log in, all have their passwords: a new one would end the sessions of who acts as them now.
+    If the last user can log in, passwords are left alone, because setting a password ends the user's current sessions.
     """
     password = {} if await _can_log_in(operator, people[-1]) else {"password": DEMO_PASSWORD}
     accounts, providers = {}, list(providers)
@@ -31,12 +31,12 @@ async def create_accounts(operator: Client, people: Sequence[DemoUser], provider
 
 
 def list_provider_codes(edition: Edition) -> list[str]:
-    """The provider, and the offices of every settlement: whoever tries it takes any."""
+    """Return the codes of the provider and of all settlement offices, since a demo visitor may choose any of them."""
     return [edition.procedure.provider.code, *edition.act.office_scopes()]
 
 
 async def ensure_budgets(operator: Client, edition: Edition, day: datetime) -> None:
-    """What the provider can give in that year and the next, where nobody has said so."""
+    """Set the provider's budget for the given year and the next, unless it is already set."""
     if edition.procedure.gives is None or edition.procedure.gives.budget is None:
         return
     head = await operator.log_in(DEMO_USERS["head"].number, DEMO_PASSWORD)
@@ -51,7 +51,7 @@ async def ensure_budgets(operator: Client, edition: Edition, day: datetime) -> N
 
 
 async def ensure_subsistence_minimum(operator: Client, edition: Edition, day: datetime) -> None:
-    """A region's own subsistence minimum, which the product doesn't know, where nobody has entered it."""
+    """Enter a made-up regional subsistence minimum if the procedure needs one and none is built in or entered."""
     means = edition.procedure.means
     if means is None or load_figures()[means.at_most.of].since:
         return
@@ -80,7 +80,10 @@ async def _can_log_in(operator: Client, person: DemoUser) -> bool:
 
 
 async def ensure_body(operator: Client, accounts: dict[str, str], procedure: Procedure, day: datetime) -> str:
-    """Where exactly our people sit on that day; somebody may have formed others for the same procedures."""
+    """Return the id of a body whose members on that day are exactly the demo users, creating it if needed.
+
+    Visitors may have formed other bodies for the same procedures.
+    """
     kind, provider, seats = procedure.sitting_body.kind, procedure.provider.code, _get_demo_seats(accounts)
     candidates = [
         b for b in await operator.get("/api/commission/v1/bodies") if (b["kind"], b["provider"]) == (kind, provider)
@@ -100,12 +103,12 @@ async def ensure_body(operator: Client, accounts: dict[str, str], procedure: Pro
 
 
 def _get_demo_seats(accounts: dict[str, str]) -> dict[str, str]:
-    """What each of our people in the body is there, by account."""
+    """Return the seat (chair, deputy, secretary or member) of each demo user in a body, by account id."""
     return {accounts[handle]: SEAT_BY_HANDLE.get(handle, "member") for handle in (*MEMBER_HANDLES, "secretary")}
 
 
 def _get_seats_on_day(body: dict[str, Any], day: str) -> set[tuple[str, str]]:
-    """Accounts and their seats in a body on that day."""
+    """Return the (account, seat) pairs of a body on the given day."""
     return {
         (membership["account"], membership["seat"])
         for membership in body["seats"]

@@ -1,4 +1,4 @@
-"""How somebody in a demonstration signs by certificate: as a page's script does it, with what answers in NCALayer's place."""
+"""Certificate signing for demo users. It calls the NCALayer stand-in in the same way as the portal's JavaScript."""
 
 import json
 from base64 import b64encode
@@ -14,7 +14,7 @@ SIGNING_PARAMS = {"decode": True, "encapsulate": False, "digested": False}
 
 
 async def request_signature(http: httpx.AsyncClient, text: str, **signer: str) -> str:
-    """`whose`: iin, bin, or both."""
+    """Return a CMS signature of the text. `signer` gives the `iin`, the `bin` or both."""
     request = {
         "data": b64encode(text.encode()).decode(),
         "format": "cms",
@@ -24,13 +24,13 @@ async def request_signature(http: httpx.AsyncClient, text: str, **signer: str) -
     message = {"module": "kz.gov.pki.knca.basics", "method": "sign", "args": request}
     address = str(http.base_url).rstrip("/").replace("http", "ws", 1) + NCALAYER_PATH
     async with websockets.connect(address, proxy=None) as socket:
-        await socket.recv()  # its greeting
+        await socket.recv()  # Skip the server's greeting.
         await socket.send(json.dumps(message))
         return str(json.loads(await socket.recv())["body"]["result"])
 
 
 async def log_in(http: httpx.AsyncClient, number: str) -> Client:
-    """A person by their IIN."""
+    """Log in by certificate as the person with this IIN."""
     caller = Client(http)
     text = (await caller.session("/challenges"))["text"]
     signature = await request_signature(http, text, iin=number)
@@ -39,7 +39,7 @@ async def log_in(http: httpx.AsyncClient, number: str) -> Client:
 
 
 async def add_signature(caller: Client, number: str, path: str, body: dict[str, Any]) -> dict[str, Any]:
-    """A command's body, with a signature of what it says."""
+    """Return the command's body with a signature of its content added."""
     request = await caller.to_sign(path, body)
     signer = {"iin": number} | ({"bin": request["bin"]} if "bin" in request else {})
     return {**body, "signature": await request_signature(caller.http, request["text"], **signer)}

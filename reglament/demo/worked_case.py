@@ -1,4 +1,4 @@
-"""What a worked case says: who does what when, and what must come of it."""
+"""File format of a worked case: a script of who does what and when, and the expected result."""
 
 from datetime import datetime
 from typing import Annotated, Literal
@@ -11,11 +11,11 @@ from shared.procedure.format import Names
 from shared.procedure.kinds import STEP_KINDS
 
 OUTCOME_BY_OPTIONAL_ACTION = {"withdraw": "withdrawn", "decline": "declined", "close": "closed"}
-"""What an applicant or the provider may choose to do besides the steps, and how the case ends by it."""
+"""Actions outside the procedure's steps that the applicant or provider may take, with the outcome that each causes."""
 CORRECTION_ACTIONS = ("ask-for-corrections", "correct-package")
-"""Corrections asked of the applicant, and the answer."""
+"""The request for corrections and the applicant's reply to it."""
 OVERDUE = "overdue"
-"""Nobody does anything: what is overdue by then has been escalated."""
+"""Scripted action that only waits until the overdue steps have been escalated."""
 BACKDATABLE_ACTIONS = ("check", "draw-protocol", "approve-protocol")
 
 
@@ -37,14 +37,17 @@ def _validate_local_time(at: str) -> str:
 
 
 LocalTime = Annotated[str, AfterValidator(_validate_local_time)]
-"""Day and hour in the act's zone, in quotes."""
+"""Date and time in the act's time zone, written in quotes."""
 
 
 class CaseAct(RegulationModel):
-    """One thing that somebody does. `do`: the kind of a step, or withdraw, decline, close, ask-for-corrections,
-    correct-package; `overdue` waits until what is overdue has been escalated. `step`: which, where several are of that kind.
-    `stated`: when it happened, where it was entered only later. `counter`: where it is registered, if there are several;
-    `what`, `count`: what is proposed or given, and how much of it. Instants are in the act's zone."""
+    """One scripted action of a worked case. Times are in the act's time zone.
+
+    `do` is a step kind, or one of withdraw, decline, close, ask-for-corrections and correct-package; `overdue` waits
+    until the overdue steps have been escalated. `step` selects the step if several have that kind. `stated` is the real
+    time of an action that is recorded later. `counter` is the place of registration if there are several. `what` and
+    `count` are the benefit proposed or granted and its quantity.
+    """
 
     do: Annotated[str, AfterValidator(_validate_action_kind)]
     at: LocalTime
@@ -73,7 +76,7 @@ class ExpectedAction(RegulationModel):
 
 
 class ExpectedEscalation(RegulationModel):
-    """An action that was told to the head as overdue, or such a telling withdrawn."""
+    """An expected escalation of an overdue action to the head, or the withdrawal of such an escalation."""
 
     event: Literal["ActionEscalated", "EscalationWithdrawn"]
     action: str
@@ -81,7 +84,10 @@ class ExpectedEscalation(RegulationModel):
 
 
 class ExpectedCase(RegulationModel):
-    """`escalations`: in their order; left out where nobody waited for them."""
+    """Expected result of a worked case.
+
+    `escalations` are listed in order, and omitted if the script does not wait for any.
+    """
 
     outcome: str
     actions: tuple[ExpectedAction, ...]
@@ -89,7 +95,7 @@ class ExpectedCase(RegulationModel):
 
 
 class WorkedCase(RegulationModel):
-    """One worked case of a procedure."""
+    """An example case of a procedure: the scripted actions and the result worked out by hand from the act."""
 
     title: Names
     channel: Literal["paper", "portal"]

@@ -1,4 +1,4 @@
-"""Worked cases: what happens in a case and what must come of it, worked by hand from the text, beside the procedure's data.
+"""Load worked cases: example cases whose results were worked out by hand, stored next to each procedure's data.
 
 Why: docs/decisions/0008-use-worked-cases-for-demo-and-tests.md
 """
@@ -28,7 +28,7 @@ class UnknownCase(Exception):
 
 
 def find_case_files(code: str) -> dict[str, Path]:
-    """The worked cases of a procedure, by name."""
+    """Return the files of a procedure's worked cases, by case name."""
     act, _, procedure = code.partition("/")
     return {
         p.stem: p
@@ -39,13 +39,16 @@ def find_case_files(code: str) -> dict[str, Path]:
 
 
 def list_case_files_in(folder: Path, procedure: str) -> list[Path]:
-    """The worked cases of a procedure of the act in this folder."""
+    """Return the worked case files of one procedure in this act folder."""
     return sorted((folder / "cases" / procedure).glob("*.yaml"))
 
 
 def load_worked_case(code: str, name: str, channel: str = "paper") -> tuple[PublishedEdition, WorkedCase]:
-    """A procedure with one of its worked cases: of that name, rather with the channel before it (portal-granted), or the first
-    that ends with that result (contract, extract, refused). Raises UnknownCase, naming what there is, InvalidRegulation."""
+    """Return a procedure and one of its worked cases.
+
+    Look for the name with the channel as a prefix (portal-granted), then for the plain name, then for the first case
+    with that outcome (contract, extract, refused). Raises UnknownCase, which lists the choices, or InvalidRegulation.
+    """
     published = load_all_editions()
     if code not in published:
         raise UnknownCase(f"no procedure {code}; there are: {', '.join(sorted(published))}")
@@ -63,8 +66,11 @@ def load_worked_case(code: str, name: str, channel: str = "paper") -> tuple[Publ
 
 
 def read_worked_case(path: Path, procedure: Procedure, in_force: InForce | None = None) -> WorkedCase:
-    """The worked case in this file. Raises InvalidRegulation, also where the procedure has nothing of the kind, or the act isn't
-    in force yet or any more."""
+    """Read and validate a worked case file.
+
+    Raises InvalidRegulation if the file is invalid, does not fit the procedure, or is dated when the act is not in
+    force.
+    """
     worked_case = read_file(path, WorkedCase)
     text = path.read_text()
     if file_faults := [
@@ -76,7 +82,7 @@ def read_worked_case(path: Path, procedure: Procedure, in_force: InForce | None 
 
 
 def validate_worked_cases(folder: Path, editions: list[Edition]) -> None:
-    """Reads every worked case of the act in this folder. Raises InvalidRegulation with all that is wrong in them."""
+    """Validate every worked case in this act folder. Raises InvalidRegulation with all faults found."""
     procedure_codes = {e.procedure.code for e in editions}
     orphans = [case_folder for case_folder in sorted(folder.glob("cases/*")) if case_folder.name not in procedure_codes]
     message = f"the act has no procedure of this name; there are: {', '.join(sorted(procedure_codes))}"

@@ -1,4 +1,4 @@
-"""`reglament process …`: the processes of a distributed installation. What they do is loaded when one is started."""
+"""`reglament process` commands, one for each process of a distributed installation. Their code is imported on use."""
 
 from collections.abc import Callable
 from functools import partial
@@ -18,31 +18,31 @@ app = typer.Typer(
 
 @app.command("provision")
 def provision() -> None:
-    """Make databases and roles, and migrate."""
+    """Create the databases and roles, and apply migrations."""
     _run_process(lambda processes: processes.provision)
 
 
 @app.command("topics")
 def topics() -> None:
-    """Make topics, Kafka users and what they may do."""
+    """Create the Kafka topics, users and access rights."""
     _run_process(lambda processes: processes.topics)
 
 
 @app.command("api")
 def api(service: Annotated[UpstreamName, typer.Argument(help="Which one.")]) -> None:
-    """Answer a service's requests, or show the pages."""
+    """Serve the REST API of one service, or the portal's pages."""
     _run_process(lambda processes: processes.portal if service == PORTAL else partial(processes.api, service))
 
 
 @app.command("worker")
 def worker(service: Annotated[Service, typer.Argument(help="Which one.")]) -> None:
-    """Relay, receive, react and keep the read models of a service."""
+    """Run a service's background work: outbox relay, Kafka consumer, reactions and projections."""
     _run_process(lambda processes: partial(processes.worker, service))
 
 
 @app.command("front")
 def front() -> None:
-    """One address for all interfaces."""
+    """Run the gateway, which serves all APIs and the portal at one address."""
     _run_process(lambda processes: processes.front)
 
 

@@ -1,4 +1,4 @@
-"""The processes of a distributed installation: `reglament process …`, each in a container of its own, or on one machine."""
+"""Main functions of the `reglament process` commands. Each runs in its own container, or all on one machine."""
 
 import asyncio
 from collections.abc import AsyncIterator, Callable, Coroutine
@@ -48,7 +48,7 @@ MAX_KAFKA_READY_CHECKS = 10
 
 
 def run(main: Callable[[Settings], Coroutine[Any, Any, None]]) -> None:
-    """Do the work of a process until it is done or told to stop. Raises Unset."""
+    """Run a process's main function until it returns or the process is stopped. Raises Unset for a bad setting."""
     configure_logging()
     stop_on_sigterm()
     raise_open_file_limit()
@@ -61,7 +61,10 @@ def run(main: Callable[[Settings], Coroutine[Any, Any, None]]) -> None:
 
 
 async def provision(settings: Settings) -> None:
-    """Databases, roles, migrations: once before everything else, and again with every release. Raises ServersUnfit."""
+    """Create databases and roles and apply migrations. Run it before the first start and after every upgrade.
+
+    Raises ServersUnfit.
+    """
     enforce_requirements(await check_postgres_requirements(settings, stores.DATABASES))
     roles = [*SERVICES, "demonstration"]
     passwords = {role: settings.require_secret(f"postgres-{role}") for role in roles}
@@ -70,7 +73,7 @@ async def provision(settings: Settings) -> None:
 
 
 async def topics(settings: Settings) -> None:
-    """Topics, and who may write and read them: what this administrator may make is made. Raises ServersUnfit."""
+    """Create the Kafka topics and access rights, as far as this administrator is allowed to. Raises ServersUnfit."""
     admin, granted = settings.kafka_cluster("admin"), load_agencies()
     passwords = {user: settings.require_secret(f"kafka-{user}") for user in (*SERVICES, *granted)}
     enforce_requirements([await kafka.check_connection(admin, CREATE_TOPICS_TIMEOUT_SECONDS)])
@@ -85,7 +88,7 @@ async def topics(settings: Settings) -> None:
 
 
 async def _wait_for_kafka_grants(admin: KafkaCluster, services: dict[str, KafkaCluster]) -> None:
-    """Brokers learn of new grants one after the other. Raises ServersUnfit."""
+    """Wait until all brokers know the new access rights, which reach them one by one. Raises ServersUnfit."""
     found = await kafka.check_kafka_requirements(admin, services)
     for _ in range(MAX_KAFKA_READY_CHECKS):
         if all(need.met or not need.to_start for need in found):
@@ -96,7 +99,7 @@ async def _wait_for_kafka_grants(admin: KafkaCluster, services: dict[str, KafkaC
 
 
 async def run_api(service: str, settings: Settings) -> None:
-    """Answer requests of one service; its worker does the rest."""
+    """Serve the HTTP API of one service. Background work is left to the service's worker."""
     async with _open_node(service, settings) as node:
         node.start_loops({"bells": partial(exchange_notifications, node.store)})
         answering = build_service_apps(node, settings, build_notary(node.clock, settings.secret))
@@ -107,7 +110,7 @@ async def run_api(service: str, settings: Settings) -> None:
 
 
 async def run_worker(service: str, settings: Settings) -> None:
-    """Everything of one service but its interfaces: relay, receiver, reactions, read models."""
+    """Run the background work of one service: outbox relay, Kafka consumer, reactions and projections."""
     async with _open_node(service, settings) as node:
         cluster = settings.kafka_cluster(service)
         node.loops["bells"] = partial(exchange_notifications, node.store)
@@ -121,7 +124,7 @@ async def run_worker(service: str, settings: Settings) -> None:
 
 
 async def run_gateway(settings: Settings) -> None:
-    """The front door: one address for all interfaces, and a demonstration's legal clock."""
+    """Serve all APIs at one address and, in a demo, the legal clock."""
     async with _open_clock(settings) as clock, Proxies(read_upstreams()) as proxy:
         operator = partial(settings.require_secret, "demonstration-operator")
         own = dict.fromkeys(PROCESS_PATH_PREFIXES, build_process_app(clock, settings, proxy.readiness, operator))
@@ -129,15 +132,18 @@ async def run_gateway(settings: Settings) -> None:
 
 
 async def run_portal(settings: Settings) -> None:
-    """The pages, which ask the interfaces through the front door as any other program."""
+    """Serve the portal's pages. The portal calls the APIs through the gateway, like any other client."""
     async with create_http_client(settings.portal_interface) as http:
         answering = build_portal_app(http, settings.require_secret("portal-secret"))
         await _serve_http(settings, PrefixRouter(dict.fromkeys(PROBE_PATHS, create_probe_app()), answering))
 
 
 async def find_readiness_problems(node: Node) -> dict[str, str]:
-    """Why this process shouldn't be asked anything. A service that stands still, since it was restored behind its
-    neighbours, has to be asked what it lacks; its own /ready tells of it."""
+    """Return the reasons why this process should not receive requests.
+
+    Being restored behind other services is not such a reason: operators must be able to ask the service which events it
+    lacks. The service's own /ready reports that state.
+    """
     return {
         component: reason
         for component, reason in (await node.check_readiness()).items()

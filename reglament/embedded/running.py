@@ -1,4 +1,4 @@
-"""`reglament run` and `reglament demo`: a home, everything in it started, and a case shown."""
+"""`reglament run` and `reglament demo`: open a data folder, start all services and play a sample case."""
 
 import asyncio
 import json
@@ -56,12 +56,12 @@ EXPECTED_ERRORS = (
 MODES = ("embedded", "kafka")
 OTHER_API_NAMES = ("expertise", "commission", "notification", "cabinet", "scoring")
 DemoRunner = Callable[[str, Home], Awaitable[dict[str, Any]]]
-"""Plays it at this address, for the installation in this home; gives what there is to tell."""
+"""Function that runs a demo at a URL, for the installation in a data folder, and returns the report."""
 ResultComparer = Callable[[dict[str, Any]], list[str]]
 
 
 def run(demonstration: bool, mode: str) -> int:
-    """Serve until told to stop; returns the exit code."""
+    """Serve until the process is stopped, and return the exit code."""
     console = Console()
 
     async def work(url: str) -> None:
@@ -94,9 +94,9 @@ def run(demonstration: bool, mode: str) -> int:
 
 
 def demo(procedure: str, channel: str, case: str, mode: str, as_json: bool, url: str | None = None) -> int:
-    """One case or evaluation in a home of its own, or at the running installation of this home, which answers at `url`.
+    """Run one case or evaluation in its own data folder, or on the running installation at `url`.
 
-    Returns the exit code: 0 when all came as worked out by hand.
+    Return the exit code, which is 0 if the result matches the one worked out by hand.
     """
     console = Console(stderr=as_json, quiet=as_json)
     try:
@@ -118,7 +118,7 @@ def demo(procedure: str, channel: str, case: str, mode: str, as_json: bool, url:
 
 
 def _select_demo(procedure: str, channel: str, case: str, console: Console) -> tuple[DemoRunner, ResultComparer]:
-    """How it is shown, and what in the result is otherwise than worked out by hand. Raises UnknownCase."""
+    """Return the function that runs the chosen demo and the function that checks its result. Raises UnknownCase."""
     if sample := evaluation.find_sample_evaluation(procedure):
         return partial(_show_evaluation, sample, console), partial(evaluation.compare_with_expected, sample=sample)
     published, worked_case = load_worked_case(procedure, case, channel)
@@ -149,7 +149,7 @@ def _run_demo_in_own_home(mode: Mode, show: DemoRunner, console: Console) -> dic
             async def work(url: str) -> None:
                 started()
                 result.update(await show(url, home))
-                home.mark_sample_case_played()  # whoever serves this home next finds its case, and no other one before it
+                home.mark_sample_case_played()  # The next start on this folder must not play another sample case.
 
             serve(home, mode, read_port(0), work, is_temporary=not configured_home)
     return result
@@ -169,7 +169,7 @@ async def _show_evaluation(
 
 @contextmanager
 def _startup_spinner(console: Console) -> Iterator[Callable[[], None]]:
-    """A line that moves until everything is there; gives the function that says so."""
+    """Show a spinner during startup, and yield the function that stops it."""
     status = console.status("Starting PostgreSQL and the services …")
     status.start()
     try:
@@ -179,7 +179,11 @@ def _startup_spinner(console: Console) -> Iterator[Callable[[], None]]:
 
 
 async def _show_first_case(url: str, home: Home, console: Console) -> None:
-    """Whoever opens the pages meanwhile may move its clock or do its acts. It ends then; the installation doesn't."""
+    """Play the sample case of a new demo.
+
+    Visitors can move the clock or perform its actions meanwhile. The case then stops, but the installation keeps
+    running.
+    """
     try:
         await _show_case(
             url, home, *load_worked_case("karaganda-2019/new-business-ideas", "granted"), console, by_certificate=True
@@ -210,7 +214,7 @@ async def _show_case(
 
 
 def _print_welcome(console: Console, url: str, home: Home, first_operator_hint: str) -> None:
-    """What a person needs, the address first. `how`: to begin with a new installation."""
+    """Print the URL first, then the first-operator instructions, the demo users and the API documentation links."""
     console.print(f"Open [bold]{url}/[/]{first_operator_hint}", highlight=False)
     if home.demonstration:
         console.print(f"\nWho acts there, each with the password [bold]{DEMO_PASSWORD}[/]:")

@@ -1,4 +1,4 @@
-"""An embedded installation from start to stop: PostgreSQL, perhaps Kafka, every service, one port."""
+"""Lifecycle of an embedded installation: PostgreSQL, optionally Kafka, and all services on one port."""
 
 import asyncio
 import contextlib
@@ -29,13 +29,14 @@ from shared.web.connection_capacity import raise_open_file_limit
 Mode = Literal["embedded", "kafka"]
 SERVER_CHECK_INTERVAL_SECONDS = 0.2
 ServingTask = Callable[[str], Awaitable[None]]
-"""What is done while the installation serves at this address; when it returns the installation stops."""
+"""Function that runs while the installation serves at the given URL. The installation stops when it returns."""
 
 
 def serve(home: Home, mode: Mode, port: int, work: ServingTask, *, is_temporary: bool = False) -> None:
-    """Start everything, do the work, stop everything. To be called from the main thread. `thrown_away`: the home, after this.
+    """Start the installation, run `work`, then stop everything. Call it from the main thread.
 
-    Raises AlreadyRunning, NoPort, KafkaUnavailable (no Kafka to be had), StartFailed.
+    `is_temporary` means that the data folder is deleted afterwards. Raises AlreadyRunning, NoPort, KafkaUnavailable or
+    StartFailed.
     """
     configure_logging(stream=(home.path / "reglament.log").open("a", buffering=1))
     stop_on_sigterm()
@@ -85,7 +86,10 @@ async def _serve(
 
 
 async def _restart_dead_servers(servers: Sequence[EmbeddedPostgres | Broker], logs: LogRotator) -> None:
-    """Start again what has died, in the main thread as it must be: the loop stands still for about a second."""
+    """Keep restarting servers that have died, and rotate the log files.
+
+    A restart must run in the main thread, so it blocks the event loop for about a second.
+    """
     while True:
         await asyncio.sleep(SERVER_CHECK_INTERVAL_SECONDS)
         logs.rotate_if_due(time.monotonic())
@@ -95,5 +99,5 @@ async def _restart_dead_servers(servers: Sequence[EmbeddedPostgres | Broker], lo
                 server.stop()
                 with contextlib.suppress(
                     AlreadyRunning, ServerStartFailed
-                ):  # its last process isn't gone yet, or its disk is full
+                ):  # Its last process has not exited yet, or the disk is full.
                     server.start()

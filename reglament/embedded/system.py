@@ -1,4 +1,4 @@
-"""The whole system in one process: every service on an embedded PostgreSQL, facts copied log to log, or over Kafka."""
+"""All services in one process, on an embedded PostgreSQL. Events are copied between stores directly or via Kafka."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -31,12 +31,12 @@ from shared.transport.receiver import run_receiver
 from shared.transport.relay import run_relay
 
 CLOSE_TIMEOUT_SECONDS = 3.0
-"""Seconds for a store to let go."""
+"""How long to wait for each database pool or HTTP client to close."""
 
 
 @dataclass
 class EmbeddedSystem:
-    """The running system. `cluster`: the Kafka between the services; None copies log to log."""
+    """The running single-process system. If `cluster` is None, events are copied between stores without Kafka."""
 
     home: Home
     postgres: EmbeddedPostgres
@@ -45,7 +45,7 @@ class EmbeddedSystem:
     _close_callbacks: list[Callable[[], Awaitable[object]]] = field(default_factory=list)
 
     async def start(self) -> ASGIApp:
-        """Prepare the stores, start every loop, and return the app that serves all interfaces and the pages."""
+        """Prepare the databases, start all background loops, and return the app that serves the APIs and the portal."""
         await stores.prepare_databases(self.postgres, self.home.demonstration)
         clock = await self._open_clock()
         for service in SERVICES:
@@ -61,12 +61,12 @@ class EmbeddedSystem:
         for node in self.nodes.values():
             await node.stop()
         for close in self._close_callbacks:
-            with suppress(TimeoutError):  # of a pool whose connection nobody gives back
+            with suppress(TimeoutError):  # A pool does not close while one of its connections is still in use.
                 async with asyncio.timeout(CLOSE_TIMEOUT_SECONDS):
                     await close()
 
     async def readiness(self) -> dict[str, str]:
-        """What isn't well, as `service.what`."""
+        """Return the reason for each failing readiness check, keyed by `service.check`."""
         states = {name: await node.check_readiness() for name, node in self.nodes.items()}
         return {f"{name}.{check}": reason for name, failing in states.items() for check, reason in failing.items()}
 
@@ -86,7 +86,7 @@ class EmbeddedSystem:
         return NODE_BUILDERS[service](store, vault, clock)
 
     async def _connect_services(self) -> None:
-        """The one difference between the two ways: who copies facts from log to log."""
+        """Add the loops that carry events between services. This is the only difference between the two modes."""
         seal = DeadLetterCipher(self.home.secret)
         if self.cluster is None:
             for source, reader in [(s, r) for s in SERVICES for r in READERS[s]]:

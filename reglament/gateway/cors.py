@@ -1,4 +1,4 @@
-"""Which other sites' pages may ask the interfaces from a browser: the variable ORIGINS."""
+"""CORS: which other websites may call the APIs from a browser. Configured by the ORIGINS variable."""
 
 import os
 import re
@@ -17,14 +17,16 @@ ALLOWED_METHODS = ("GET", "POST", "PUT", "PATCH", "DELETE")
 
 
 def add_cors(apps: Mapping[str, ASGIApp]) -> dict[str, ASGIApp]:
-    """The interfaces, which also answer pages of those sites. Who asks is said by the token alone, so no cookie is let in.
-    Raises Unset."""
+    """Wrap the API apps so that the sites listed in ORIGINS can call them. Raises Unset if ORIGINS is invalid.
+
+    Cookies are not allowed, because only the token identifies the caller.
+    """
     allowed_origins = read_allowed_origins()
     return {path: _wrap_with_cors(allowed_origins, app) if allowed_origins else app for path, app in apps.items()}
 
 
 def read_allowed_origins() -> list[str]:
-    """As browsers write them. Raises Unset."""
+    """Return the origins in ORIGINS, normalised as browsers send them. Raises Unset if one is invalid."""
     return [
         _normalise_origin(text) for part in os.environ.get("ORIGINS", "").split(",") if (text := part.strip().lower())
     ]

@@ -1,4 +1,4 @@
-"""What a browser shows while no process of the portal answers: a few words, and the page itself as soon as it is back."""
+"""Proxy to the portal. While the portal is down, it shows a short page that reloads automatically."""
 
 from starlette.datastructures import Headers
 from starlette.responses import HTMLResponse
@@ -8,7 +8,7 @@ from reglament.gateway.proxy_http import ServiceProxy
 from shared.texts.languages import Language, choose_locale
 
 RETRY_AFTER_SECONDS = 2
-"""Seconds until the browser asks again."""
+"""How long the browser waits before it reloads the page."""
 UNAVAILABLE_TEXTS: dict[Language, tuple[str, str]] = {
     "kk": ("Бет сәлден соң ашылады", "Бірдеңе жіберген болсаңыз, бетті қайта жүктеңіз: ол екі рет орындалмайды."),
     "ru": ("Страница вот-вот откроется", "Если вы что-то отправляли, обновите страницу: дважды это не выполнится."),
@@ -21,7 +21,7 @@ UNAVAILABLE_PAGE_HTML = (
 
 
 class PortalProxy(ServiceProxy):
-    """The way to the portal, on which people come."""
+    """Reverse proxy to the portal. Its 503 response is an HTML page, because the callers are browsers."""
 
     def build_unavailable_response(self, scope: Scope) -> HTMLResponse:
         language = choose_locale(Headers(scope=scope).get("accept-language"))

@@ -1,4 +1,4 @@
-"""The front door's ways to the services, by the beginning of the path."""
+"""The gateway's reverse proxies, one for each service, by path prefix."""
 
 import os
 from collections.abc import Mapping
@@ -14,16 +14,16 @@ from shared.contracts.topics import SERVICES
 SERVICE_BY_API_NAME = {**{service: service for service in SERVICES}, "cabinet": "notification"}
 
 MAX_PORTAL_CONNECTIONS = 8192
-"""Connections to the portal: each open page that is told of changes holds one."""
+"""Connection limit for the portal. It is high because each open page with live updates holds a connection."""
 
 
 def read_upstreams() -> dict[str, Upstreams]:
-    """Where each service answers: UPSTREAM_INTAKE and so on; by default the container's name."""
+    """Return each service's URLs, from UPSTREAM_INTAKE and similar variables. The default is the container's name."""
     return {s: Upstreams(os.environ.get(f"UPSTREAM_{s.upper()}") or f"http://{s}-api:8000") for s in UPSTREAM_NAMES}
 
 
 class Proxies:
-    """Of all services, open while within."""
+    """The reverse proxies to all services. Use it as an async context manager, which closes them."""
 
     def __init__(self, upstreams_by_service: Mapping[str, Upstreams]) -> None:
         self._proxies = {
@@ -45,7 +45,7 @@ class Proxies:
         return self._proxies[PORTAL]
 
     async def readiness(self) -> dict[str, str]:
-        """Those of which no process can do its work."""
+        """Return the services that have no ready process."""
         return {service: "no-process-ready" for service, proxy in self._proxies.items() if not await proxy.is_ready()}
 
     async def __aenter__(self) -> Self:

@@ -1,4 +1,4 @@
-"""HTTP through the front door: a request goes, as it came, to one of a service's processes, and the answer back."""
+"""HTTP reverse proxy: pass a request unchanged to one process of a service and stream the response back."""
 
 import asyncio
 from collections.abc import AsyncIterator, Coroutine, Iterable
@@ -18,7 +18,7 @@ from shared.web.connection_capacity import build_retry_later_response, has_conne
 from shared.web.problem import build_problem_response
 
 Headers = list[tuple[bytes, bytes]]
-# Between two neighbours only (RFC 9110 §7.6.1); `expect` was answered here, and the server here dates its answers itself.
+# Hop-by-hop headers (RFC 9110 §7.6.1). The gateway also handles `expect` and sets `date` itself.
 HOP_BY_HOP_HEADERS = {
     b"connection",
     b"keep-alive",
@@ -42,14 +42,15 @@ TRANSPORT_ERRORS = (httpcore.NetworkError, httpcore.ProtocolError, httpcore.Time
 DEFAULT_TIMEOUTS_SECONDS = {"connect": 2.0, "pool": 5.0, "write": 30.0, "read": 60.0}
 CHECK_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": CHECK_TIMEOUT_SECONDS}
 IMPORT_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": 3600.0}
-# Shorter than the services keep an idle connection, so that hardly a request meets one that is just closed.
+# Shorter than the services' keep-alive, so that a request rarely uses a connection that was just closed.
 KEEPALIVE_SECONDS = 3.0
 
 
 class ServiceProxy:
-    """An ASGI app in place of a service: HTTP and WebSocket go on to one of `upstreams`, the next where connecting fails.
+    """ASGI reverse proxy for one service. It forwards HTTP and WebSocket, and tries the next upstream if one is down.
 
-    What may have been taken is never sent again: the caller hears 503 and repeats it under its Idempotency-Key.
+    A command that may have reached the service is never resent. The caller gets 503 and retries with its
+    Idempotency-Key.
     """
 
     def __init__(self, upstreams: Upstreams, connections: int = 512) -> None:
@@ -57,7 +58,7 @@ class ServiceProxy:
         self._pool = httpcore.AsyncConnectionPool(max_connections=connections, keepalive_expiry=KEEPALIVE_SECONDS)
         self._probes = httpcore.AsyncConnectionPool(
             keepalive_expiry=KEEPALIVE_SECONDS
-        )  # they don't wait behind requests
+        )  # Probes must not queue behind requests.
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         headers = build_forwarded_headers(scope)
@@ -74,11 +75,11 @@ class ServiceProxy:
             await build_retry_later_response()(scope, receive, send)
 
     def build_unavailable_response(self, scope: Scope) -> Response:
-        """What is said where nobody answers."""
+        """Return the response to send when no upstream is reachable."""
         return build_problem_response(scope, Unavailable())
 
     async def is_ready(self) -> bool:
-        """Whether a process of the service says that it can do its work."""
+        """Return True if at least one process of the service reports that it is ready."""
         for url in self.upstreams.round_robin():
             with suppress(*CONNECT_ERRORS, *TRANSPORT_ERRORS):
                 extensions = {"timeout": dict.fromkeys(DEFAULT_TIMEOUTS_SECONDS, 2.0)}
@@ -91,7 +92,7 @@ class ServiceProxy:
         await self._probes.aclose()
 
     async def _send_upstream(self, scope: Scope, headers: Headers, receive: Receive) -> httpcore.Response | None:
-        """The beginning of an answer; None when there is none, or the way there broke."""
+        """Send the request and return the response with its body unread. Return None if it could not be completed."""
         body = _stream_request_body(receive) if _has_body(scope) else None
         for url in self.upstreams.round_robin():
             request = httpcore.Request(
@@ -112,15 +113,17 @@ class ServiceProxy:
 
 
 def choose_timeouts(scope: Scope) -> dict[str, float]:
-    """Seconds for each part of a request; an operator's check may look through a whole log, and a table have a hundred
-    thousand rows."""
+    """Return the timeouts for a request. Two kinds of request get longer ones.
+
+    An operator's check may scan a whole event store, and an imported table may have 100,000 rows.
+    """
     if scope["path"].endswith("/imports"):
         return IMPORT_TIMEOUTS_SECONDS
     return CHECK_TIMEOUTS_SECONDS if "/checks/" in scope["path"] else DEFAULT_TIMEOUTS_SECONDS
 
 
 def build_forwarded_headers(scope: Scope) -> Headers:
-    """The headers for the next hop, saying for whom and how the request came here."""
+    """Return the headers to send upstream: without hop-by-hop headers, and with X-Forwarded-* headers added."""
     received: Headers = [(name.lower(), value) for name, value in scope["headers"]]
     connection_headers = {
         n.strip().lower() for name, value in received if name == b"connection" for n in value.split(b",")
@@ -130,7 +133,7 @@ def build_forwarded_headers(scope: Scope) -> Headers:
         for name, value in received
         if name not in DROPPED_REQUEST_HEADERS and name not in connection_headers
     ]
-    if any(name == b"transfer-encoding" for name, _ in received):  # a length beside it means nothing (RFC 9112 §6.3)
+    if any(name == b"transfer-encoding" for name, _ in received):  # It overrides Content-Length (RFC 9112 §6.3).
         headers = [(name, value) for name, value in headers if name != b"content-length"]
         headers.append((b"transfer-encoding", b"chunked"))
     client, host = scope.get("client"), dict(received).get(b"host")
@@ -143,7 +146,7 @@ def build_forwarded_headers(scope: Scope) -> Headers:
 
 
 def _get_raw_target(scope: Scope) -> bytes:
-    """Path and query exactly as they came."""
+    """Return the path and query string exactly as they were received."""
     path: bytes = scope.get("raw_path") or scope["path"].encode()
     return path + (b"?" + scope["query_string"] if scope["query_string"] else b"")
 
@@ -158,7 +161,7 @@ def _has_body(scope: Scope) -> bool:
 
 
 async def _stream_request_body(receive: Receive) -> AsyncIterator[bytes]:
-    """The request's body as it comes in; a caller who goes away in the middle breaks the request there too."""
+    """Yield the request body as it arrives. If the caller disconnects midway, the upstream request fails too."""
     more = True
     while more:
         message = await receive()
@@ -169,7 +172,10 @@ async def _stream_request_body(receive: Receive) -> AsyncIterator[bytes]:
 
 
 async def _stream_response(response: httpcore.Response, send: Send) -> None:
-    """An answer that breaks off must not look whole: it ends this connection, too."""
+    """Stream the upstream response to the caller. If it breaks off, the error closes the caller's connection too.
+
+    A truncated response must not look complete.
+    """
     try:
         await send(
             {
@@ -186,14 +192,14 @@ async def _stream_response(response: httpcore.Response, send: Send) -> None:
 
 
 def _is_event_stream(response: httpcore.Response) -> bool:
-    """Whether it tells of changes for as long as somebody listens."""
+    """Return True if the response is a stream of server-sent events, which lasts as long as the client listens."""
     return any(
         name.lower() == b"content-type" and EVENT_STREAM_CONTENT_TYPE in value for name, value in response.headers
     )
 
 
 async def _stream_until_disconnect(receive: Receive, streaming: Coroutine[Any, Any, None]) -> None:
-    """Until the reader goes, which nothing but its own words tell, or the answer breaks off."""
+    """Stream a response until it ends or the client disconnects. Only an ASGI message reveals the disconnect."""
     streaming_task, disconnect_task = asyncio.create_task(streaming), asyncio.create_task(_wait_for_disconnect(receive))
     await asyncio.wait({streaming_task, disconnect_task}, return_when=asyncio.FIRST_COMPLETED)
     stream_ended = streaming_task.done()

@@ -1,4 +1,4 @@
-"""A WebSocket through the front door: frames and the way it is closed pass in both directions."""
+"""WebSocket reverse proxy: frames and close codes are passed on in both directions."""
 
 import asyncio
 from contextlib import suppress
@@ -16,14 +16,14 @@ from shared.refusal import Overloaded, Unavailable
 from shared.web.connection_capacity import has_connection_capacity
 from shared.web.problem import build_problem_response
 
-# The client library makes those of the handshake itself.
+# The WebSocket client library sets the handshake headers itself.
 HANDSHAKE_HEADER_PREFIXES = (b"sec-websocket-", b"host", b"user-agent", b"content-length", b"transfer-encoding")
 CLOSE_NO_STATUS = 1005
 CLOSE_ABNORMAL = 1006
 CLOSE_SERVICE_RESTART = 1012
 HTTP_SERVICE_UNAVAILABLE = 503
 FORWARDED_REFUSAL_HEADERS = ("content-type", "content-language", "retry-after")
-"""What a refusal says beside its words."""
+"""Headers that are passed on when the service refuses the handshake."""
 
 
 async def proxy_websocket(
@@ -34,7 +34,10 @@ async def proxy_websocket(
     receive: Receive,
     send: Send,
 ) -> None:
-    """Accept what a process of the service accepts, refuse as it refuses, or with 503 where none answers or no room is left."""
+    """Proxy a WebSocket connection, accepting or refusing it as the service does.
+
+    Respond with 503 if no process is reachable or the gateway has no capacity left.
+    """
     await receive()  # websocket.connect
     if not has_connection_capacity():
         await build_problem_response(scope, Overloaded())(scope, receive, send)
@@ -98,7 +101,7 @@ async def _forward_to_service(socket: ClientConnection, receive: Receive) -> Non
 
 
 async def _forward_to_client(socket: ClientConnection, send: Send) -> None:
-    """Ends when the service has closed, or the caller has, which closes there."""
+    """Forward the service's frames until its socket closes. A client that disconnects also closes that socket."""
     async for frame in _read_frames(socket):
         await send({"type": "websocket.send", "text" if isinstance(frame, str) else "bytes": frame})
     code = socket.close_code or CLOSE_ABNORMAL

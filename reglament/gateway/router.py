@@ -1,4 +1,4 @@
-"""One port for all services: requests go by the path's beginning, unchanged, to the service that answers there."""
+"""Route requests by path prefix, so that all services share one port. Requests are passed on unchanged."""
 
 from collections.abc import Mapping
 
@@ -6,7 +6,7 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 
 
 class PrefixRouter:
-    """An ASGI app in front of others."""
+    """ASGI app that passes each request to the app registered for its path prefix, or to a fallback app."""
 
     def __init__(self, apps: Mapping[str, ASGIApp], fallback: ASGIApp) -> None:
         self.apps, self.fallback = apps, fallback

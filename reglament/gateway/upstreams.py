@@ -1,4 +1,4 @@
-"""Where the processes of a service answer, as the front door knows it."""
+"""The gateway's list of URLs for the processes of a service."""
 
 from collections.abc import Iterator
 from itertools import count
@@ -11,11 +11,15 @@ FILE_PREFIX = "file:"
 PORTAL = "portal"
 UpstreamName = Literal[Service, "portal"]
 UPSTREAM_NAMES: tuple[str, ...] = get_args(UpstreamName)
-"""Who answers behind the front door: the services, and the portal with its pages."""
+"""Everything behind the gateway: the services and the portal."""
 
 
 class Upstreams:
-    """Base URLs separated by commas, or `file:/path` of a file with one per line, read anew when it was changed."""
+    """Base URLs of a service's processes.
+
+    Configured as comma-separated URLs, or as `file:/path` to a file with one URL per line, which is reloaded when it
+    changes.
+    """
 
     def __init__(self, setting: str) -> None:
         self._file = Path(setting.removeprefix(FILE_PREFIX)) if setting.startswith(FILE_PREFIX) else None
@@ -24,7 +28,7 @@ class Upstreams:
         self._call_counter = count()
 
     def round_robin(self) -> Iterator[str]:
-        """Each once, another one first at each call."""
+        """Yield each URL once, starting with a different one on every call."""
         urls = self._load_urls()
         first = next(self._call_counter)
         return (urls[(first + i) % len(urls)] for i in range(len(urls)))

@@ -1,6 +1,6 @@
-"""Commands about the regulations as data: count a term, lint them, show procedures, score a sheet.
+"""Offline commands for regulations: calculate a deadline, lint acts, show procedures, score an evaluation sheet.
 
-They need no installation. What they do is loaded when one is given, since that takes longer than most of them.
+They need no installation. Their code is imported on use, because importing takes longer than most commands do.
 """
 
 import sys
@@ -32,7 +32,10 @@ def due(
     lang: Annotated[Literal["kk", "ru", "en"], typer.Option(help="In which language it says why.")] = "en",
     as_json: AsJson = False,
 ) -> None:
-    """When a term ends and why: from arguments, or from JSON lines on standard input."""
+    """Calculate a legal deadline and explain the calculation.
+
+    Without arguments, read one JSON object per line from standard input, with the keys zone, from and term.
+    """
     from reglament.law import due as lines
 
     if moment is None and sys.stdin.isatty():
@@ -59,10 +62,14 @@ def lint(
     ] = False,
     as_json: AsJson = False,
 ) -> None:
-    """Find where the texts contradict themselves, by rule.
+    """Check acts for errors and for contradictions in their texts.
 
-    Exit code 0: each finding is declared in the data; 1: one isn't, a fact stands at no paragraph, what was taken over from
-    another act wasn't compared or, of --coverage, a sub-item has no fact; 2: data that can't be read, with file and line.
+    Exit code 0: every contradiction found is declared in the data.
+
+    Exit code 1: a contradiction is undeclared, data cites a paragraph that does not exist, data copied from another act
+    has not been reviewed, or (with --coverage) a sub-item has no data.
+
+    Exit code 2: the data cannot be read. The file and line are printed.
     """
     from reglament.law.lint import run
 
@@ -79,9 +86,13 @@ def score_sheet(
     lang: LanguageOption = "en",
     as_json: AsJson = False,
 ) -> None:
-    """The evaluation sheet that follows from the facts, and why.
+    """Calculate an evaluation sheet from a file of facts, and explain each score.
 
-    Exit code 0: scored; 3: not enough data, with what is missing and who has it; 2: facts that can't be read, with the place.
+    Exit code 0: the sheet is scored.
+
+    Exit code 2: the facts cannot be read. The location of the error is printed.
+
+    Exit code 3: there is not enough data. The missing facts and who can supply them are printed.
     """
     from reglament.law import score
 
@@ -90,7 +101,7 @@ def score_sheet(
 
 @procedures.command("list")
 def list_procedures(as_json: AsJson = False) -> None:
-    """Every procedure at hand, with the interval in which its act is in force."""
+    """List all available procedures, with the dates on which their acts are in force."""
     from reglament.law.procedures import run
 
     run.print_procedure_list(as_json)
@@ -102,7 +113,7 @@ def show_procedure(
     lang: LanguageOption = "en",
     as_json: AsJson = False,
 ) -> None:
-    """One procedure: actions, terms, paragraphs, the portal, contradictions with the reading in use and why."""
+    """Show a procedure: its actions, time limits, paragraphs and portal steps, and how contradictions are resolved."""
     from reglament.law.procedures import run
 
     run.print_procedure(code, lang, as_json)
@@ -110,7 +121,7 @@ def show_procedure(
 
 @procedures.command("diff")
 def diff_procedures(old: ProcedureArgument, new: ProcedureArgument, as_json: AsJson = False) -> None:
-    """What changed from one edition to another, in words, and for whom."""
+    """Describe the changes between two editions of a procedure, and who is affected by each."""
     from reglament.law.procedures import run
 
     run.print_diff(old, new, as_json)

@@ -1,4 +1,4 @@
-"""`reglament due`: questions from arguments or JSON lines, one answer a line."""
+"""`reglament due`: read deadline questions from arguments or JSON lines, and format the answers."""
 
 import json
 import re
@@ -12,7 +12,7 @@ from shared.calendar.reason import Locale
 
 TIME_UNIT_BY_SUFFIX = {"m": "minutes", "h": "hours", "wd": "working_days", "d": "days", "mo": "months"}
 Question = Mapping[str, Any] | str
-"""What is asked, or, as text, what couldn't be read."""
+"""A parsed deadline question, or an error message if the input could not be parsed."""
 
 
 def parse_arguments(moment: str, term: str | None, zone: str | None, provider: str | None) -> Iterator[Question]:
@@ -32,7 +32,7 @@ def parse_lines(lines: Iterable[str]) -> Iterator[Question]:
 
 
 def answer_question(line_number: int, question: Question, locale: Locale) -> dict[str, Any]:
-    """`due` and `because`, or `error`, which says which line and how to mend it."""
+    """Return the deadline (`due`) with its explanation (`because`), or an `error` with the line number and a fix."""
     if isinstance(question, str):
         return {"error": f"line {line_number}: {question}"}
     try:
@@ -42,7 +42,7 @@ def answer_question(line_number: int, question: Question, locale: Locale) -> dic
 
 
 def _get_provider_calendar(provider: str) -> Calendar:
-    """By the acts at hand. ValueError: none names that provider, or two count otherwise for it."""
+    """Return the provider's working calendar. Raises ValueError if no act names it or acts disagree about its hours."""
     found = _load_provider_calendars()
     if provider not in found:
         raise ValueError(f"no procedure has the provider {provider!r}; known: {', '.join(sorted(found))}")
@@ -53,7 +53,7 @@ def _get_provider_calendar(provider: str) -> Calendar:
 
 @cache
 def _load_provider_calendars() -> dict[str, list[Calendar]]:
-    """The different calendars of each provider. The acts are read only where a question names a provider."""
+    """Return the distinct calendars of each provider. Acts are loaded only when a question names a provider."""
     from shared.procedure.editions import InvalidRegulation, load_all_editions
 
     found: dict[str, list[Calendar]] = {}
@@ -77,7 +77,7 @@ def format_result(result: Mapping[str, Any], as_json: bool) -> str:
 
 def _parse_line(line: str) -> Question:
     try:
-        question = json.loads(line.removeprefix("\ufeff"))  # Notepad and PowerShell begin with a mark
+        question = json.loads(line.removeprefix("\ufeff"))  # Notepad and PowerShell write a byte order mark.
     except (ValueError, RecursionError) as error:
         return f"this isn't JSON ({error}); write an object with zone, from and term"
     return question if isinstance(question, dict) else "write a JSON object with zone, from and term"

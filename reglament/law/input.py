@@ -1,4 +1,4 @@
-"""What is given to a command about the regulations: as it has to be, or every fault with its place and how to mend it."""
+"""Input validation for the offline commands. Each error is reported with its location and a suggested fix."""
 
 from codecs import BOM_UTF8
 from collections.abc import Callable, Iterable
@@ -28,11 +28,14 @@ HINT_BY_ERROR_TYPE = {
 
 
 class InvalidArgument(Exception):
-    """No file, no procedure at hand or no language has this name."""
+    """A command's argument is unusable, for example because no file, procedure or language has that name."""
 
 
 def load_or_exit(load: Callable[[], T], as_json: bool) -> T:
-    """What was read; data that can't be say so with file, line and how to mend them, and the command ends with 2."""
+    """Return the result of `load`.
+
+    If the input is invalid, print each error with file and line, and exit with code 2.
+    """
     try:
         return load()
     except InvalidRegulation as invalid:
@@ -48,12 +51,12 @@ def load_or_exit(load: Callable[[], T], as_json: bool) -> T:
 
 
 def fault_to_json(fault: FileFault) -> dict[str, Any]:
-    """For programs."""
+
     return {"file": str(fault.path), "line": fault.line, "where": fault.key_path, "what": fault.message}
 
 
 def parse_language(code: str) -> Language:
-    """Raises Unknown."""
+    """Return the language with this code. Raises InvalidArgument."""
     language = next((known for known in LANGUAGES if known == code), None)
     if language is None:
         raise InvalidArgument(f"there is no language {code}; there are: {', '.join(LANGUAGES)}")
@@ -61,7 +64,7 @@ def parse_language(code: str) -> Language:
 
 
 def read_json(path: Path, model: type[M]) -> M:
-    """The file as what it has to be. Raises InvalidRegulation."""
+    """Parse a JSON file into the model. Raises InvalidRegulation if it is unreadable or invalid."""
     try:
         return model.model_validate_json(path.read_bytes().removeprefix(BOM_UTF8))
     except ValidationError as error:
@@ -74,7 +77,7 @@ def read_json(path: Path, model: type[M]) -> M:
 
 
 def raise_on_faults(path: Path, found_faults: Iterable[Fault]) -> None:
-    """Raises InvalidRegulation for what is wrong beyond the format."""
+    """Raise InvalidRegulation if a check beyond the file format found any faults."""
     faults = [FileFault(path, None, ".".join(map(str, fault.loc)), fault.message) for fault in found_faults]
     if faults:
         raise InvalidRegulation(faults)

@@ -1,4 +1,4 @@
-"""`reglament act new`: a region's own act in a folder."""
+"""`reglament act new`: write a region's own act into a new folder, based on an existing act."""
 
 from pathlib import Path
 from typing import Any
@@ -15,8 +15,7 @@ from shared.texts.strict_yaml import KeyPath
 
 
 def write_new_act(folder: Path, source: str, **answers: Any) -> None:
-    """`source`: the code of a procedure at hand; `given`: what the region answered. What can't be says so, and the command
-    ends with 2."""
+    """Write a new act based on the procedure `source` and the region's `answers`. Exit with code 2 on an error."""
     load_or_exit(lambda: _copy_act(folder, source, answers), as_json=False)
 
 
@@ -33,7 +32,7 @@ def _copy_act(folder: Path, source: str, answers: dict[str, Any]) -> None:
             "\n".join(f"{_describe_field(loc)}: {message}" for loc, message in describe_errors(error))
         ) from None
     for other in takeover.also:
-        find_edition(f"{act}/{other}")  # says which there are
+        find_edition(f"{act}/{other}")  # Raises an error that lists the existing procedures.
     if takeover.units and not find_edition(source).act.units:
         raise InvalidArgument(f"{source} knows no settlements; leave --unit out")
     try:

@@ -1,4 +1,4 @@
-"""A sample of a paper, for whoever writes its template."""
+"""Render a sample document, for authors of document templates."""
 
 from pathlib import Path
 
@@ -10,7 +10,11 @@ from shared.documents.templates import DOCUMENT_KINDS, list_act_templates
 
 
 def render_sample(code: str, kind: str, output: Path) -> Path:
-    """`code`: of the procedure, or its file, whose folder's own template is taken then. Raises Unknown, InvalidRegulation."""
+    """Render a sample of one document to a PDF file and return its path.
+
+    `code` is a procedure's code or file path; with a path, the templates in that folder are used. Raises
+    InvalidArgument or InvalidRegulation.
+    """
     if kind not in DOCUMENT_KINDS:
         raise InvalidArgument(f"there is no paper {kind}; those there are: {', '.join(DOCUMENT_KINDS)}")
     found, file = find_edition(code), Path(code)

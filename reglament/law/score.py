@@ -1,4 +1,4 @@
-"""`reglament score`: a sheet from facts in a file, without an installation."""
+"""`reglament score`: calculate an evaluation sheet from a file of facts, without an installation."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -19,14 +19,14 @@ EXIT_NOT_ENOUGH_DATA = 3
 
 
 class ChangedFact(StrictData):
-    """A fact in place of every report of the same, of an organisation among the facts."""
+    """A what-if change: a fact that replaces all reports of the same fact for one organisation."""
 
     organisation: CheckedBin
     fact: Fact
 
 
 def score_sheet(sheet: str, facts: Path, change: Path | None, lang: str, as_json: bool) -> int:
-    """Returns the exit code."""
+    """Score one part of the evaluation sheet, print it, and return the exit code."""
     language = load_or_exit(lambda: parse_language(lang), as_json)
     read, edition = load_or_exit(lambda: _load_facts_and_edition(sheet, facts), as_json)
     scored = score_part(edition, sheet, read)
@@ -51,7 +51,7 @@ def _load_facts_and_edition(sheet: str, path: Path) -> tuple[Facts, ScaleEdition
 
 
 def _simulate_change(edition: ScaleEdition, sheet: str, facts: Facts, path: Path) -> dict[str, Any]:
-    """The rows that would come out differently, and the total before and after."""
+    """Return the rows whose scores a what-if change would alter, and the new total."""
     change = read_json(path, ChangedFact)
     raise_on_faults(path, validate_fact(change.fact, facts.period, "fact"))
     kind = edition.part(sheet).kind

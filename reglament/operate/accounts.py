@@ -1,4 +1,4 @@
-"""Accounts of officials, and the roles that they hold."""
+"""`reglament account`: manage officials' accounts and their roles."""
 
 import re
 import sys
@@ -20,7 +20,7 @@ REQUIRED_SCOPE_BY_ROLE = {
     "evaluated-body": ("@BODY", re.compile(f"@{UUID_PATTERN.pattern}")),
     "reporter": ("@BIN@BODY", re.compile(f"@[0-9]{{12}}@{UUID_PATTERN.pattern}")),
 }
-"""For what they are held: without it nothing can ever be done with them."""
+"""Roles that are useless without a body: the suffix shown in help, and the pattern that it must match."""
 ONE_TIME_CODES_PATH = f"{ACCOUNTS_PATH}/codes"
 ACCOUNT_EXISTS_PROMPT = (
     "This person has an account already. Give it this name and these roles too, and the password if you gave one?"
@@ -38,7 +38,7 @@ RolesOption = Annotated[
 
 @app.command("roles")
 def list_roles(as_json: AsJson = False) -> None:
-    """Which roles there are, and for what each is held."""
+    """List the roles, and the provider or body that each must be granted for."""
     from shared.texts.texts import display_name
 
     suffixes = _get_scope_suffixes()
@@ -56,8 +56,11 @@ def add_account(
     email: Annotated[str | None, typer.Option(help="Where letters about sittings go.")] = None,
     as_json: AsJson = False,
 ) -> None:
-    """Open an account of an official, or add roles to it; asks for the IIN and the password. Without a password it prints a
-    one-time code, with which the official chooses one."""
+    """Create an official's account, or add roles to an existing one.
+
+    Prompts for the IIN and a password. If the password is left empty, prints a one-time code with which the official
+    sets one.
+    """
     grants = [_parse_grant(r) for r in role]
     _validate_role_scopes(role)
     from reglament.client.client import Answered
@@ -93,7 +96,7 @@ def add_account(
 
 @app.command("code")
 def give_code(as_json: AsJson = False) -> None:
-    """Print a one-time code with which somebody who has no password, or forgot it, chooses one; asks for the IIN or BIN."""
+    """Print a one-time code for setting a new or forgotten password. Prompts for the IIN or BIN."""
     number = typer.prompt("IIN or BIN", err=True)
     print_result(
         call_api(lambda client: client.command(ONE_TIME_CODES_PATH, {"number": number})), as_json, _format_one_time_code
@@ -106,7 +109,7 @@ def _format_one_time_code(code: Mapping[str, Any]) -> str:
 
 @app.command("revoke")
 def revoke_roles(account: AccountArgument, role: RolesOption, as_json: AsJson = False) -> None:
-    """Take roles back; who is logged in keeps them for some minutes yet."""
+    """Revoke roles from an account. A logged-in user keeps them for a few more minutes."""
     grants = [_parse_grant(r) for r in role]
 
     async def revoke(client: "Client") -> dict[str, Any]:
@@ -124,12 +127,12 @@ def revoke_roles(account: AccountArgument, role: RolesOption, as_json: AsJson = 
 
 @app.command("show")
 def show_account(account: AccountArgument, as_json: AsJson = False) -> None:
-    """Name, language, address for letters, and roles."""
+    """Show an account's name, language, e-mail address and roles."""
     print_result(call_api(lambda client: client.get(f"{ACCOUNTS_PATH}/{account}")), as_json, format_indented_json)
 
 
 def _parse_grant(text: str) -> dict[str, str]:
-    """A body has a UUID; everything else that comes after a role is a provider, or an organisation that reports."""
+    """Parse a `--role` value. After `@`, a UUID is a body; anything else is a provider or a reporting organisation."""
     role, *scopes = text.split("@")
     if role not in (known := _list_grantable_roles()):
         raise typer.BadParameter(f"there is no role {role}; there are: {', '.join(known)}", param_hint="--role")
@@ -141,14 +144,14 @@ def _format_grant(grant: Mapping[str, str | None]) -> str:
 
 
 def _list_grantable_roles() -> list[str]:
-    """What the system does by itself nobody is let do."""
+    """Return all roles except the system's own, which no account may hold."""
     from shared.identity.roles import Role
 
     return [role.value for role in Role if role is not Role.SYSTEM]
 
 
 def _get_scope_suffixes() -> dict[str, str]:
-    """What is written after a role; nothing after one that is held for the whole installation."""
+    """Return the suffix, such as `@PROVIDER`, of each scoped role. Installation-wide roles are not included."""
     from services.intake.account.grants import BODY_SEAT_ROLES, PROVIDER_ROLES
 
     return {

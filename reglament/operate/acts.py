@@ -1,4 +1,4 @@
-"""An act of one's own: written from one at hand, and published."""
+"""`reglament act`: create a region's own act from an existing one, and publish it."""
 
 import re
 import sys
@@ -35,7 +35,7 @@ app = typer.Typer(no_args_is_help=True, help="An act of your own.")
 
 
 def _prompted_option(text: str, **more: Any) -> Any:
-    """An option that is asked for where it isn't given."""
+    """Return a Typer option that prompts for its value if it is not given."""
     return typer.Option(prompt=text, help=text, **more)
 
 
@@ -76,8 +76,11 @@ def new_act(
         list[str] | None, typer.Option(metavar="KK/RU/EN", help="A settlement of yours; repeatable.")
     ] = None,
 ) -> None:
-    """Write a region's own act from one at hand. Its provider, number, dates and zone are asked for; all else is kept, and
-    marked wherever it is to be compared with the region's text."""
+    """Create a region's own act by copying an existing one.
+
+    Prompts for the provider, number, dates and time zone. Everything else is copied, and marked where you must compare
+    it with your region's text.
+    """
     from reglament.law.new_act import write_new_act
 
     if zone is None:
@@ -94,7 +97,10 @@ def publish_act(
     act: Annotated[Path, typer.Argument(exists=True, help="The act's folder, or a ZIP archive of it.")],
     as_json: AsJson = False,
 ) -> None:
-    """Publish an act at the running installation: all of it, or nothing and what is wrong, with file and line."""
+    """Publish an act to the running installation.
+
+    If the act has errors, nothing is published and each error is printed with its file and line.
+    """
     from services.intake.act.archive import pack_act
 
     archive = act.read_bytes() if act.is_file() else pack_act(act)

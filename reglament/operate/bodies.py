@@ -1,4 +1,4 @@
-"""Providers, and the bodies that decide for them."""
+"""`reglament provider` and `reglament body`: service providers and their decision-making bodies."""
 
 from typing import Annotated, Any, Literal
 
@@ -18,7 +18,7 @@ SeatArgument = Annotated[Literal["member", "chair", "deputy", "secretary"], type
 
 @provider.command("list")
 def list_providers(as_json: AsJson = False) -> None:
-    """Every provider with its procedures: they come with the procedures' data."""
+    """List every provider with its procedures. Providers are defined in the procedures' data."""
     rows = call_api(lambda client: client.get("/api/intake/v1/procedures"))
     print_result(rows, as_json, lambda t: "\n".join(f"{p['provider']}  {p['code']}" for p in t))
 
@@ -29,7 +29,7 @@ def add_body(
     provider_code: Annotated[str, typer.Argument(help="As `provider list` shows it.")],
     as_json: AsJson = False,
 ) -> None:
-    """Form a body of a provider, such as competition-commission."""
+    """Create a decision-making body for a provider, and print its id."""
     payload = {"kind": kind, "provider": provider_code}
     print_result(call_api(lambda client: client.command(BODIES_PATH, payload)), as_json, lambda t: str(t["id"]))
 
@@ -43,7 +43,7 @@ def appoint(
     name: Annotated[str, typer.Argument(help="As it is to be read beside the protocol.")],
     as_json: AsJson = False,
 ) -> None:
-    """Give somebody a seat (member, chair, deputy, secretary) from a day on."""
+    """Appoint a person as member, chair, deputy or secretary of a body from a given date."""
     _send_seat_command(body_id, "appointments", as_json, account=account_id, seat=seat, since=since, name=name)
 
 
@@ -55,13 +55,13 @@ def relieve(
     until: Annotated[str, typer.Argument(help="The first day without the seat: 2020-01-01.")],
     as_json: AsJson = False,
 ) -> None:
-    """End somebody's seat."""
+    """End a person's appointment to a body on a given date."""
     _send_seat_command(body_id, "reliefs", as_json, account=account_id, seat=seat, until=until)
 
 
 @app.command("list")
 def list_bodies(as_json: AsJson = False) -> None:
-    """Every body: its id, its kind and its provider."""
+    """List all bodies with their id, kind and provider."""
     rows = call_api(lambda client: client.get(BODIES_PATH))
     print_result(
         rows,
@@ -72,7 +72,7 @@ def list_bodies(as_json: AsJson = False) -> None:
 
 @app.command("show")
 def show_body(body_id: BodyArgument, as_json: AsJson = False) -> None:
-    """Who has which seat in a body, from which day until which."""
+    """Show a body's members, their seats and the dates of their appointments."""
     print_result(
         call_api(lambda client: client.get(f"{BODIES_PATH}/{body_id}")),
         as_json,

@@ -1,4 +1,4 @@
-"""One case: its history, its live cabinet, how its facts led to one another."""
+"""Commands that inspect one case: `explain`, `watch` and `trace`."""
 
 from typing import Annotated, Any
 
@@ -13,7 +13,7 @@ NumberArgument = Annotated[str, typer.Argument(help="The application's: KRG/2019
 
 @app.command("explain")
 def explain_case(number: NumberArgument, as_json: AsJson = False) -> None:
-    """A case's history: each fact with its paragraph, deadline, and what it rests on."""
+    """Show a case's history: each event with its legal paragraph, deadline and the events it depends on."""
     from rich.console import Console
 
     from reglament.client import explain
@@ -27,7 +27,7 @@ def explain_case(number: NumberArgument, as_json: AsJson = False) -> None:
 
 @app.command("watch")
 def watch_case(number: NumberArgument, as_json: AsJson = False) -> None:
-    """The live cabinet of a case, until it ends or Ctrl-C."""
+    """Follow a case live, as the applicant sees it, until it ends or you press Ctrl-C."""
     from rich.console import Console
 
     from reglament.client import watch
@@ -47,7 +47,7 @@ def watch_case(number: NumberArgument, as_json: AsJson = False) -> None:
 
 @app.command()
 def trace(number: NumberArgument, as_json: AsJson = False) -> None:
-    """A case's facts as a tree by cause, with service, recorded time and trace ids."""
+    """Show a case's events as a tree of causes, with service, time and trace id."""
     from rich.console import Console
 
     from reglament.client import trace as traces

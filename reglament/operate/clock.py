@@ -1,4 +1,4 @@
-"""Legal time of a demonstration, shown and moved."""
+"""`reglament clock`: show and set the legal clock of a demo."""
 
 from typing import Annotated
 
@@ -14,7 +14,7 @@ app = typer.Typer(no_args_is_help=True, help="Legal time of a demonstration.")
 
 @app.command("show")
 def show_clock(as_json: AsJson = False) -> None:
-    """What time it is there by law."""
+    """Show the current time of the demo's legal clock."""
     print_result(call_api(lambda client: client.get(CLOCK_PATH)), as_json, lambda t: str(t["now"]))
 
 
@@ -23,5 +23,5 @@ def set_clock(
     to: Annotated[str, typer.Argument(help="An instant with its offset: 2019-11-27T10:00+06:00.")],
     as_json: AsJson = False,
 ) -> None:
-    """Move legal time, forwards or back: an instant with its offset."""
+    """Set the demo's legal clock. It can move forwards or backwards."""
     print_result(call_api(lambda client: client.put(CLOCK_PATH, {"now": to})), as_json, lambda t: str(t["now"]))

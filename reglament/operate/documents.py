@@ -1,4 +1,4 @@
-"""Papers: those of a case, samples for whoever writes templates, and whether one is as it was issued."""
+"""`reglament paper`: download a case's documents, render a sample, or verify an issued PDF."""
 
 import hashlib
 import re
@@ -26,11 +26,13 @@ def print_papers(
         str | None, typer.Option(help="For check: whose paper it should be, by the key at /api/intake/v1/papers/key")
     ] = None,
 ) -> None:
-    """All papers of a case as PDF; a sample of one paper, as a procedure gives it; or whether a paper is as it was issued.
+    """Download a case's documents as PDF, render a sample document, or verify an issued PDF.
 
-    reglament paper KRG/2019/000001 -o FOLDER
-    reglament paper draw karaganda-2019/new-business-ideas contract -o contract.pdf
-    reglament paper check contract.pdf --issuer KEY      # offline; exit 1: it isn't
+    Download: reglament paper KRG/2019/000001 -o FOLDER
+
+    Sample: reglament paper draw karaganda-2019/new-business-ideas contract -o contract.pdf
+
+    Verify offline (exit code 1 if it is not genuine): reglament paper check contract.pdf --issuer KEY
     """
     match of:
         case ["draw", procedure, kind]:
@@ -91,7 +93,10 @@ def _verify_document(file: Path, issuer: str | None) -> None:
 
 
 def _verify_embedded_signatures(content: bytes) -> None:
-    """Anybody can call an authority of their own by the national one's name: its certificate's digest tells them apart."""
+    """Verify and print the signatures embedded in a PDF, with the digest of each authority's certificate.
+
+    Anyone can name an authority after the national one; only the digest tells them apart.
+    """
     from shared.documents.embedded_signatures import verify_embedded_signatures
     from shared.refusal import Refused
     from shared.texts.texts import problem_text

@@ -1,4 +1,4 @@
-"""Electronic signatures: whether an operator's file for them works, before anybody signs."""
+"""`reglament eds`: test the digital signature configuration before anyone signs with it."""
 
 import os
 from collections.abc import AsyncIterator
@@ -19,7 +19,7 @@ EXIT_CHECK_FAILED = 1
 
 @app.callback()
 def eds() -> None:
-    """Electronic signatures (EDS)."""
+    """Check the setup of electronic digital signatures (EDS)."""
 
 
 @app.command()
@@ -29,10 +29,10 @@ def check(
     signature: Annotated[Path | None, typer.Option(help="Your signature of it: CMS in a file beside it")] = None,
     as_json: AsJson = False,
 ) -> None:
-    """Whether the authorities are in order, answer about revocation, and vouch for a certificate of your own. Exit 1: something
-    fails.
+    """Check the trusted certificate authorities and their revocation service. Exit code 1 if a check fails.
 
-    For the last, sign any file, so that the signature lies beside it:
+    To test your own certificate too, sign any file with a detached signature and run:
+
     reglament eds check eds.yaml --signed a.txt --signature a.txt.cms
     """
     import asyncio
@@ -63,7 +63,7 @@ def check(
 
 
 async def _run_checks(path: Path, own_signature: tuple[bytes, bytes] | None) -> AsyncIterator[tuple[str, bool, str]]:
-    """`own`: a file and the operator's signature of it."""
+    """Yield (subject, passed, message) for each check. `own_signature` is a file and the operator's signature of it."""
     from shared.eds.trust import read_trust
     from shared.procedure.editions import InvalidRegulation
 

@@ -1,4 +1,4 @@
-"""Evaluations, as the authority or a body sees them from the command line."""
+"""`reglament evaluation`: list evaluations and import tables of facts."""
 
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
@@ -18,7 +18,7 @@ IMPORT_TIMEOUT_SECONDS = 3600.0
 
 @app.command("list")
 def list_evaluations(as_json: AsJson = False) -> None:
-    """All that you may see: id, period, part, stage, and the body's BIN with its name."""
+    """List the evaluations that you may see: id, period, part, stage, and the body's BIN and name."""
     print_result(
         call_api(fetch_all_evaluations),
         as_json,
@@ -27,7 +27,7 @@ def list_evaluations(as_json: AsJson = False) -> None:
 
 
 async def fetch_all_evaluations(client: "Client") -> list[dict[str, Any]]:
-    """Page after page."""
+    """Return the evaluations from all pages of the list."""
     return [data async for page in client.pages(EVALUATIONS_PATH, limit=200) for data in page["items"]]
 
 
@@ -41,7 +41,10 @@ def import_table(
     table: Annotated[Path, typer.Argument(exists=True, dir_okay=False, help="XLSX or CSV, as the template has it.")],
     as_json: AsJson = False,
 ) -> None:
-    """Import a table of facts: all of it, or exit code 2 with every cell that is wrong."""
+    """Import a table of facts into an evaluation.
+
+    If any cell is invalid, nothing is imported, the invalid cells are listed and the exit code is 2.
+    """
     from reglament.client.importing import imported
 
     response = call_api(

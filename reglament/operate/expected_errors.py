@@ -1,4 +1,4 @@
-"""What keeps a command from being done and is said in one line."""
+"""Errors that operator commands report as a short message instead of a traceback."""
 
 import httpx
 from websockets.exceptions import ConnectionClosed

@@ -1,4 +1,4 @@
-"""Whether an installation is whole, and what in it waits."""
+"""Diagnostic commands: `verify`, `stuck` and `check`."""
 
 from dataclasses import asdict
 from typing import TYPE_CHECKING, Annotated, Any
@@ -21,7 +21,11 @@ def verify(
     patience: Annotated[float, typer.Option(help="Seconds that facts on their way are waited for.")] = 20.0,
     as_json: AsJson = False,
 ) -> None:
-    """Whether streams and papers are whole, copies the same, reactions done once, read models right. Exit 1: something isn't."""
+    """Check the consistency of all stored data. Exit code 1 if a difference is found.
+
+    Checks that event streams and documents are intact, that the services' copies of events agree, that each reaction
+    ran once, and that read models match their events.
+    """
     from reglament.client.verify import Verification
     from shared.kernel.checks.finding import CHECK_TIMEOUT_SECONDS
 
@@ -40,7 +44,9 @@ def verify(
 
 @app.command()
 def stuck(as_json: AsJson = False) -> None:
-    """What waits for a fact on its way, a parked one or a lagging service, and who holds the oldest transaction."""
+    """List work that waits for a delayed event, a dead letter or a lagging service, and show the oldest open
+    transaction.
+    """
     from reglament.client import stuck as waiting
     from shared.kernel.checks.finding import CHECK_TIMEOUT_SECONDS
 
@@ -53,7 +59,7 @@ def stuck(as_json: AsJson = False) -> None:
 
 @app.command()
 def check(as_json: AsJson = False) -> None:
-    """Whether PostgreSQL, Kafka and this machine have what an installation needs. Exit 1: something hasn't."""
+    """Check that PostgreSQL, Kafka and this machine meet the requirements. Exit code 1 if they do not."""
     from reglament.requirements_check import check_requirements
 
     requirements = run_or_exit(check_requirements(find_home_folder()), "Looking at the servers …")

@@ -1,4 +1,4 @@
-"""Which installation is spoken to, its read models built anew, its backup and what is brought back from it."""
+"""Commands for a whole installation: `login`, `logout`, `rebuild`, `backup` and `restore`."""
 
 from pathlib import Path
 from typing import Annotated
@@ -17,7 +17,7 @@ Put a later backup back, or one made of the log up to the end."""
 
 
 def _parse_service_name(name: str) -> str:
-    """Typer itself takes no list of choices."""
+    """Validate a service name. Typer cannot restrict a repeatable option to a list of choices."""
     if name not in SERVICES:
         raise typer.BadParameter(f"there is no service {name}; there are: {', '.join(SERVICES)}")
     return name
@@ -29,7 +29,7 @@ def rebuild(
     view: Annotated[str, typer.Argument(help="Its name, such as cabinet or queue.")],
     as_json: AsJson = False,
 ) -> None:
-    """Build a read model anew from its service's log, beside the live one."""
+    """Rebuild a read model from its service's events. The old one stays in use until the new one is ready."""
     result = call_api(lambda client: client.command(f"/api/{service}/v1/views/{view}/rebuild"), "Building it anew …")
     print_result(result, as_json, lambda t: f"{t['view']}: {t['rows']} rows")
 
@@ -38,7 +38,7 @@ def rebuild(
 def login(
     url: Annotated[str, typer.Argument(help="Where it answers: https://reglament.example.kz")], as_json: AsJson = False
 ) -> None:
-    """Log in at another installation, by IIN or BIN and password; later commands go there."""
+    """Log in to another installation with an IIN or BIN and a password. Later commands go to that installation."""
     from reglament.client.connection import log_in
 
     number = typer.prompt("IIN or BIN", err=True)
@@ -48,7 +48,7 @@ def login(
 
 @app.command()
 def logout(as_json: AsJson = False) -> None:
-    """Speak to this home's own installation again."""
+    """Log out. Later commands go to the local installation again."""
     from reglament.client.connection import log_out
 
     run_or_exit(log_out())
@@ -66,7 +66,7 @@ def backup(
     ] = None,
     as_json: AsJson = False,
 ) -> None:
-    """Write every service's database and the vault below a folder, while the installation runs or not."""
+    """Back up every service's database and the key vault to a folder. The installation may be running."""
     from reglament.storage import backup as backups
 
     files = run_or_exit(
@@ -81,7 +81,7 @@ def restore(
     service: Annotated[Service | None, typer.Option(help="Only this one.")] = None,
     as_json: AsJson = False,
 ) -> None:
-    """Make a new installation in REGLAMENT_HOME from a backup of all services, or put one service back."""
+    """Restore a full backup into a new REGLAMENT_HOME, or restore one service of a stopped installation."""
     from reglament.storage import restore as restoring
 
     if service is None:

@@ -1,4 +1,4 @@
-"""`reglament parked`: what is held back, shown, taken up again, given up."""
+"""`reglament parked`: list, show, retry and discard dead letters (parked events and Kafka records)."""
 
 from typing import TYPE_CHECKING, Annotated, Any
 
@@ -23,7 +23,7 @@ def list_parked(
     waiting: Annotated[bool, typer.Option(help="Also what only waits for other facts.")] = False,
     as_json: AsJson = False,
 ) -> None:
-    """What is parked, in every service."""
+    """List the dead letters (parked events and Kafka records) of all services."""
 
     async def fetch_dead_letters(client: "Client") -> list[dict[str, Any]]:
         dead_letters = []
@@ -45,7 +45,10 @@ def list_parked(
 def show_parked(
     service: ServiceArgument, what: ReaderOrRecordArgument, subject: SubjectArgument = None, as_json: AsJson = False
 ) -> None:
-    """What is parked, whole: `show SERVICE READER SUBJECT` for a fact, `show SERVICE RECORD` for a record (base64)."""
+    """Show a dead letter in full.
+
+    For an event: `show SERVICE READER SUBJECT`. For a Kafka record, printed in base64: `show SERVICE RECORD`.
+    """
 
     async def fetch_details(client: "Client") -> Any:
         if subject is None:
@@ -62,7 +65,10 @@ def show_parked(
 def retry_parked(
     service: ServiceArgument, what: ReaderOrRecordArgument, subject: SubjectArgument = None, as_json: AsJson = False
 ) -> None:
-    """Take it up again: `retry SERVICE READER SUBJECT` for a fact, `retry SERVICE RECORD` for a record."""
+    """Process a dead letter again.
+
+    For an event: `retry SERVICE READER SUBJECT`. For a Kafka record: `retry SERVICE RECORD`.
+    """
     path = f"parked/{what}/{subject}/retry" if subject else f"records/parked/{what}/retry"
     print_result(call_api(lambda client: client.command(f"/api/{service}/v1/{path}")), as_json, lambda _: "Done.")
 
@@ -75,7 +81,11 @@ def discard_parked(
     fact: EventIdArgument = None,
     as_json: AsJson = False,
 ) -> None:
-    """Give it up: `discard SERVICE READER SUBJECT FACT` (it stays in the log), `discard SERVICE RECORD` (for ever)."""
+    """Discard a dead letter without processing it.
+
+    For an event, which stays in the event store: `discard SERVICE READER SUBJECT FACT`. For a Kafka record, which is
+    deleted permanently: `discard SERVICE RECORD`.
+    """
     path = f"parked/{what}/{subject}/{fact}" if fact else f"records/parked/{what}"
     print_result(
         call_api(lambda client: client.command(f"/api/{service}/v1/{path}", method="DELETE")),

@@ -1,4 +1,4 @@
-"""Commands for an installation of many processes on this machine."""
+"""Commands that run and control a multi-process installation (a stack) on this machine."""
 
 import time
 from collections.abc import Callable
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 app = typer.Typer(no_args_is_help=True)
 ProcessRole = Literal["api", "worker"]
 SUPERVISOR_TIMEOUT_SECONDS = 120.0
-"""Seconds for what was asked of the supervisor."""
+"""How long to wait for the supervisor to carry out a request."""
 
 
 @app.command()
@@ -26,7 +26,10 @@ def stack(
     workers: Annotated[int, typer.Option(min=1, max=32, help="Workers of each service.")] = 1,
     apis: Annotated[int, typer.Option(min=1, max=32, help="APIs of each service, and portals.")] = 1,
 ) -> None:
-    """Start everything as many processes, on 127.0.0.1:8000 (PORT): a demonstration, or with DEMO=0 a real one."""
+    """Start each service as separate processes, with PostgreSQL and Kafka, on 127.0.0.1:8000.
+
+    Runs a demo unless DEMO=0. Set PORT to use another port.
+    """
     from reglament.stack import start as stacks
 
     if brokers not in (1, 3):
@@ -37,7 +40,7 @@ def stack(
 
 @app.command()
 def secrets(as_json: AsJson = False) -> None:
-    """Write the secrets that docker-compose.yml names below REGLAMENT_HOME (a demonstration's, or with DEMO=0 real)."""
+    """Write the secret files that docker-compose.yml needs into REGLAMENT_HOME. They are for a demo unless DEMO=0."""
     from reglament.client.first_operator import told
     from reglament.stack import start as stacks
 
@@ -49,7 +52,7 @@ def secrets(as_json: AsJson = False) -> None:
 
 @app.command()
 def ps(as_json: AsJson = False) -> None:
-    """The long-running processes of this home's stack."""
+    """List the processes of the running stack."""
     from reglament.stack.control import StackNotRunning, read_state
 
     try:
@@ -62,7 +65,7 @@ def ps(as_json: AsJson = False) -> None:
 
 @app.command()
 def down(as_json: AsJson = False) -> None:
-    """Stop this home's stack, and return when nothing of it is left."""
+    """Stop the running stack and wait until all its processes have exited."""
     from reglament.stack.control import StackNotRunning, stop_stack
 
     try:
@@ -82,7 +85,7 @@ def scale(
     count: Annotated[int, typer.Argument(min=0, max=32, help="How many there are to be.")],
     as_json: AsJson = False,
 ) -> None:
-    """Run so many processes of a service and role; returns when they are ready and those that are too many gone."""
+    """Set the number of API or worker processes of a service, and wait until the change is complete."""
     if (service, role) == (PORTAL, "worker"):
         raise typer.BadParameter("the portal has no workers", param_hint="role")
     _send_supervisor_request(do="scale", name=f"{service}-{role}", count=count)
@@ -98,7 +101,7 @@ def scale(
 
 @app.command()
 def restart(name: Annotated[str, typer.Argument(help="As `reglament ps` lists it.")], as_json: AsJson = False) -> None:
-    """End one process without hurry and start it anew; returns when it is ready again."""
+    """Restart one process gracefully and wait until it is ready."""
     row = next((r for r in _read_state_or_exit().processes if r.name == name), None)
     if row is None or row.role not in (*get_args(ProcessRole), "front"):
         _exit_with_error(f"there is no process {name} to restart; `reglament ps` lists them")

@@ -1,6 +1,6 @@
-"""How an operator's command asks an installation.
+"""Helpers with which operator commands call the REST API and report errors.
 
-What it takes to speak to one is loaded only then, as in every module of commands: it would slow all others down.
+As in every command module, heavy imports are inside functions, so that they do not slow down other commands.
 """
 
 from collections.abc import Awaitable, Callable
@@ -16,7 +16,7 @@ T = TypeVar("T")
 
 
 def run_or_exit(work: Awaitable[T], spinner_text: str = "") -> T:
-    """Wait for it, under a line that moves where it takes long; what can't be done is said in a line, exit code 2."""
+    """Run an awaitable, with an optional spinner. On an expected error, print its message and exit with code 2."""
     import asyncio
 
     from rich.console import Console
@@ -43,7 +43,7 @@ def _format_error(error: Exception) -> str:
 def call_api(
     request: "Callable[[Client], Awaitable[T]]", spinner_text: str = "", timeout_seconds: float | None = None
 ) -> T:
-    """`patience`: seconds for each answer, where it may take longer than usual."""
+    """Run `request` with a client of the current installation. `timeout_seconds` overrides the read timeout."""
     from reglament.client.connection import connected
 
     async def connect_and_call() -> T:

@@ -1,4 +1,4 @@
-"""One process that the supervisor keeps: started, seen ready, started again when it ends, drained when it is to go."""
+"""State machine of one supervised process: start it, detect readiness, restart it when it exits, stop it gracefully."""
 
 import signal
 from collections.abc import Callable
@@ -8,13 +8,14 @@ from typing import Protocol
 
 from deploy.child import defer_signals
 
-# Seconds before another start; one that ran for LONGEST begins with SHORTEST again.
 MIN_RESTART_DELAY_SECONDS = 0.1
 MAX_RESTART_DELAY_SECONDS = 10.0
+"""Upper limit of the restart backoff. A process that ran for longer than this resets the backoff."""
+
 DRAIN_SECONDS = 0.3
-"""Seconds in which the front door learns that a process is about to go."""
+"""Time for the gateway to learn that a process is about to stop."""
 KILL_TIMEOUT_SECONDS = 10.0
-"""Seconds that a process has for what it is doing before it is killed."""
+"""Time that a process has to finish its work after SIGTERM, before it is killed."""
 
 
 class Process(Protocol):
@@ -22,7 +23,7 @@ class Process(Protocol):
     def pid(self) -> int: ...
 
     def poll(self) -> int | None:
-        """Its exit code; None while it runs."""
+        """Return the exit code, or None while the process is running."""
         ...
 
     def send_signal(self, number: signal.Signals) -> None: ...
@@ -38,7 +39,10 @@ class Phase(StrEnum):
 
 @dataclass
 class SupervisedProcess:
-    """`spawn` starts the process, `is_ready` asks it; `once`: it is done when it has succeeded."""
+    """One supervised process. `spawn` starts it and `is_ready` probes it.
+
+    If `runs_once` is true, it is not restarted after a successful exit.
+    """
 
     name: str
     spawn: Callable[[], Process]
@@ -58,13 +62,13 @@ class SupervisedProcess:
 
     @property
     def is_stopping_for_good(self) -> bool:
-        """Whether it is to end for good."""
+        """True if the process is stopping and will not be restarted."""
         return self.phase is Phase.LEAVING and not self._should_restart
 
     def request_stop(self, now: float, *, restart: bool) -> None:
-        """End it without hurry: first nobody is sent there any more, then it is told, at last killed.
+        """Stop the process gracefully: drain its traffic, send SIGTERM, and finally SIGKILL.
 
-        What is to end for good isn't brought back by a restart that comes meanwhile.
+        A restart requested while the process is stopping for good does not bring it back.
         """
         self._should_restart = restart and not self.is_stopping_for_good
         if self.process is None:
@@ -77,7 +81,7 @@ class SupervisedProcess:
             )
 
     def tick(self, now: float) -> None:
-        """Do what is due at this instant of a monotonic clock."""
+        """Advance the state machine. `now` is a reading of the monotonic clock."""
         if self.phase is Phase.DONE:
             return
         if self.process is None:
@@ -96,7 +100,7 @@ class SupervisedProcess:
         try:
             with defer_signals():
                 self.process = self.spawn()
-        except OSError:  # no memory or no disk just now
+        except OSError:  # Out of memory or disk space for now.
             self._back_off(now)
         else:
             self.phase, self._started_at = Phase.STARTING, now

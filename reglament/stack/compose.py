@@ -1,4 +1,4 @@
-"""What docker-compose.yml says about the services of our image, for the supervisor that runs them without Docker.
+"""Read Reglament's services from docker-compose.yml, for the supervisor that runs them without Docker.
 
 Why: docs/decisions/0010-one-compose-file-with-or-without-docker.md
 """
@@ -20,12 +20,12 @@ COMPLETED = "service_completed_successfully"
 
 
 class UnsupportedComposeFeature(Exception):
-    """The file holds something that the supervisor has no meaning for."""
+    """The Compose file uses a feature that the supervisor does not implement."""
 
 
 @dataclass(frozen=True)
 class ComposeService:
-    """One service of our image. `after`: the condition that each other service must meet first."""
+    """One Compose service that uses Reglament's image. `depends_on` maps each prerequisite service to its condition."""
 
     name: str
     command: tuple[str, ...]
@@ -40,7 +40,7 @@ class ComposeService:
 
 
 def load_compose_services(variables: Mapping[str, str]) -> dict[str, ComposeService]:
-    """Our services by name, with `variables` in place of the file's defaults. Raises NotUnderstood."""
+    """Return Reglament's Compose services by name, with `variables` substituted. Raises UnsupportedComposeFeature."""
     return {
         name: _parse_service(name, s, variables) for name, s in _read_compose_file().items() if s["image"] == IMAGE_NAME
     }
@@ -48,13 +48,16 @@ def load_compose_services(variables: Mapping[str, str]) -> dict[str, ComposeServ
 
 @cache
 def _read_compose_file() -> dict[str, dict[str, Any]]:
-    """Read once: what runs goes on as it was started, whatever becomes of the file."""
+    """Read the file only once, so that later edits do not affect a running stack."""
     services: dict[str, dict[str, Any]] = yaml.safe_load(COMPOSE_FILE.read_text())["services"]
     return services
 
 
 def interpolate(text: str, variables: Mapping[str, str]) -> str:
-    """`${NAME-default}`, and `${NAME:-default}`, where an empty variable counts as none. Raises NotUnderstood."""
+    """Substitute `${NAME-default}` and `${NAME:-default}`; the second form treats an empty variable as unset.
+
+    Raises UnsupportedComposeFeature for any other use of `$`.
+    """
 
     def substitute(match: re.Match[str]) -> str:
         value = variables.get(match["name"])

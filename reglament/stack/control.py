@@ -1,4 +1,4 @@
-"""How the command line and the supervisor of a home speak to one another: by files in it, each written whole."""
+"""Communication between the command line and the supervisor, through atomically written files in the data folder."""
 
 import json
 import os
@@ -20,12 +20,15 @@ REQUESTS_FOLDER = "requests"
 
 
 class StackNotRunning(Exception):
-    """No supervisor runs in this home."""
+    """No supervisor is running in this data folder."""
 
 
 @dataclass(frozen=True)
 class ProcessRow:
-    """A long-running process. `service` is its folder's name; `port` where it answers HTTP, or clients, if anywhere."""
+    """Status of one long-running process.
+
+    `service` is the service's folder name; `port` is where it listens, if at all.
+    """
 
     name: str
     service: str
@@ -37,7 +40,10 @@ class ProcessRow:
 
 @dataclass(frozen=True)
 class StackState:
-    """What runs here. `begun`: when the supervisor did, in the kernel's ticks, since its number alone may come again."""
+    """The supervisor and its processes.
+
+    `begun` is the supervisor's start time in kernel ticks. It is stored because a process id alone can be reused.
+    """
 
     supervisor: int
     begun: int
@@ -50,12 +56,12 @@ class StackState:
 
 
 def create_initial_state(url: str) -> StackState:
-    """This process as a supervisor that has started nothing yet."""
+    """Return the state of the current process as a supervisor that has not started anything yet."""
     return StackState(os.getpid(), get_process_start_time(os.getpid()) or 0, url)
 
 
 class SupervisorRequest(BaseModel):
-    """What the supervisor is asked: so many processes of a service and role, or one of them ended and started anew."""
+    """A request to the supervisor: scale a service's API or workers, or restart one process."""
 
     model_config = ConfigDict(extra="forbid")
 
@@ -66,7 +72,7 @@ class SupervisorRequest(BaseModel):
 
 
 def get_process_start_time(pid: int) -> int | None:
-    """When a process began; None when it is gone, or has ended and only waits to be taken note of."""
+    """Return a process's start time in kernel ticks, or None if it no longer exists or is a zombie."""
     try:
         fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
     except OSError:
@@ -79,7 +85,7 @@ def write_state(home: Path, state: StackState) -> None:
 
 
 def claim_home(home: Path, state: StackState) -> bool:
-    """Note it unless a supervisor lives here already; whether it was noted."""
+    """Write the state unless another supervisor is running in this data folder. Return True if it was written."""
     try:
         read_state(home)
     except StackNotRunning:
@@ -89,7 +95,7 @@ def claim_home(home: Path, state: StackState) -> bool:
 
 
 def read_state(home: Path) -> StackState:
-    """What runs. Raises NothingRuns."""
+    """Return the state of the running stack. Raises StackNotRunning."""
     try:
         content = json.loads((home / STATE_FILE).read_text())
     except FileNotFoundError:
@@ -107,7 +113,7 @@ def send_request(home: Path, request: SupervisorRequest) -> None:
 
 
 def take_requests(home: Path) -> Iterator[SupervisorRequest]:
-    """What has come since, in order; each once. What isn't understood is passed over."""
+    """Yield and delete the pending requests, oldest first. Invalid requests are skipped."""
     folder = home / REQUESTS_FOLDER
     for path in sorted(folder.iterdir()) if folder.exists() else ():
         if path.suffix != ".json":
@@ -119,7 +125,7 @@ def take_requests(home: Path) -> Iterator[SupervisorRequest]:
 
 
 def stop_stack(home: Path, seconds: float = 90) -> None:
-    """Have the supervisor stop everything, and return when nothing is left. Raises NothingRuns, TimeoutError."""
+    """Tell the supervisor to stop, and wait until all processes have exited. Raises StackNotRunning or TimeoutError."""
     state = read_state(home)
     os.kill(state.supervisor, signal.SIGTERM)
     start_times = {row.pid: get_process_start_time(row.pid) for row in state.processes if row.pid} | {

@@ -1,4 +1,4 @@
-"""The secrets of a distributed installation: one file each, so that every process is given only those that it needs."""
+"""Secrets of a distributed installation. Each has its own file, so that a process gets only those it needs."""
 
 import secrets
 import shutil
@@ -15,17 +15,17 @@ from shared.contracts.topics import SERVICES
 SECRETS_FOLDER = "secrets"
 SERVER_USERS = ("admin", *SERVICES)
 SMTP_PASSWORD_FILE = "smtp-password"
-"""The mail server's: whoever runs that gives it, so it is empty until it is written here."""
+"""The mail server's password. The file is empty until the operator fills it in."""
 
 DEMO_OPERATOR_TOKEN_FILE = "demonstration-operator"
-"""The token with which a demonstration sets its stage; a real installation has none."""
+"""The token with which a demo creates its data. The file is empty in a real installation."""
 
 
 def write_secrets(home: Home, agencies: Iterable[str] = ()) -> Path:
-    """The folder with all of them, made where missing; what an embedded installation was known by stays.
+    """Create any missing secret files and return their folder. The keys of an existing embedded installation are kept.
 
-    Only this user can enter the folder. The files themselves may be read by anyone, since a container's user, whose
-    number is another, is given single ones.
+    Only this user can enter the folder. The files are world-readable, because they are mounted one by one into
+    containers that run under another user id.
     """
     folder = home.path / SECRETS_FOLDER
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -52,7 +52,7 @@ def write_secrets(home: Home, agencies: Iterable[str] = ()) -> Path:
 
 
 def copy_selected_secrets(source: Path, names: Iterable[str], folder: Path) -> None:
-    """Make `folder` hold just these."""
+    """Replace `folder` with one that holds only the named secrets."""
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(mode=0o700, parents=True)
     for name in names:

@@ -1,4 +1,4 @@
-"""PostgreSQL and Kafka of a distributed installation on one machine: started, and started again when they die."""
+"""Start the stack's local PostgreSQL and Kafka servers, and restart them if they die."""
 
 import contextlib
 from collections import defaultdict
@@ -11,17 +11,20 @@ from deploy.postgres.embedded import AlreadyRunning, EmbeddedPostgres
 from reglament.stack.control import ProcessRow
 from shared.telemetry.log import log
 
-# The administrator comes in where only this user reaches the socket; services show their passwords, as elsewhere.
+# The administrator needs no password, because only this user can reach the socket. Services use passwords.
 PG_HBA_RULES = "local all postgres trust\nlocal all all scram-sha-256\n"
 POSTGRES_PORT = 5432
 RESTART_DELAY_SECONDS = 1.0
-"""Seconds between two starts of a server that keeps dying."""
+"""Minimum time between two restarts of a server."""
 BROKER_STOP_TIMEOUT_SECONDS = 8.0
-"""Seconds for the brokers to stop: of three, the last ones lack their quorum and would never end."""
+"""Time allowed for the brokers to stop. With three brokers, the last ones lose their quorum and would hang."""
 
 
 class LocalServers:
-    """To be used from the main thread, which the kernel ends them with."""
+    """The local PostgreSQL and Kafka servers.
+
+    Use it from the main thread: the servers die with their starting thread.
+    """
 
     def __init__(self, home: Path, brokers: int, kafka_password: str) -> None:
         access = home / "postgres-access"
@@ -33,7 +36,7 @@ class LocalServers:
 
     @property
     def variables(self) -> dict[str, str]:
-        """What docker-compose.yml calls these two by; what is set for servers of an operator's own doesn't hold for them."""
+        """Variables that point docker-compose.yml at these servers. Settings meant for external servers are cleared."""
         return {
             **dict.fromkeys(
                 ("POSTGRES_PREFIX", "POSTGRES_ADMIN", "KAFKA_PREFIX", "KAFKA_ADMIN", "KAFKA_TLS", "KAFKA_CA"), ""
@@ -45,7 +48,10 @@ class LocalServers:
         }
 
     def start(self) -> None:
-        """Raises AlreadyRunning, KafkaUnavailable, StartFailed, ValueError when the brokers were another number."""
+        """Start PostgreSQL and the brokers.
+
+        Raises AlreadyRunning, KafkaUnavailable or StartFailed, or ValueError if the number of brokers has changed.
+        """
         self.postgres.start()
         self.brokers.start()
         self._ports = self.brokers.ports
@@ -55,11 +61,12 @@ class LocalServers:
         self.postgres.stop()
 
     def restart_dead(self, now: float) -> None:
-        """Start again what has died; PostgreSQL's start is waited for, a broker's isn't."""
+        """Restart servers that have died. Wait for PostgreSQL to start, but not for a broker."""
         if not self.postgres.is_running and now >= self._next_restart_at["postgres"]:
             self._record_death("postgres", now)
             self.postgres.stop()
-            with contextlib.suppress(AlreadyRunning, ServerStartFailed, OSError):  # its last processes, a full disk
+            # Old processes may linger, or the disk is full.
+            with contextlib.suppress(AlreadyRunning, ServerStartFailed, OSError):
                 self.postgres.start()
         for number, pid in enumerate(self.brokers.pids):
             if pid is None and now >= self._next_restart_at[f"kafka-{number + 1}"]:

@@ -1,7 +1,7 @@
-"""How a composed service becomes a process of this machine: our command line with its command, its environment alone.
+"""Run a Compose service as a local process, with only its own command and environment.
 
-All are forked from the supervisor, which has loaded the code once: loading takes seconds, a fork none, and what they
-have in common is in memory once.
+Every process is forked from the supervisor, which imports the code once. This saves seconds per start and lets the
+processes share memory.
 """
 
 import contextlib
@@ -28,14 +28,14 @@ _PR_SET_NAME = 15
 
 
 class ForkedProcess:
-    """A child process of this one."""
+    """Handle of a child process created with `os.fork`."""
 
     def __init__(self, pid: int) -> None:
         self.pid = pid
         self._exit_code: int | None = None
 
     def poll(self) -> int | None:
-        """Its exit code, negative for a signal; None while it runs."""
+        """Return the exit code (negative for a signal), or None while the process is running."""
         if self._exit_code is None:
             ended, status = os.waitpid(self.pid, os.WNOHANG)
             self._exit_code = os.waitstatus_to_exitcode(status) if ended else None
@@ -48,7 +48,7 @@ class ForkedProcess:
 
 @contextlib.contextmanager
 def preload_service_code() -> Iterator[None]:
-    """Load the code of all services beside what is done within."""
+    """Import the code of all services in a background thread while the `with` block runs."""
     thread = threading.Thread(target=importlib.import_module, args=(PRELOADED_MODULE,))
     thread.start()
     try:
@@ -56,11 +56,11 @@ def preload_service_code() -> Iterator[None]:
     finally:
         thread.join()
         gc.collect()
-        tune_after_startup()  # else the children's collectors touch, and so copy, what they share
+        tune_after_startup()  # Otherwise garbage collection in the children would copy the shared memory pages.
 
 
 def spawn(home: Path, name: str, service: ComposeService) -> ForkedProcess:
-    """A process that writes to `home/logs/NAME.log` and is killed when this one ends; from the main thread alone."""
+    """Fork a process that logs to `home/logs/NAME.log` and dies with this one. Call it only from the main thread."""
     copy_selected_secrets(
         home / SECRETS_FOLDER, _list_secret_names(home / SECRETS_FOLDER, service), Path(service.environment["SECRETS"])
     )
@@ -73,13 +73,13 @@ def spawn(home: Path, name: str, service: ComposeService) -> ForkedProcess:
 
 
 def _run_in_child(log_file: Path, name: str, service: ComposeService, die_with_parent: Callable[[], None]) -> NoReturn:
-    """Never returns to what the parent was doing."""
+    """Set up the forked child, run its command and exit. This never returns to the parent's code."""
     code = 1
     try:
         for number in (signal.SIGINT, signal.SIGTERM):
             signal.signal(number, signal.SIG_DFL)
         die_with_parent()
-        os.setsid()  # Ctrl-C in the terminal is for the supervisor
+        os.setsid()  # Ctrl-C in the terminal must reach only the supervisor.
         ctypes.CDLL(None).prctl(_PR_SET_NAME, name.encode())
         _redirect_standard_streams(log_file)
         os.environ.clear()
@@ -100,7 +100,7 @@ def _redirect_standard_streams(log_file: Path) -> None:
 
 
 def _run_process_command(command: tuple[str, ...]) -> int:
-    """`process …`; the command line's other commands are for people."""
+    """Run a `reglament process` command and return its exit code. Other commands are not supported here."""
     try:
         app(list(command[1:]))
     except SystemExit as exit_:
@@ -112,14 +112,17 @@ def _run_process_command(command: tuple[str, ...]) -> int:
 
 
 def _list_secret_names(folder: Path, service: ComposeService) -> Iterator[str]:
-    """Those that the file names; who makes Kafka's users has to know the agencies' too."""
+    """Yield the secrets listed for a service.
+
+    The process that creates Kafka users also gets the agencies' passwords.
+    """
     yield from service.secrets
     if "kafka-admin" in service.secrets:
         yield from (path.name for path in folder.glob("kafka-*") if path.name not in service.secrets)
 
 
 def is_ready_on_port(port: int) -> bool:
-    """Whether a process here says that it can do its work."""
+    """Return True if the process on this local port answers /ready with 200."""
     connection = http.client.HTTPConnection("127.0.0.1", port, timeout=0.5)
     try:
         connection.request("GET", "/ready")

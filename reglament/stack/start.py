@@ -1,4 +1,4 @@
-"""`reglament stack`: an installation of many processes on this machine, in the foreground until it is told to stop."""
+"""`reglament stack`: run a multi-process installation on this machine, in the foreground."""
 
 import asyncio
 import os
@@ -43,18 +43,18 @@ EXPECTED_ERRORS = (
     ValueError,
 )
 MAX_STARTUP_FAILURES = 5
-"""A process that ends so often while the installation starts won't come up."""
+"""Startup is aborted when one process has failed this many times."""
 
 
 def run_stack(brokers: int, counts: Mapping[str, int]) -> int:
-    """Serve until told to stop; returns the exit code. `counts`: how many processes, by docker-compose.yml's names."""
+    """Serve until stopped and return the exit code. `counts` is the number of processes by Compose service name."""
     console = Console()
     stop_on_sigterm()
     raise_open_file_limit()
     try:
         home, url = _open_home(), f"http://127.0.0.1:{_choose_gateway_port()}"
         if not home.demonstration:
-            load_trust_config()  # told here and at once, not in the logs of processes that don't come up
+            load_trust_config()  # Fail here on a bad trust file, not in the logs of processes that cannot start.
         with ExitStack() as exit_stack:
             console.print("Starting PostgreSQL, Kafka and the services …")
             servers, supervisor = _start_stack(home, url, brokers, counts, exit_stack)
@@ -74,8 +74,10 @@ def run_stack(brokers: int, counts: Mapping[str, int]) -> int:
 
 
 def prepare_container_secrets() -> tuple[Path, Home]:
-    """Write the secrets of the home's installation alone, for containers, and where this command line will find it; returns
-    the secrets' folder. Raises WrongKind, Unusable, NoPort."""
+    """Write the secret files for containers, and record the URL at which the command line will find the installation.
+
+    Return the secrets folder and the home. Raises WrongInstallationKind, HomeUnusable or PortUnavailable.
+    """
     home = _open_home()
     if EmbeddedPostgres(home.path).owner_pid is None:
         home.record_serving(f"http://{os.environ.get('HOST') or '127.0.0.1'}:{read_port()}")
@@ -89,10 +91,10 @@ def _open_home() -> Home:
 def _start_stack(
     home: Home, url: str, brokers: int, counts: Mapping[str, int], exit_stack: ExitStack
 ) -> tuple[LocalServers, Supervisor]:
-    """Return when everything is ready; `closing` stops what was started, the last first."""
+    """Start the servers and processes and wait until all are ready. `exit_stack` stops them in reverse order."""
     if claim_home(
         home.path, create_initial_state(url)
-    ):  # so that `reglament down` finds us while everything is being started
+    ):  # Claim it first, so that `reglament down` works during startup.
         exit_stack.callback((home.path / STATE_FILE).unlink, missing_ok=True)
         shutil.rmtree(home.path / REQUESTS_FOLDER, ignore_errors=True)
     agency_grants = load_agencies()
@@ -121,7 +123,10 @@ def _start_stack(
 
 
 def build_compose_variables(home: Home) -> dict[str, str]:
-    """What docker-compose.yml is told of this installation, but for its servers: as Compose does, whatever is set here."""
+    """Return the variables for docker-compose.yml, except the server addresses.
+
+    As in Compose, the environment counts.
+    """
     upstreams = {f"{s.upper()}_API_URLS": f"file:{home.path / UPSTREAMS_FOLDER / s}" for s in UPSTREAM_NAMES}
     telemetry = os.environ.get("OTEL_EXPORTER_OTLP_ENDPOINT", "")
     return {**os.environ, **upstreams, "DEMO": str(int(home.demonstration)), "OTEL_EXPORTER_OTLP_ENDPOINT": telemetry}
@@ -134,6 +139,6 @@ def _supervise_once(servers: LocalServers, supervisor: Supervisor) -> None:
 
 
 def _choose_gateway_port() -> int:
-    """The front door's. Raises NoPort."""
+    """Return the gateway's port after checking that it is free. Raises PortUnavailable."""
     with bind_port(read_port()) as listener:
         return int(listener.getsockname()[1])

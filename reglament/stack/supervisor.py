@@ -1,4 +1,4 @@
-"""The services of our image as processes of this machine, as many as wanted, kept running by one loop."""
+"""Supervisor that runs the Compose services as local processes, scales them and keeps them running."""
 
 import contextlib
 import itertools
@@ -21,7 +21,7 @@ UPSTREAMS_FOLDER = "upstreams"
 
 @dataclass
 class Replica:
-    """One process of a composed service."""
+    """One process of a Compose service."""
 
     definition: ComposeService
     number: int
@@ -43,10 +43,10 @@ class Replica:
 
 
 class Supervisor:
-    """Starts each service when what it comes after is there; `counts`: how many of each, one where nothing is said.
+    """Starts each Compose service once its dependencies are met, and keeps `counts` processes of it (default: one).
 
-    `compose` reads the services with these variables in place; the front door answers at `url`. What serves the services
-    is its caller's, and `others` tells of it.
+    `compose` loads the services with the given variables. The gateway listens at `url`. The caller manages PostgreSQL
+    and Kafka, and `list_servers` reports their status.
     """
 
     def __init__(
@@ -75,11 +75,11 @@ class Supervisor:
         return all(m.child.phase in (Phase.READY, Phase.DONE) for m in self._replicas)
 
     def find_failing_process(self, min_failures: int) -> str | None:
-        """The name of a process that has ended so often without having run for long."""
+        """Return the name of a process that has failed this many times in quick succession, or None."""
         return next((m.child.name for m in self._replicas if m.child.failures >= min_failures), None)
 
     def tick(self) -> None:
-        """Do all that is due, and write down what has changed."""
+        """Handle pending requests, advance every process, and write the state files if anything changed."""
         now = time.monotonic()
         for request in take_requests(self._home):
             self._handle_request(request, now)
@@ -87,11 +87,11 @@ class Supervisor:
             if replica.child.process is not None or self._may_start(replica.definition):
                 self._tick_replica(replica, now)
         self._replicas = [m for m in self._replicas if m.child.phase is not Phase.DONE or m.definition.runs_once]
-        with contextlib.suppress(OSError):  # the disk is full: at the next step again
+        with contextlib.suppress(OSError):  # The disk is full: try again on the next tick.
             self._write_state_files()
 
     def stop(self) -> None:
-        """End the front door first, then interfaces, then workers."""
+        """Stop the gateway first, then the APIs, then the workers."""
         for role in ("front", "api", "worker", "provision", "topics"):
             matching = [m for m in self._replicas if m.role == role]
             for replica in matching:
@@ -101,7 +101,7 @@ class Supervisor:
                     replica.child.tick(time.monotonic())
                 time.sleep(TICK_SECONDS / 5)
 
-    # -- inside
+    # -- internals
 
     def _tick_replica(self, replica: Replica, now: float) -> None:
         before, pid = replica.child.phase, replica.child.pid
@@ -115,7 +115,7 @@ class Supervisor:
         return all(self._is_dependency_met(other, condition) for other, condition in definition.depends_on.items())
 
     def _is_dependency_met(self, other: str, condition: str) -> bool:
-        """A server that isn't of our image runs before any of these."""
+        """Return True if a dependency is satisfied. PostgreSQL and Kafka always are, because they start first."""
         phases = [m.child.phase for m in self._replicas if m.definition.name == other]
         wanted = {HEALTHY: Phase.READY, COMPLETED: Phase.DONE}[condition]
         return not phases or any(phase is wanted for phase in phases)
@@ -129,7 +129,7 @@ class Supervisor:
                 replica.child.request_stop(now, restart=True)
 
     def _scale(self, definition: ComposeService, count: int) -> None:
-        """The youngest go first; numbers that are free are given again."""
+        """Start or stop processes to reach `count`. The highest numbers stop first, and free numbers are reused."""
         matching = sorted((m for m in self._replicas if m.definition.name == definition.name), key=lambda m: m.number)
         staying = [m for m in matching if not m.child.is_stopping_for_good]
         for replica in staying[count:]:
@@ -149,12 +149,12 @@ class Supervisor:
         return (replica := Replica(definition, number, port, child))
 
     def _find_free_port(self) -> int:
-        """None that another member was given and hasn't taken yet: it would answer for both."""
+        """Return a free port that is not assigned to another replica, which may not have bound its port yet."""
         assigned = {m.port for m in self._replicas}
         return next(port for port in find_free_ports(len(assigned) + 1) if port not in assigned)
 
     def _spawn(self, replica: Replica) -> ForkedProcess:
-        """With the environment that the file names, for this process's own address and secrets."""
+        """Start a replica with the Compose file's environment, its own port and its own secrets folder."""
         name = replica.child.name
         listen = f"{replica.definition.name.upper().replace('-', '_')}_LISTEN"
         overrides = {listen: f"127.0.0.1:{replica.port}", "SECRETS": str(self._home / "given" / name)}

@@ -1,7 +1,7 @@
-"""Backup of an installation: a file per service, and the vault in a folder of its own.
+"""Back up an installation: one dump per service, and the key vault in a separate folder.
 
-All logs are held still while they are copied, so that no copy knows a fact which its owner's copy doesn't. People's
-sessions aren't copied: a restore ends them all.
+Writes to all event stores are blocked meanwhile, so no dump holds a copy of an event that its owner's dump lacks. Login
+sessions are left out, so a restore logs everyone out.
 """
 
 import contextlib
@@ -25,14 +25,14 @@ LOCK_EVENTS_SQL = f"{DISABLE_TIMEOUTS_SQL}; begin; lock table events in exclusiv
 
 
 class CannotRestore(Exception):
-    """The backup, or where it is to go, isn't fit; the message says how to mend it."""
+    """A backup or restore cannot proceed. The message says how to fix the problem."""
 
 
 async def create_backup(home: Path, folder: Path, services: tuple[str, ...] = SERVICES) -> list[Path]:
-    """Write each service's database, and with all of them the vault; the installation may run or not.
+    """Dump the services' databases and return the files. A full backup includes the vault. The installation may be
+    running.
 
-    They take the place of an older backup when all are written. Returns the files. Raises CannotRestore when there is
-    nothing to back up.
+    An older backup is replaced only after all files are written. Raises CannotRestore if there is nothing to back up.
     """
     if not (home / "installation.json").exists():
         raise CannotRestore(f"{home} holds no installation")
@@ -56,7 +56,11 @@ async def create_backup(home: Path, folder: Path, services: tuple[str, ...] = SE
 
 
 def _move_into_place(staging: Path, folder: Path) -> None:
-    """When it was taken goes first of the old and comes last of the new: without it nothing is restored."""
+    """Move the new files over the old backup.
+
+    The timestamp file is deleted first and moved last. Restore requires it, so a half-replaced backup is never
+    restored.
+    """
     time_file = staging / "vault" / BACKUP_TIME_FILE
     if time_file.exists():
         (folder / "vault" / BACKUP_TIME_FILE).unlink(missing_ok=True)
@@ -68,7 +72,7 @@ def _move_into_place(staging: Path, folder: Path) -> None:
 
 @contextlib.asynccontextmanager
 async def _block_writes(cluster: PostgresCluster, services: tuple[str, ...]) -> AsyncIterator[None]:
-    """Readers go on, writers wait; the locks fall with the connections."""
+    """Lock the services' event tables against writes; reads continue. Closing the connections releases the locks."""
     async with contextlib.AsyncExitStack() as connections:
         for service in sorted(services):
             connection = await connections.enter_async_context(open_session(cluster.dsn(get_database_name(service))))
@@ -86,7 +90,7 @@ def _dump_database(cluster: PostgresCluster, name: str, folder: Path) -> Path:
 
 
 def _list_clock_databases(home: Path) -> list[str]:
-    """The database of the legal clock, which only a demonstration has."""
+    """Return the name of the legal clock's database in a list if this is a demo, else an empty list."""
     return ["demonstration"] if json.loads((home / "installation.json").read_text())["demonstration"] else []
 
 
@@ -101,7 +105,7 @@ def copy_secrets(source: Path, target: Path) -> None:
 
 
 def run_postgres_tool(program: str, dsn: str, *arguments: str) -> None:
-    """One of PostgreSQL's own programs, for this database. Raises CannotRestore."""
+    """Run a PostgreSQL client program, such as pg_dump, against a database. Raises CannotRestore if it fails."""
     try:
         command, environment = build_client_command(program, dsn)
     except FileNotFoundError as missing:

@@ -1,4 +1,4 @@
-"""When a demonstration opens: a working morning on which procedures take applications."""
+"""Initial time of a demo's legal clock: a working morning on which the procedures accept applications."""
 
 from datetime import datetime, time
 from statistics import mode
@@ -10,11 +10,11 @@ OPENING_TIME = time(9)
 
 
 def get_demo_start_time(published: PublishedEdition) -> datetime:
-    """Of the first case of this procedure."""
+    """Return the morning of the day on which this procedure's demo starts."""
     day = published.edition.procedure.demonstration.starts_on
     return datetime.combine(day, OPENING_TIME, ZoneInfo(published.edition.act.zone))
 
 
 def choose_initial_clock_time() -> datetime:
-    """The one that suits most of the procedures."""
+    """Return the demo start time that the most procedures share."""
     return mode(get_demo_start_time(published) for published in load_all_editions().values())

@@ -1,4 +1,4 @@
-"""The folder that holds an installation: its database, its secrets, and what kind of installation it is."""
+"""The home: the data folder that holds an installation's database, its secrets and its kind (demo or real)."""
 
 import json
 import secrets
@@ -18,27 +18,27 @@ from shared.identity.roles import Grant, Role
 from shared.identity.tokens import create_key_pair, issue_token, load_private_key
 
 CLI_OPERATOR_ACCOUNT = UUID(int=1)
-"""The account under which the command line of this home acts; it has no password."""
+"""The account that the local command line acts as. It has no password."""
 SAMPLE_CASE_MARKER_FILE = "shown"
 OPERATOR_TOKEN_LIFETIME = timedelta(days=30)
 
 
 class WrongInstallationKind(Exception):
-    """A demonstration was asked of a real installation, or the other way round."""
+    """A demo was requested in the folder of a real installation, or the other way round."""
 
 
 @dataclass(frozen=True)
 class Home:
-    """Everything that an embedded installation keeps, in one folder that only its user can read."""
+    """The data folder of an installation, readable only by its owner."""
 
     path: Path
     demonstration: bool
 
     @classmethod
     def open(cls, path: Path | None, demonstration: bool | None = None) -> "Home":
-        """The installation in this folder (default: the one that `folder` names); made at the first time.
+        """Open the installation in `path` or in the default folder, creating it on first use.
 
-        `demonstration` None takes what is there. Raises WrongKind, Unusable.
+        If `demonstration` is None, either kind is accepted. Raises WrongInstallationKind or HomeUnusable.
         """
         home_path = path.absolute() if path else find_home_folder()
         try:
@@ -57,12 +57,15 @@ class Home:
         return home
 
     def forget_kind(self) -> None:
-        """Nothing was started here yet: the next start may be of the other kind."""
+        """Forget whether this is a demo, so that the next start can choose again.
+
+        Use it only if nothing has started yet.
+        """
         (self.path / "installation.json").unlink()
 
     @property
     def has_played_sample_case(self) -> bool:
-        """Whether this demonstration has shown its first case to the end."""
+        """True if this demo has already played its sample case."""
         return (self.path / SAMPLE_CASE_MARKER_FILE).exists()
 
     def mark_sample_case_played(self) -> None:
@@ -70,7 +73,7 @@ class Home:
 
     @cached_property
     def secret(self) -> bytes:
-        """What keyed digests and one-time codes are made with."""
+        """Secret key for keyed digests and one-time codes."""
         return bytes.fromhex(self._read_or_create("secret", lambda: secrets.token_hex(32)))
 
     @cached_property
@@ -83,25 +86,28 @@ class Home:
 
     @property
     def portal_secret(self) -> str:
-        """What pages seal their forms with: the same in both ways to run, and nothing else can be opened with it."""
+        """Key with which the portal signs its forms. It is the same in both run modes and is used for nothing else."""
         return keyed_digest(self.secret, "portal")
 
     def operator_token(self, lifetime: timedelta = OPERATOR_TOKEN_LIFETIME) -> str:
-        """A token for the command line of this machine's user."""
+        """Issue an operator and auditor token for the local command line."""
         grants = (Grant(role=Role.OPERATOR), Grant(role=Role.AUDITOR))
         return issue_token(
             self.private_key, account=CLI_OPERATOR_ACCOUNT, grants=grants, language="en", lifetime=lifetime
         )
 
     def record_serving(self, url: str) -> None:
-        """Leave the address and the operator's token where the command line finds them."""
+        """Save the URL and an operator token in the file where the command line looks for them."""
         write_privately(self.path / "serving.json", json.dumps({"url": url, "token": self.operator_token()}))
 
     def record_stopped(self) -> None:
         (self.path / "serving.json").unlink(missing_ok=True)
 
     def read_serving_info(self) -> tuple[str, str] | None:
-        """The address and the operator's token of the running installation: a new one when half its time is over."""
+        """Return the URL and operator token of the running installation, or None.
+
+        The token is renewed at half its lifetime.
+        """
         path = self.path / "serving.json"
         if not path.exists():
             return None
@@ -119,7 +125,7 @@ class Home:
 
 
 def _read_or_set_demo_flag(folder: Path, demonstration: bool) -> bool:
-    """Whether the folder holds a demonstration; made of that kind at the first time."""
+    """Return True if the folder holds a demo. A new folder is created and marked with the requested kind."""
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     info_file = folder / "installation.json"
     if not info_file.exists():

@@ -1,4 +1,4 @@
-"""Which folder is an installation's home, and how something is written there."""
+"""Locate an installation's home (its data folder) and write private files in it."""
 
 import os
 from pathlib import Path
@@ -10,11 +10,15 @@ _CHECKOUT_MARKER = Path("reglament/cli.py")
 
 
 class HomeUnusable(Exception):
-    """The folder can't be made or read, or what it holds is damaged."""
+    """The data folder cannot be created or read, or its content is damaged."""
 
 
 def find_home_folder() -> Path:
-    """REGLAMENT_HOME; else .reglament where there is one or the checkout is; else the user's own. Raises Unusable."""
+    """Return the data folder. Raises HomeUnusable.
+
+    Use REGLAMENT_HOME if set; else `.reglament` if it exists here or this is a source checkout; else the user's data
+    directory.
+    """
     if configured := os.environ.get("REGLAMENT_HOME"):
         return Path(configured).absolute()
     try:
@@ -24,7 +28,7 @@ def find_home_folder() -> Path:
 
 
 def write_privately(path: Path, text: str) -> None:
-    """Whole or not at all, for this user alone."""
+    """Write a file atomically, readable only by this user."""
     temporary = path.with_suffix(".new")
     temporary.touch(mode=0o600)
     temporary.write_text(text)

@@ -1,4 +1,4 @@
-"""Whether a service's own log went further once: its neighbours' copies tell, and what it lacks is noted in its store."""
+"""Detect events that a service lost in a restore, by comparing its store with other services' copies."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -20,9 +20,9 @@ PAGE_SIZE = 10_000
 
 
 async def record_missing_events(cluster: PostgresCluster) -> dict[str, int]:
-    """Note in each service's store which of its own public facts only neighbours have; returns how many, by service.
+    """Record in each service's store which of its public events only other services have. Return the counts by service.
 
-    Only the heads of its streams are compared where no neighbour's goes further: its own have no gaps.
+    A service's own streams have no gaps, so single events are compared only where a copy's latest version is higher.
     """
     return {service: await _record_missing_for_service(cluster, service) for service in SERVICES}
 
@@ -38,7 +38,7 @@ async def _record_missing_for_service(cluster: PostgresCluster, service: str) ->
 
 @asynccontextmanager
 async def _connect_as_admin(cluster: PostgresCluster, service: str) -> AsyncIterator[asyncpg.Connection]:
-    """As its administrator, for as long as it takes."""
+    """Yield an administrator connection to the service's database, with timeouts switched off."""
     async with open_session(cluster.dsn(get_database_name(service))) as connection:
         await connection.execute(DISABLE_TIMEOUTS_SQL)
         yield connection

@@ -1,6 +1,7 @@
-"""A log that another PostgreSQL has written begins anew: transaction ids of another cluster mean nothing here.
+"""Adopt an event store that was moved from another PostgreSQL cluster, whose transaction ids are meaningless here.
 
-All are set to one that is past; copies, relays and read models start from the beginning, reactions where they stood.
+All ids are set to one past value. Copies, outbox relays and projections restart from the beginning; reactions continue
+where they stopped.
 """
 
 from deploy.postgres.provision import PostgresCluster, get_database_name, get_owner_role
@@ -9,12 +10,14 @@ from shared.contracts.intake import ApplicantErased
 from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
 
 REACTION_NAMES_LIKE = "%-reactions"
-# Not by an id of its own: the server takes that before it looks, and what others commit in between would seem to come.
+# Compare with the snapshot, not with this transaction's id. That id is assigned before the query runs, so events
+# committed in between would seem to come from the future.
 IS_MOVED_STORE_SQL = """select to_regnamespace('views') is null
   or exists(select from events where tx >= pg_snapshot_xmax(pg_current_snapshot()))
   or exists(select from cursors where tx >= pg_snapshot_xmax(pg_current_snapshot()))"""
-# A reaction goes on before the first fact that it hadn't taken up; one that it had decides from the case and does nothing.
-# What came since has a higher position, though its id may be lower.
+# Move each reaction's checkpoint to just before its first unprocessed event. Reprocessing an event is harmless, because
+# a reaction decides from the case's state. Events written since the move have a higher position, though their
+# transaction id may be lower.
 RESET_REACTION_CHECKPOINTS_SQL = """update cursors c set tx = '3', position = coalesce(
   (select min(e.position) - 1 from events e where (e.tx, e.position) > (c.tx, c.position) or e.position > c.position),
   (select max(e.position) from events e), 0) where c.name like $1"""
@@ -23,15 +26,20 @@ ERASED_PERSONS_SQL = "select subject from events where type = $1"
 
 
 async def is_moved_store(dsn: str) -> bool:
-    """Whether its ids are still to come here, as after `pg_dump` into a new server: what is written next would be passed over.
+    """Return True if the store has transaction ids from this server's future, as after `pg_dump` into a new server.
 
-    A backup of ours lacks the read models' schema."""
+    Subscribers of such a store would skip new events. A store restored from `reglament backup` is recognised by its
+    missing read model schema.
+    """
     async with open_session(dsn) as connection:
         return bool(await connection.fetchval(IS_MOVED_STORE_SQL))
 
 
 async def adopt_moved_store(dsn: str, role: str) -> None:
-    """All or nothing, as the database's owner; `role`: the service's."""
+    """Reset transaction ids, checkpoints and read models in one transaction.
+
+    `dsn` must connect as the database's owner. `role` is the service's database role.
+    """
     async with open_session(dsn) as connection:
         await connection.execute(DISABLE_TIMEOUTS_SQL)
         async with connection.transaction():
@@ -46,7 +54,7 @@ async def adopt_moved_store(dsn: str, role: str) -> None:
 
 
 async def repeat_erasures(cluster: PostgresCluster) -> None:
-    """Whoever was erased before the backup of a log stays erased, even if the vault's backup is older."""
+    """Delete the keys of all persons recorded as erased, in case the vault's backup is older than the event store's."""
     async with (
         open_session(cluster.dsn(get_database_name("intake"), get_owner_role("intake"))) as intake_connection,
         open_session(cluster.dsn(get_database_name("vault"), get_owner_role("vault"))) as vault,

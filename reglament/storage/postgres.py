@@ -1,4 +1,4 @@
-"""The PostgreSQL of an installation: the one that POSTGRES_HOST names, else the home's own."""
+"""Select an installation's PostgreSQL server: the one in POSTGRES_HOST, or else the data folder's embedded one."""
 
 import os
 from collections.abc import Iterator
@@ -13,9 +13,10 @@ from reglament.storage.home_folder import HomeUnusable
 
 @contextmanager
 def open_postgres(home: Path, new: bool = False) -> Iterator[PostgresCluster]:
-    """PostgreSQL as its administrator reaches it; the home's own is started for as long as it is needed, and made if it is `new`.
+    """Yield administrator access to PostgreSQL. Raises HomeUnusable, Unset or StartFailed.
 
-    Raises Unusable, Unset, StartFailed."""
+    The embedded server is started for the duration of the block if necessary, and is created if `new` is true.
+    """
     if os.environ.get("POSTGRES_HOST"):
         yield Settings.from_environment({"SECRETS": str(home / "secrets"), **os.environ})
         return
@@ -26,7 +27,7 @@ def open_postgres(home: Path, new: bool = False) -> Iterator[PostgresCluster]:
     embedded = EmbeddedPostgres(home)
     if not new and not embedded.data.exists():
         raise HomeUnusable(f"{home} holds no databases; if they lie on another server, name that by POSTGRES_HOST")
-    if embedded.owner_pid is not None:  # a stack lets in nobody but the administrator without a password
+    if embedded.owner_pid is not None:  # In a running stack, only the administrator needs no password.
         yield Settings.from_environment({"POSTGRES_HOST": str(embedded.socket)})
         return
     with embedded:

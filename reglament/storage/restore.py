@@ -1,4 +1,4 @@
-"""Restoring from a backup: a whole new installation, or one service of an installation that stands still."""
+"""Restore a backup: either all services into a new installation, or one service of a stopped installation."""
 
 import json
 import os
@@ -27,15 +27,15 @@ from reglament.storage.moved_stores import adopt_moved_store, repeat_erasures
 from reglament.storage.postgres import open_postgres
 from shared.contracts.topics import READERS, SERVICES
 
-# What this service has of a neighbour's facts, and what was sent to it, it gets once more.
+# Deleting these checkpoints makes the services deliver their events to the restored service again.
 RESET_DELIVERY_CHECKPOINTS_SQL = "delete from cursors where name = $1 or name like 'kafka:%'"
 
 
 async def restore_all(home: Path, folder: Path) -> list[str]:
-    """Make a new installation in `home` from a backup of all services; returns what was restored.
+    """Create a new installation in `home` from a full backup, and return the names of the restored databases.
 
-    Its databases are made there too, or on the server that POSTGRES_HOST names. It is made beside and put in place at the
-    end: what fails leaves nothing. Raises CannotRestore.
+    The databases go into `home`, or onto the server in POSTGRES_HOST. The folder is built under a temporary name and
+    renamed at the end, so a failure leaves nothing behind. Raises CannotRestore.
     """
     _require_empty_home(home)
     files = _find_dump_files(folder)
@@ -54,10 +54,10 @@ async def restore_all(home: Path, folder: Path) -> list[str]:
 
 
 async def restore_service(home: Path, folder: Path, service: str) -> int:
-    """Put one service's database back into an installation that stands still.
+    """Restore one service's database in a stopped installation. Raises CannotRestore.
 
-    Returns how many of its public facts the neighbours have and the backup hasn't: with any, it will take no commands.
-    The old database goes when the new one is whole. Raises CannotRestore.
+    Return how many of its public events other services have but the backup lacks. If there are any, the service refuses
+    commands. The old database is dropped only after the new one is complete.
     """
     if host := os.environ.get("POSTGRES_HOST"):
         raise CannotRestore(f"a single service is put back only where the home holds the databases, not at {host}")
@@ -79,7 +79,7 @@ async def restore_service(home: Path, folder: Path, service: str) -> int:
 
 
 async def _replace_database(postgres: EmbeddedPostgres, service: str, file: Path) -> None:
-    """Made beside, then renamed, both at once."""
+    """Restore the dump into a new database, then swap it with the old one in a single transaction."""
     name, staging, old = (get_database_name(n) for n in (service, f"{service}_restored", f"{service}_replaced"))
     async with open_session(postgres.dsn("postgres")) as admin:
         for leftover in (staging, old):
@@ -95,7 +95,7 @@ async def _replace_database(postgres: EmbeddedPostgres, service: str, file: Path
 
 
 def _find_dump_files(folder: Path) -> dict[str, Path]:
-    """The dump of each database. Raises CannotRestore when one, or a secret, isn't there."""
+    """Return the dump file of each database. Raises CannotRestore if a dump or a secret is missing."""
     if not (folder / "vault" / BACKUP_TIME_FILE).exists():
         raise CannotRestore(f"{folder / 'vault'} holds no backup of the vault: back up all services together")
     files = {name: folder / "services" / f"{name}.dump" for name in SERVICES}
@@ -121,7 +121,7 @@ async def _restore_databases(cluster: PostgresCluster, files: dict[str, Path]) -
 
 @asynccontextmanager
 async def _drop_databases_on_failure(cluster: PostgresCluster) -> AsyncIterator[None]:
-    """None of the databases is there before, nor afterwards if it fails."""
+    """Require that none of the databases exists yet, and drop them all if the block fails."""
     names = [cluster.prefix + get_database_name(name) for name in stores.DATABASES]
     async with open_session(cluster.dsn("postgres")) as admin:
         if existing := await admin.fetchval(
@@ -144,7 +144,10 @@ def _require_empty_home(home: Path) -> None:
 
 
 def require_recent_backup(vault: Path, now: datetime) -> None:
-    """A demonstration's doesn't age: it holds invented people alone. Raises CannotRestore."""
+    """Raise CannotRestore if the vault's backup is too old.
+
+    A demo's backup never expires, as its people are fictional.
+    """
     if json.loads((vault / "installation.json").read_text())["demonstration"]:
         return
     days = yaml.safe_load((Path(__file__).parent / "backup.yaml").read_text())["vault_days"]["value"]

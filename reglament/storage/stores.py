@@ -1,4 +1,4 @@
-"""The databases of an installation: one per service, one for the vault, one for the demonstration clock."""
+"""Create, migrate and open an installation's databases: one per service, the key vault and the demo clock."""
 
 from collections.abc import Mapping
 from pathlib import Path
@@ -28,17 +28,16 @@ VAULT_GRANTS = {"intake": "select, insert, delete"} | dict.fromkeys(
 
 
 async def create_databases(cluster: PostgresCluster, passwords: Mapping[str, str] | None = None) -> None:
-    """Make the databases and roles that are missing; `passwords` by role."""
+    """Create any missing databases and roles. `passwords` is keyed by role."""
     await provision_databases(cluster, DATABASES, passwords)
 
 
 async def prepare_databases(
     cluster: PostgresCluster, demonstration: bool, passwords: Mapping[str, str] | None = None
 ) -> dict[str, int]:
-    """Make what is missing, migrate what is there, take up what was moved here, and look whether a log was restored behind
-    its neighbours' copies.
+    """Create and migrate the databases, adopt moved event stores, and detect events lost in a restore.
 
-    Doing it again changes nothing but passwords. Returns how many of its public facts each service lacks.
+    Running it again changes only the passwords. Return how many of its own public events each service lacks.
     """
     await create_databases(cluster, passwords)
     for service in SERVICES:
@@ -56,10 +55,10 @@ async def prepare_databases(
 
 
 async def _adopt_moved_stores(cluster: PostgresCluster) -> None:
-    """What was brought here from another PostgreSQL by its own tools goes on, as after `restore`."""
+    """Make event stores that were moved here with PostgreSQL's own tools usable, as `restore` does."""
     owners = {service: cluster.dsn(get_database_name(service), get_owner_role(service)) for service in SERVICES}
     if any([await is_moved_store(dsn) for dsn in owners.values()]):
-        await repeat_erasures(cluster)  # first: once all logs have begun anew, nobody looks again
+        await repeat_erasures(cluster)  # Do this first: once the stores are adopted, this branch never runs again.
         for service, dsn in owners.items():
             await adopt_moved_store(dsn, cluster.prefix + service)
         log("logs-began-anew")
@@ -70,7 +69,7 @@ async def open_event_store(cluster: PostgresCluster, service: str) -> EventStore
 
 
 async def open_vault(cluster: PostgresCluster, service: str) -> Vault:
-    """The vault as this service may use it: the database's grants say what that is."""
+    """Open the key vault with this service's database privileges. A service with none gets an empty vault."""
     if service not in VAULT_GRANTS:
         return NoVault()
     return Vault(await _open_small_pool(cluster.dsn(get_database_name("vault"), service)))

@@ -1,4 +1,4 @@
-"""What all routes of the commission share: their prefix, and who may come."""
+"""The URL prefix and role checks that all routes of the commission service share."""
 
 from typing import Annotated
 
@@ -15,7 +15,7 @@ PREFIX = "/api/commission/v1"
 SEATED_ROLES = (Role.MEMBER, Role.CHAIR, Role.SECRETARY)
 PROVIDER_ROLES = (Role.EXECUTOR, Role.HEAD, Role.CHANCELLERY)
 CONVENER_ROLES = (*PROVIDER_ROLES, Role.SECRETARY)
-"""Who arranges agendas by some procedure; the case's step says which of them."""
+"""The roles that arrange agendas in at least one procedure. A case's own step says which of them applies."""
 VIEWER_ROLES = (*PROVIDER_ROLES, *SEATED_ROLES, Role.AUDITOR)
 
 OperatorOrAuditor = Annotated[Caller, Depends(allow(Role.OPERATOR, Role.AUDITOR))]
@@ -30,8 +30,11 @@ Viewer = Annotated[Caller, Depends(allow(*VIEWER_ROLES))]
 
 
 def require_provider_official(caller: Caller, provider: str, *roles: Role) -> None:
-    """In one of these roles an official of the provider, or the auditor. Raises UnknownApplication for who has none of them:
-    another applicant; and NotYourProvider."""
+    """Check that the caller is the auditor or holds one of these roles at the provider.
+
+    Raises UnknownApplication if the caller has none of the roles (another applicant, for example), and NotYourProvider
+    if the role is held at another provider.
+    """
     held_roles = [role for role in (*roles, Role.AUDITOR) if caller.has_role(role)]
     if not held_roles:
         raise UnknownApplication

@@ -1,4 +1,4 @@
-"""Giving a seat over HTTP: it changes a body and its sittings."""
+"""The HTTP route that appoints a person to a seat. It changes both a body and its sittings."""
 
 from uuid import UUID
 

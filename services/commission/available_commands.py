@@ -1,4 +1,4 @@
-"""What the caller may do now, over all folders: with an application before the body, and in a sitting."""
+"""Collects the commands that are available to the caller for an application or a sitting, from all packages."""
 
 from collections import defaultdict
 from typing import Any
@@ -44,7 +44,7 @@ async def offer_application_commands(work: UnitOfWork, case: Case, caller: Calle
 
 
 async def _offer_grant_commands(work: UnitOfWork, case: Case, language: Language) -> list[Offer]:
-    """An official's decision, and what is done with what it gave."""
+    """Return the commands for an official's determination and for the entitlement that it granted."""
     today, gives = case.calendar.local_date(work.now), case.procedure.gives
     offers = await offer_determination_commands(work, case, language)
     entitlement = await work.find(Entitlement, Entitlement.create_id(case.application)) if gives else None
@@ -56,8 +56,10 @@ async def _offer_grant_commands(work: UnitOfWork, case: Case, language: Language
 async def offer_sitting_commands(
     work: UnitOfWork, sitting: Sitting, caller: Caller, language: Language, selected_item: AgendaItem | None = None
 ) -> list[Offer]:
-    """Of the whole sitting, with the items at hand, or with `one`, also when it isn't its turn. Nothing any more once the
-    protocol is final."""
+    """Return the commands for a sitting and its current items, or for `selected_item` even if it is not current.
+
+    There are none once the sitting is over or its protocol is final.
+    """
     if sitting.end_reason or (sitting.protocol and sitting.protocol.is_final):
         return []
     body, items = await load_body(work, sitting.body), [selected_item] if selected_item else sitting.current_items
@@ -74,5 +76,5 @@ async def offer_sitting_commands(
 
 
 def _list_benefit_choices(gives: dict[str, Any], language: Language) -> dict[str, str]:
-    """In the act's order, which the store doesn't keep."""
+    """Return the benefit labels in the order of the act, which the read model's JSON does not preserve."""
     return {code: gives[code]["choice"][language] for code in sorted(gives, key=lambda c: gives[c].get("place", 0))}

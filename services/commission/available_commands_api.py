@@ -1,4 +1,4 @@
-"""What the caller may do now with an application before the body, in a sitting, and with bodies themselves, over HTTP."""
+"""HTTP routes that list the caller's available commands for an application, a sitting or a deciding body."""
 
 from typing import Annotated
 from uuid import UUID
@@ -72,7 +72,10 @@ async def list_body_commands(request: Request, body: UUID, caller: OperatorOrAud
 async def list_sitting_commands(
     request: Request, sitting: UUID, caller: AnyCaller, language: RequestLanguage
 ) -> list[CommandShown]:
-    """About the sitting, and about the items at hand; what can be done about another one its application says."""
+    """Lists the commands for the sitting and its current agenda items.
+
+    For another item, request its application's commands.
+    """
     work = await begin_read_work(request, caller)
     loaded_sitting = await work.load(Sitting, Sitting.create_id(sitting))
     commands = await offer_sitting_commands(work, loaded_sitting, caller, language)

@@ -1,4 +1,4 @@
-"""What the operator may do about bodies: form those that procedures need, fill their seats, and end them."""
+"""The operator's available commands on deciding bodies: form a required body, appoint to a seat, relieve of a seat."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
@@ -18,12 +18,12 @@ ROLE_BY_SEAT = {
     Seat.SECRETARY: Role.SECRETARY,
     Seat.MEMBER: Role.MEMBER,
 }
-"""In which role somebody acts who has the seat."""
+"""The role in which the holder of each seat acts."""
 PEOPLE_URL = "/api/intake/v1/people?role={role}&provider={provider}"
 
 
 def offer_form_body(required: Mapping[tuple[str, str], BodyTitles], formed: Iterable[Body]) -> Iterator[Offer]:
-    """Those that nobody has formed yet."""
+    """Yield a "form-body" command for each required body that does not exist yet."""
     existing = {(body.kind, body.provider) for body in formed}
     for (kind, provider), titles in required.items():
         if (kind, provider) not in existing:
@@ -33,7 +33,7 @@ def offer_form_body(required: Mapping[tuple[str, str], BodyTitles], formed: Iter
 
 
 def offer_seat_commands(body: Body, today: date, sample_account: UUID) -> Iterator[Offer]:
-    """`somebody`: with whom an appointment is tried."""
+    """Yield the commands that appoint to and relieve of a body's seats. `sample_account` is used for the dry run."""
     path_params, current_tenures = {"body": body.body}, [tenure for tenure in body.tenures if tenure.until is None]
     for seat, role in ROLE_BY_SEAT.items():
         if seat is Seat.MEMBER or not any(tenure.seat == seat for tenure in current_tenures):

@@ -1,4 +1,4 @@
-"""What somebody may print of an application here, over HTTP."""
+"""Lists an application's printable documents in the commission service, and finds documents by verification code."""
 
 from contextlib import suppress
 from typing import Annotated

@@ -1,4 +1,4 @@
-"""Giving a seat in a body, which changes its sittings too."""
+"""The handler that appoints a person to a seat. It changes both the body and its upcoming sittings."""
 
 from uuid import UUID
 
@@ -14,11 +14,11 @@ from shared.web.commands import ActorContext
 
 
 async def appoint(work: UnitOfWork, acting: ActorContext, body_id: UUID, command: Appoint) -> str:
-    """Who joins a body is convened at once to the sittings that are still to come. Raises UnknownPerson."""
+    """Appoint a person to a seat and invite them to the body's upcoming sittings. Raises UnknownPerson."""
     body = await load_body(work, body_id)
     acting.require_current_version(body)
     await work.load_person_keys([command.account])
-    if not work.keys.has_key(command.account):  # who has an account has a key
+    if not work.keys.has_key(command.account):  # every account has an encryption key
         raise UnknownPerson
     display_name = command.name or await load_official_name(work, command.account)
     name = (

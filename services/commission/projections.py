@@ -1,6 +1,6 @@
-"""The docket: a row for each case, with what people call it, what is open in it here, and whose signature it lacks.
+"""The docket: a read model with one row per case, holding its title, open commission steps and missing signatures.
 
-What waits for a sitting is found by it, and for whom a sitting or a contract waits.
+It finds the cases that wait for a sitting, and the people for whom a sitting or a contract waits.
 """
 
 from collections.abc import Iterable
@@ -59,7 +59,10 @@ UNSIGNED_CONTRACTS_SQL = (
 
 @dataclass(frozen=True, slots=True)
 class DocketEntry:
-    """A case of the docket. `shown`: what it is called, and under `steps` what is open in it here, by kind."""
+    """One case in the docket.
+
+    `summary` holds its display data and, under `steps`, its open commission steps by kind.
+    """
 
     application: UUID
     executor: UUID | None
@@ -93,7 +96,7 @@ def project_docket_row(subject: str, rows: list[EventRow], context: ProjectionCo
 
 
 def _build_summary(case: Case) -> dict[str, Any]:
-    """As those who decide on it call it, corrections included."""
+    """Return the case's display data for the deciding body, with registration corrections applied."""
     project, corrected, gives = case.registered.project, case.corrected_fields, case.procedure.gives
     return {
         "number": case.registered.number,
@@ -126,7 +129,7 @@ def _describe_open_step(case: Case, open_step: OpenStep) -> dict[str, Any]:
 
 
 def get_scheduled_sitting(case: Case) -> UUID | None:
-    """On whose agenda it stands, or stood when it was decided."""
+    """Return the id of the sitting that has the case on its agenda, or had it when the case was decided."""
     scheduled = case.get_latest_event(ApplicationScheduled)
     if scheduled is None:
         return None
@@ -134,7 +137,7 @@ def get_scheduled_sitting(case: Case) -> UUID | None:
 
 
 def make_agenda_key(body: str, terms: SittingTerms) -> str:
-    """The same for all that can stand on one agenda."""
+    """Return a text that is equal for all cases that can share one agenda: the kind of body and its sitting terms."""
     return canonical({"body": body, **terms.model_dump(mode="json")})
 
 
@@ -151,23 +154,25 @@ DOCKET_PROJECTION = Projection(
 
 
 async def query_docket_entries(store: EventStore, applications: Iterable[UUID]) -> dict[UUID, DocketEntry]:
-    """These, as far as they have come."""
+    """Return the docket entries of these applications by id, leaving out those not yet projected."""
     rows = await store.pool.fetch(BY_APPLICATION_SQL, [str(a) for a in applications])
     return {e.application: e for e in map(_parse_entry, rows)}
 
 
 async def query_awaiting_sitting(store: EventStore, provider: str, terms: str) -> list[DocketEntry]:
-    """What waits for a sitting and can stand on one agenda, the most urgent first."""
+    """Return the provider's cases that wait for a sitting and can share one agenda, most urgent first."""
     return [_parse_entry(row) for row in await store.pool.fetch(AWAITING_SITTING_SQL, provider, terms, MAX_DOCKET_ROWS)]
 
 
 async def query_on_agenda(store: EventStore, providers: Iterable[str]) -> list[DocketEntry]:
-    """What stands on an agenda, up to the approved protocol."""
+    """Return these providers' cases that are on an agenda and whose protocol is not yet approved."""
     return [_parse_entry(row) for row in await store.pool.fetch(ON_AGENDA_SQL, list(providers))]
 
 
 async def query_unsigned_contracts(store: EventStore, caller: Caller) -> list[tuple[str, DocketEntry]]:
-    """Contracts that lack the caller's signature, each with the party for whom they sign, the most urgent first."""
+    """Return the contracts that lack the caller's signature, each with the party that the caller signs for, most urgent
+    first.
+    """
     held = {
         (p, g.provider) for g in caller.grants for p, role in PARTY_ROLES.items() if g.role == role and p != APPLICANT
     }

@@ -1,4 +1,4 @@
-"""Private fact to public facts: those of sittings, contracts and results are public, the membership of bodies stays here."""
+"""Routes each domain event to the publisher of its aggregate. Changes to a body's membership are not published."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -21,7 +21,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
-    """Called when a private fact is saved; the cases that it concerns have been read before."""
+    """Return the integration events for a domain event that is being saved.
+
+    The cases concerned must already be loaded.
+    """
     match aggregate:
         case Sitting():
             return of_sitting(event, aggregate, work)

@@ -1,4 +1,4 @@
-"""What follows in the commission when others' facts come."""
+"""The commission's reactions to incoming integration events."""
 
 from services.commission.people.granting import (
     when_a_list_is_approved_then_grant_its_first_part,
@@ -18,7 +18,7 @@ from shared.kernel.subscriptions.reactions import Reaction
 
 
 class VoteClosedConcurrently(Exception):
-    """The vote on an item was closed after its case had been read: it has to be read again."""
+    """The vote on an agenda item was closed after its case was loaded, so the case must be loaded again."""
 
 
 async def when_a_case_event_arrives_then_answer_withdrawal(work: UnitOfWork, row: EventRow) -> None:

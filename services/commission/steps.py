@@ -1,4 +1,4 @@
-"""The common part of a fact that completes a step, or states it anew with its deadline as it stood."""
+"""Builds the step data of the commission's integration events, including events that restate a completed step."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -19,8 +19,11 @@ def complete_or_restate_step(
     parts: dict[str, tuple[str, ...]] | None = None,
     pins: Sequence[str] = (),
 ) -> StepDone:
-    """Completes the step of this kind, or this part of it. Where it is complete already the same is said again, at the
-    same place in time, resting on what counts now. Raises StepNotOpenYet, BeforeItsGround."""
+    """Build the step data that completes the step of this kind, or one part of it.
+
+    If it is already complete, restate it with its original deadline and its current dependencies. Raises StepNotOpenYet
+    or BeforeItsGround.
+    """
     step = case.get_current_step(kind).code
     previous = _find_completion_event(case, step, part)
     open_step = case.progress.get_open_step(step)
@@ -33,12 +36,12 @@ def complete_or_restate_step(
 
 
 def undo_step(case: Case, kind: str, at: datetime) -> StepDone:
-    """Undoes the step of this kind."""
+    """Build the step data that undoes the step of this kind."""
     return case.build_step_undone(case.get_current_step(kind).code, at)
 
 
 def _find_completion_event(case: Case, step: str, part: str | None) -> CaseEvent | None:
-    """The fact by which the step, or this part of it, was completed and still is."""
+    """Return the effective event that completed this step or part, if any."""
     candidates = [f for f in case.progress.effective_events if f.step and f.step.step == step and f.step.part == part]
     return next((f for f in candidates if f.step and not f.step.undone), None)
 

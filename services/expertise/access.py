@@ -1,4 +1,4 @@
-"""What the expertise's routes share: their prefix, who may come, and who may see an expertise."""
+"""The URL prefix, role checks and read access rules that the expertise service's routes share."""
 
 from typing import Annotated
 
@@ -21,7 +21,10 @@ Reader = Annotated[Caller, Depends(allow(*SUPERVISOR_ROLES, Role.INSTITUTE_EXPER
 
 
 def require_expertise_access(caller: Caller, case: Case) -> None:
-    """Officials for this provider, its own experts, the auditor. Raises NotItsExpert, NotYourProvider."""
+    """Check that the caller is a supervising official of this provider, one of the case's experts, or the auditor.
+
+    Raises NotItsExpert or NotYourProvider.
+    """
     provider = case.registered.provider
     if caller.has_role(Role.AUDITOR) or any(caller.has_role(role, provider=provider) for role in SUPERVISOR_ROLES):
         return

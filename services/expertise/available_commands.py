@@ -1,4 +1,4 @@
-"""What can be done in an expertise: its commands, with what there is to choose."""
+"""The commands that are available in an expert examination, with their choices."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -34,7 +34,7 @@ def offer_examination_commands(
             example={"by": sample_account},
         )
     findings, highest = _build_points_form(case, language)
-    step = None if caller.account in examination.opinions else "examine"  # given already, it may be changed
+    step = None if caller.account in examination.opinions else "examine"  # an opinion already given can be changed
     yield Offer("opine", api.give_opinion, path_params, schema=findings, example=highest, step_kind=step)
     yield Offer("conclude", api.conclude, path_params, schema=findings, example=highest, step_kind="examine")
     if examination.conclusions:
@@ -43,7 +43,7 @@ def offer_examination_commands(
 
 
 def _build_points_form(case: Case, language: Language) -> tuple[dict[str, Any], dict[str, Any]]:
-    """What is asked of an expert by the procedure's criteria, and an answer."""
+    """Return the schema of the points that an expert gives for the procedure's criteria, and example values."""
     criteria = case.procedure.expertise.criteria if case.procedure.expertise else ()
     points = {
         c.code: {"type": "integer", "minimum": 0, "maximum": c.most, "title": getattr(c.title, language)}

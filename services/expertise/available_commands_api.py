@@ -1,4 +1,4 @@
-"""What the caller may do now in an expertise, over HTTP."""
+"""The HTTP route that lists the caller's available commands in the expertise service."""
 
 from contextlib import suppress
 from typing import Annotated

@@ -1,4 +1,4 @@
-"""What commands on an expertise bring."""
+"""Request bodies of the commands on an expert examination."""
 
 from uuid import UUID
 
@@ -22,7 +22,10 @@ class ReplaceExpert(BackdatableCommand):
 
 
 class GiveFindings(BackdatableCommand):
-    """An opinion, or the conclusion; `words` say why, to the commission and the applicant's case."""
+    """An expert's opinion or the conclusion.
+
+    `words` give the reasoning, for the commission and the applicant's case.
+    """
 
     points: dict[str, int] = Field(default_factory=dict, max_length=100, examples=[{"novelty": 4, "feasibility": 3}])
     recommended: bool

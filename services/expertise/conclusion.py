@@ -1,4 +1,6 @@
-"""What a conclusion says: points by criterion, whether to support, and why; one digest over its canonical JSON."""
+"""The content of an expert conclusion (points per criterion, recommendation, reasoning) and its canonical JSON for
+hashing.
+"""
 
 from collections.abc import Mapping
 from uuid import UUID
@@ -15,14 +17,17 @@ class FrozenModel(BaseModel):
 
 
 class Scale(FrozenModel):
-    """A criterion of the procedure's data: whole points from none to the most."""
+    """The scale of one of the procedure's criteria: whole points from zero to `most`."""
 
     criterion: str
     most: int
 
 
 class Findings(FrozenModel):
-    """What an expert, or the conclusion, finds. `words` are sealed under the applicant's key."""
+    """The points, recommendation and reasoning of an opinion or conclusion.
+
+    `words` are encrypted with the applicant's key.
+    """
 
     points: dict[str, int]
     recommended: bool
@@ -30,7 +35,10 @@ class Findings(FrozenModel):
 
 
 class Conclusion(FrozenModel):
-    """A filed version. `corrects`: the digest of the version before, `reason`: why there is a later one."""
+    """One filed version of the conclusion.
+
+    `corrects` is the previous version's digest, `reason` explains the correction.
+    """
 
     number: int
     digest: str
@@ -40,7 +48,7 @@ class Conclusion(FrozenModel):
 
 
 def validate_points(points: Mapping[str, int], scales: tuple[Scale, ...]) -> None:
-    """Raises PointsNotInScale."""
+    """Raise PointsNotInScale unless exactly the procedure's criteria are rated, each within its scale."""
     scales_by_criterion = {s.criterion: s for s in scales}
     if points.keys() != scales_by_criterion.keys() or any(
         not 0 <= p <= scales_by_criterion[c].most for c, p in points.items()
@@ -56,7 +64,9 @@ def build_conclusion_text(
     corrects: str | None = None,
     reason: str | None = None,
 ) -> str:
-    """Canonical JSON of a conclusion with the opinions that it rests on and the digests of what was examined."""
+    """Return the canonical JSON of a conclusion, with its underlying opinions and the digests of the examined
+    documents.
+    """
     content = {
         "application": str(application),
         "materials": list(materials),

@@ -1,4 +1,4 @@
-"""What somebody may print of an application here, over HTTP: the reports on it."""
+"""HTTP routes that list and print the reports on an application."""
 
 from typing import Annotated
 from uuid import UUID
@@ -65,7 +65,7 @@ async def download_report(request: Request, application: UUID, step: str, caller
 
 
 async def _load_for_reader(request: Request, application: UUID, caller: Caller) -> tuple[UnitOfWork, Case]:
-    """Raises UnknownApplication, NotYourProvider."""
+    """Load the case for a caller with read access. Raises UnknownApplication or NotYourProvider."""
     work = await begin_read_work(request, caller)
     case = await load_case(work, application)
     await require_read_access(work.store, case, caller, work.now)
@@ -73,14 +73,14 @@ async def _load_for_reader(request: Request, application: UUID, caller: Caller) 
 
 
 def _get_report_history(case: Case, step: str) -> ReportHistory:
-    """Raises NotFound."""
+    """Return all versions of the report filed in this step. Raises NotFound."""
     if (history := collect_reports(case).get(step)) is None:
         raise NotFound
     return history
 
 
 async def _build_report_paper(request: Request, work: UnitOfWork, case: Case, step: str) -> PdfDocument:
-    """For whoever may read it. Raises NotFound."""
+    """Build the printable report of a step, or raise NotFound. The caller must have checked read access."""
     version = _get_report_history(case, step).latest
     filed = await work.load(Report, Report.create_id(case.application, step))
     official = await load_official_name(work, filed.by)

@@ -1,6 +1,8 @@
-"""The expertise of one application at the national institute: experts, their opinions, the conclusion and its versions."""
+"""The `Examination` aggregate: the national institute's experts for one application, their opinions and the
+conclusion.
+"""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import datetime
 from uuid import UUID
@@ -26,11 +28,14 @@ from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 EXAMINE_STEP = "examine"
-"""The kind of step that an examination is."""
+"""The kind of procedure step that an examination carries out."""
 
 
 class Examination(Aggregate):
-    """What becomes of the materials of one application in one step (000 §6.4, 003 annex 1 §5.5)."""
+    """The expert examination of one application's materials in one step.
+
+    See the Karaganda 2019 act, §6.4, and the Shymkent 2019 act, annex 1, §5.5.
+    """
 
     class Opened(Aggregate.Created):
         application: UUID
@@ -53,7 +58,7 @@ class Examination(Aggregate):
         expert: UUID
         by: UUID
         reason: Personal | str
-        """Sealed under the key of who is replaced; plain in old facts."""
+        """Encrypted with the replaced expert's key. Old events hold plain text."""
         at: datetime
 
     class OpinionGiven(Aggregate.Event):
@@ -94,7 +99,7 @@ class Examination(Aggregate):
     # -- rules
 
     def name_experts(self, experts: tuple[UUID, ...], lead: UUID, at: datetime) -> None:
-        """The institute's head names who examines, and who of them leads. The same again changes nothing."""
+        """Assign the experts and their lead. The institute's head does this; repeating it changes nothing."""
         if lead not in experts:
             raise LeadNotAmongThem
         if (self.experts, self.lead) == (experts, lead):
@@ -104,7 +109,7 @@ class Examination(Aggregate):
         self._experts_named(experts, lead, at)
 
     def declare_conflict(self, expert: UUID, reason: Personal, at: datetime) -> None:
-        """The expert has an interest in the matter: what they wrote counts no more, and somebody replaces them."""
+        """Record an expert's conflict of interest. The expert's opinion is dropped, and the expert must be replaced."""
         if expert in self.conflicts:
             return
         self._require_expert(expert)
@@ -112,7 +117,7 @@ class Examination(Aggregate):
         self._conflict_declared(expert, reason, at)
 
     def replace_expert(self, expert: UUID, replacement: UUID, reason: Personal, at: datetime) -> None:
-        """Another expert in this one's place, in the lead too where this one led."""
+        """Replace an expert with another one, who also takes over the lead if the replaced expert had it."""
         if expert not in self.experts and replacement in self.experts:
             return
         self._require_expert(expert)
@@ -122,7 +127,7 @@ class Examination(Aggregate):
         self._expert_replaced(expert, replacement, reason, at)
 
     def give_opinion(self, expert: UUID, findings: Findings, at: datetime) -> None:
-        """The expert's findings; until the conclusion is filed, others may take their place."""
+        """Record an expert's opinion. The expert can replace it until the conclusion is filed."""
         self._require_expert(expert)
         if expert in self.conflicts:
             raise InConflict
@@ -132,8 +137,10 @@ class Examination(Aggregate):
             self._opinion_given(expert, findings, at)
 
     def conclude(self, by: UUID, findings: Findings, at: datetime) -> None:
-        """File the conclusion, once every expert has given an opinion. It is frozen then; the same again changes
-        nothing."""
+        """File the conclusion once every expert has given an opinion.
+
+        It is then frozen; filing the same again changes nothing.
+        """
         self._require_lead(by)
         validate_points(findings.points, self.scales)
         if self.conclusions and self.conclusions[0].findings == findings:
@@ -146,7 +153,7 @@ class Examination(Aggregate):
         self._concluded(by, findings, digest_of(self.build_text(findings)), at)
 
     def correct(self, by: UUID, findings: Findings, reason: str, at: datetime) -> None:
-        """A later version of what was filed; the same findings again change nothing."""
+        """File a corrected version of the conclusion. Unchanged findings create no new version."""
         self._require_lead(by)
         validate_points(findings.points, self.scales)
         if not self.conclusions:
@@ -159,15 +166,21 @@ class Examination(Aggregate):
     # -- reading
 
     def get_earliest_legal_time(self, *, after_all_activity: bool) -> datetime:
-        """Before when nothing is dated: the naming of the experts, as it stands; what is said `of_all`, and anything once a
-        conclusion is filed, rests on everything that was written."""
+        """Return the earliest legal time that a command may state.
+
+        Normally this is when the experts last changed. With `after_all_activity`, or once a conclusion is filed, it is
+        the time of the latest activity.
+        """
         return self.last_activity_at if after_all_activity or self.conclusions else self.experts_set_at
 
     def build_text(self, findings: Findings, corrects: str | None = None, reason: str | None = None) -> str:
-        """What a conclusion of these findings says, byte for byte; `corrects`: the digest of the version before."""
+        """Return the exact text of a conclusion with these findings.
+
+        `corrects` is the digest of the previous version.
+        """
         return build_conclusion_text(self.application, self.materials, self.opinions, findings, corrects, reason)
 
-    # -- inside
+    # -- helpers
 
     def _require_expert(self, expert: UUID) -> None:
         if not self.experts:

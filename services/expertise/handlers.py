@@ -1,4 +1,4 @@
-"""Commands on an expertise: load, decide, save."""
+"""Command handlers for an expert examination: load, decide, save."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -59,7 +59,7 @@ async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID
 async def file_conclusion(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: FileConclusion, press: DocumentIssuer
 ) -> str:
-    """The expertise is done with it: the case goes to the body that decides."""
+    """File the experts' conclusion. This completes the examination, and the case goes to the deciding body."""
     at, case, examination = await _begin_command(
         work, acting, application, Role.INSTITUTE_EXPERT, command, after_all_activity=True
     )
@@ -70,7 +70,10 @@ async def file_conclusion(
 async def correct_conclusion(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectConclusion, press: DocumentIssuer
 ) -> str:
-    """Possible while the case runs, whoever has it; what was decided before pins the version that it saw."""
+    """File a corrected conclusion. This is possible until the case ends, whichever service has custody.
+
+    An earlier decision keeps referring to the version that it saw.
+    """
     at, case, examination = await _begin_command(work, acting, application, Role.INSTITUTE_EXPERT, command)
     findings = _build_findings(case, command)
     examination.correct(acting.account, findings, command.reason, at)
@@ -78,7 +81,7 @@ async def correct_conclusion(
 
 
 async def load_examination(work: UnitOfWork, case: Case) -> Examination:
-    """The examination of the case's present step. Raises NoSuchStep, NotUnderExpertise."""
+    """Load the examination of the case's current examine step. Raises NoSuchStep or NotUnderExpertise."""
     step = case.get_current_step(EXAMINE_STEP).code
     examination = await work.find(Examination, Examination.create_id(case.application, step))
     if examination is None:
@@ -95,9 +98,12 @@ async def _begin_command(
     *,
     after_all_activity: bool = False,
 ) -> tuple[datetime, Case, Examination]:
-    """The case and its examination, for one who holds this role for the case's provider, while the case runs; and the legal
-    instant, never before the materials came, nor before what is rested on. Whether the step is open is said when it is
-    completed."""
+    """Check a command and return its legal time, the case and the examination.
+
+    The caller must hold the role at the case's provider, and the case must not have ended. The legal time must not be
+    before the materials arrived or before the activity that the command builds on. Whether the step is open is checked
+    only when it is completed.
+    """
     at, case = command.resolve_time(work), await load_case(work, application)
     acting.caller.require_provider_role(role, provider=case.registered.provider)
     acting.act_as(work, role, provider=case.registered.provider)
@@ -119,8 +125,10 @@ def _build_findings(case: Case, command: GiveFindings) -> Findings:
 
 
 async def _require_eligible_experts(work: UnitOfWork, case: Case, accounts: Sequence[UUID]) -> None:
-    """Who has an account has a key; nobody examines their own case, nor one that they vote on. Raises NoSuchExpert,
-    PartyToTheCase, DecidesTheCase."""
+    """Check that these accounts exist (each has a key) and neither are parties to the case nor will vote on it.
+
+    Raises NoSuchExpert, PartyToTheCase or DecidesTheCase.
+    """
     if get_party_accounts(case) & set(accounts):
         raise PartyToTheCase
     if deciding := await filter_body_members(work.store.pool, case.registered, accounts):
@@ -131,7 +139,7 @@ async def _require_eligible_experts(work: UnitOfWork, case: Case, accounts: Sequ
 
 
 def get_party_accounts(case: Case) -> set[UUID]:
-    """The accounts, as far as they are known, of who applies and of who acts for them."""
+    """Return the known accounts of the applicant and of the applicant's representatives."""
     representatives = {
         representative.account
         for representative in list_representatives(case)
@@ -143,7 +151,7 @@ def get_party_accounts(case: Case) -> set[UUID]:
 async def _sign_and_save(
     work: UnitOfWork, press: DocumentIssuer, case: Case, examination: Examination, signature: str | None
 ) -> str:
-    """Saved with the signature of its new conclusion, if there is one."""
+    """Save the examination, together with the signature of its new conclusion if there is one."""
     if examination.pending_events:
         conclusion = examination.conclusions[-1]
         await press.sign(

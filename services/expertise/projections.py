@@ -1,7 +1,8 @@
-"""The institute's list: one row for each application that it examines or has examined. No personal data.
+"""The read models of the expertise service. They hold no personal data.
 
-And who will decide, as far as facts tell: the body that an application was last scheduled before, by provider and procedure, and
-the members convened to its last sitting. Before its first sitting that isn't known here.
+One lists every application that the institute examines or has examined. Two more show who will decide: the body before
+which an application was last scheduled, by provider and procedure, and the members invited to that body's last sitting.
+The members are unknown here before the body's first sitting.
 """
 
 from collections.abc import Sequence
@@ -53,13 +54,15 @@ BODY_MEMBERS_SQL = (
 )
 
 
-# -- what is examined
+# -- the list of examinations
 
 
 async def query_expertises(
     pool: DbPool, providers: list[str] | None, expert: UUID, state: str | None, cursor: str | None, limit: int
 ) -> Page[Line]:
-    """The newest first: of these providers (None: all), and whatever this expert examines."""
+    """Return a page of examinations, newest first: those of these providers (None for all) and those assigned to
+    `expert`.
+    """
     after = decode_cursor(cursor, tuple[AwareDatetime, str]) if cursor else (None, None)
     rows = await pool.fetch(LIST_EXPERTISES_SQL, providers, expert, state, *after, limit + 1)
     items = [Line(id=r["subject"], **{n: r[n] for n in Line.model_fields if n != "id"}) for r in rows[:limit]]
@@ -100,18 +103,20 @@ def get_expertise_state(case: Case, experts_named: ExpertsNamed | None, *, concl
 
 
 def _get_time_limit_start(case: Case, open_step: OpenStep | None, done: list[StepCompletion]) -> datetime:
-    """From when the newest round ran: the moment of an open step, else the one that the newest conclusion tells."""
+    """Return the start of the latest examination's time limit, from the open step or else from the latest
+    conclusion.
+    """
     if open_step:
         return open_step.since or max(f.at for f in open_step.dependencies)
     step_data = [f.step for c in done for f in c.events if f.step]
     return max([s.since or s.happened_at for s in step_data], default=case.registered.happened_at)
 
 
-# -- who will decide
+# -- the members of the deciding body
 
 
 async def filter_body_members(pool: DbPool, registered: AnyRegistered, accounts: Sequence[UUID]) -> list[UUID]:
-    """Those of the accounts who sit in the body that decides on such applications."""
+    """Return those of the accounts that are members of the body that decides on such applications."""
     members = await pool.fetchval(BODY_MEMBERS_SQL, registered.provider, registered.procedure) or []
     return [account for account in accounts if account in members]
 
@@ -121,7 +126,7 @@ def is_scheduling_event(row: EventRow) -> bool:
 
 
 def project_deciding_body(subject: str, rows: list[EventRow], _context: None) -> list[dict[str, Any]]:
-    """None until the application has been on an agenda."""
+    """Return the row that links an application to its deciding body, or no row until it has been on an agenda."""
     registered = next((r for r in rows if r.type == AnyRegistered.name()), None)
     scheduled = [r for r in rows if r.type == ApplicationScheduled.name()]
     if registered is None or not scheduled:
@@ -138,7 +143,7 @@ def is_sitting_scheduled(row: EventRow) -> bool:
 
 
 def project_sitting_members(subject: str, rows: list[EventRow], _context: None) -> list[dict[str, Any]]:
-    """Letters about the sitting are facts about it too; those say nothing of its seats."""
+    """Return the row of a sitting's invited members. Other events of the sitting, such as sent letters, are ignored."""
     newest = SittingScheduled.model_validate_json(max(filter(is_sitting_scheduled, rows), key=lambda r: r.version).data)
     return [{"subject": subject, **newest.model_dump(include={"body", "starts_at", "members"})}]
 

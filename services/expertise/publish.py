@@ -1,4 +1,7 @@
-"""Private fact to public facts: who examines, what they concluded, and what was reported. Opinions and conflicts stay here."""
+"""Translates domain events into integration events: experts, conclusions and reports.
+
+Opinions and conflicts stay private.
+"""
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -16,7 +19,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
-    """Called when a private fact is saved; the case has been read before."""
+    """Yield the integration events for a domain event that is being saved. The case must already be loaded."""
     if isinstance(aggregate, Report):
         yield from of_report(event, aggregate, work)
     if isinstance(aggregate, Examination):

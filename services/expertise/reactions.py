@@ -1,4 +1,4 @@
-"""What follows at the institute when others' facts come."""
+"""The expertise service's reactions to incoming integration events."""
 
 from services.expertise.conclusion import Scale
 from services.expertise.domain import EXAMINE_STEP, Examination
@@ -17,14 +17,14 @@ from shared.kernel.subscriptions.reactions import Reaction
 async def when_a_case_event_arrives_then_open_examinations_and_answer_withdrawal(
     work: UnitOfWork, row: EventRow
 ) -> None:
-    """Which fact opens the examination only the procedure can say, so every fact is looked at."""
+    """React to every event of a case, because only the procedure knows which event opens an examination."""
     case = await load_case(work, row.subject or "")
     await _open_examinations(work, case)
     await answer_withdrawal_requests(work, case)
 
 
 async def _open_examinations(work: UnitOfWork, case: Case) -> None:
-    """Several may be open side by side."""
+    """Create an examination for each open examine step that has none. Several can be open at once."""
     for open_step in [o for o in case.progress.open_steps if o.step.kind == EXAMINE_STEP]:
         if await work.find(Examination, Examination.create_id(case.application, open_step.step.code)) is None:
             at = max((f.at for f in open_step.dependencies), default=work.now)
@@ -34,7 +34,9 @@ async def _open_examinations(work: UnitOfWork, case: Case) -> None:
 
 
 def get_material_digests(case: Case) -> tuple[str, ...]:
-    """Digests of what is examined: what was sent, or the package where nothing is sent apart."""
+    """Return the digests of the documents to examine: the materials sent or, if none were sent separately, the
+    package.
+    """
     sent = case.get_latest_event(MaterialsSent)
     if sent:
         return sent.digests

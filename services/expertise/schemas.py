@@ -1,4 +1,4 @@
-"""An expertise as those see it who take part in it, and as its conclusion is read by those who decide."""
+"""Response schemas for an expert examination, for its participants and for those who decide on the application."""
 
 from collections.abc import Mapping
 from uuid import UUID
@@ -15,12 +15,15 @@ from shared.identity.tokens import Caller
 from shared.procedure.format import Names
 
 PersonalText = str | None
-"""Personal text; none when the person was erased."""
+"""Personal text, or None if the person was erased."""
 
 
 class Line(BaseModel):
-    """One application of the list. `state`: to-name, under-way, concluded, or how the case ended without a conclusion;
-    `since`: from when the expertise's term runs."""
+    """One row of the list of examinations.
+
+    `state` is to-name, under-way, concluded, or the way the case ended without a conclusion. `since` is the start of
+    the examination's time limit.
+    """
 
     id: UUID
     number: str
@@ -50,8 +53,10 @@ class OpinionShown(FindingsShown):
 
 
 class ConclusionShown(FindingsShown):
-    """A filed version: `text` is what its digest is taken of, byte for byte, as long as it is `intact`; it isn't once
-    the personal words in it were erased."""
+    """One filed version of the conclusion.
+
+    `text` is exactly what was hashed. `intact` is false once personal data in it was erased.
+    """
 
     number: int
     digest: str
@@ -63,9 +68,13 @@ class ConclusionShown(FindingsShown):
 
 
 class ExpertiseShown(BaseModel):
-    """One expertise. `version` is what If-Match takes; `materials`: SHA-256 of the documents that are examined;
-    `conflicts`: who declared one, with the reason for the institute's head, the auditor and that expert alone; `opinions`:
-    the own one, until the conclusion is filed, but all for those three and the expert who leads."""
+    """One expert examination. Send `version` in If-Match. `materials` are the SHA-256 digests of the examined
+    documents.
+
+    `conflicts` lists the experts who declared a conflict of interest. Only the institute's head, the auditor and that
+    expert see the reason. Until the conclusion is filed, `opinions` holds only the caller's own opinion; the
+    institute's head, the auditor and the lead expert see all.
+    """
 
     application: UUID
     number: str
@@ -88,7 +97,7 @@ class ExpertiseShown(BaseModel):
 def build_expertise_response(
     examination: Examination, case: Case, caller: Caller, evidence_by_digest: Mapping[str, Evidence | None]
 ) -> ExpertiseShown:
-    """`signed`: by the digests of conclusions."""
+    """Build the response for one examination. `evidence_by_digest` holds the signature proof of each conclusion."""
     open_step = case.progress.get_open_step(examination.step)
     due = case.calculate_deadline(open_step) if open_step else None
     return ExpertiseShown(
@@ -117,7 +126,7 @@ def build_expertise_response(
 
 
 def _can_read_expert_text(caller: Caller, case: Case, expert: UUID) -> bool:
-    """The institute's head, the auditor, and the expert whose words they are."""
+    """Return whether the caller is the institute's head, the auditor, or the expert who wrote the text."""
     head = caller.has_role(Role.INSTITUTE_HEAD, provider=case.registered.provider)
     return head or caller.has_role(Role.AUDITOR) or caller.account == expert
 

@@ -1,4 +1,4 @@
-"""What all routes of intake share: where they are, and who may call them."""
+"""The URL prefix and the role-checking FastAPI dependencies shared by all intake routes."""
 
 from typing import Annotated
 
@@ -14,7 +14,7 @@ PREFIX = "/api/intake/v1"
 AnyCaller = Annotated[Caller, Depends(allow(*Role))]
 HeadCaller = Annotated[Caller, Depends(allow(Role.HEAD))]
 OfficialCaller = Annotated[Caller, Depends(allow(*OFFICIAL_ROLES))]
-"""Whoever acts in a case; the procedure's step says in which role."""
+"""A caller who holds any official role. The procedure's step decides which role a command requires."""
 OperatorCaller = Annotated[Caller, Depends(allow(Role.OPERATOR))]
 OperatorOrAuditorCaller = Annotated[Caller, Depends(allow(Role.OPERATOR, Role.AUDITOR))]
 ByAnyCaller = Annotated[CommandRequest, plain_command_from(*Role)]

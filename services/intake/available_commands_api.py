@@ -1,4 +1,4 @@
-"""What can be done with a procedure now, over REST: at the counter, from home, or with its act."""
+"""The REST route that lists the commands available for a procedure: register, apply online, or amend its act."""
 
 from zoneinfo import ZoneInfo
 

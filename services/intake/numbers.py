@@ -1,4 +1,4 @@
-"""Numbers of applications: given in order by provider and year, and looked up again."""
+"""Issue application numbers in sequence per provider and year, and look up applications by number."""
 
 from datetime import date
 from uuid import UUID
@@ -8,7 +8,9 @@ from shared.kernel.postgres.pool import DbPool
 from shared.procedure.format import Provider
 
 _CYRILLIC_TO_LATIN = str.maketrans("АВЕКМНОРСТУХІ", "ABEKMHOPCTYXI", "\0")
-"""Cyrillic capitals to the Latin ones that look the same, which numbers have; what the store takes in no text goes."""
+"""Maps Cyrillic capitals to the identical-looking Latin ones used in numbers, and drops NUL, which PostgreSQL
+rejects.
+"""
 APPLICATION_BY_NUMBER_SQL = (
     "select subject from events where type = 'ApplicationRegistered' and data::jsonb ->> 'number' = $1"
 )
@@ -19,18 +21,18 @@ NEXT_NUMBER_SQL = (
 
 
 async def providers_with_numbers(pool: DbPool) -> set[str]:
-    """Those who have ever given one."""
+    """Return the codes of the providers that have issued at least one application number."""
     return {row["provider"] for row in await pool.fetch("select distinct provider from numbers")}
 
 
 async def next_number(pool: DbPool, provider: Provider, day: date) -> str:
-    """A new number, `KRG/2019/000042`; one that is then not used leaves a gap."""
+    """Issue the next application number, such as `KRG/2019/000042`. A number that is not used leaves a gap."""
     last = await pool.fetchval(NEXT_NUMBER_SQL, provider.code, day.year)
     return f"{provider.number_prefix}/{day.year}/{last:06d}"
 
 
 def normalize_number(typed: str) -> str:
-    """An application's number as the receipt has it, however a hand wrote it."""
+    """Convert a typed application number to its form on the receipt: upper case, Latin letters and no spaces."""
     return "".join(typed.split()).upper().translate(_CYRILLIC_TO_LATIN)
 
 

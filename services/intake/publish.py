@@ -1,4 +1,8 @@
-"""Private fact to public facts: those of applications and absences are public; of accounts the contact is; packages stay here."""
+"""Translate intake's domain events into integration events.
+
+Events of applications, lists and absences are published. Of an account, only the contact details are. Packages stay
+private.
+"""
 
 from collections.abc import Iterable
 from typing import Any
@@ -17,7 +21,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
-    """Called when a private fact is saved; the case of its application, or the account's facts, have been read before."""
+    """Yield the integration events for a domain event that is being saved, each with its subject.
+
+    The application's case, or the account's events, must already be loaded in the unit of work.
+    """
     if isinstance(aggregate, Application):
         subject = str(aggregate.application)
         for stored_event in translate_application_event(event, aggregate, get_loaded_case(work, subject)):

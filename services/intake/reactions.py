@@ -1,4 +1,4 @@
-"""What follows at the counter when others' facts come."""
+"""Intake's reactions to events from other services."""
 
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests, get_trigger_event_names
@@ -8,7 +8,7 @@ from shared.kernel.subscriptions.reactions import Reaction
 
 
 async def when_a_case_comes_back_then_answer_withdrawal(work: UnitOfWork, row: EventRow) -> None:
-    """One that was asked while another service had the case, and is still without an answer."""
+    """Answer any open withdrawal request that was made while another service had custody of the case."""
     await answer_withdrawal_requests(work, await load_case(work, row.subject or ""))
 
 

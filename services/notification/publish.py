@@ -1,4 +1,4 @@
-"""Private fact to public facts: notices, and what came of their delivery."""
+"""Maps the service's domain events (notices and e-mail deliveries) to integration events."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -12,5 +12,5 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
-    """Called when a private fact is saved; the case has been read before."""
+    """Return the integration events for a domain event that is being saved. Its case must already be loaded."""
     return of_delivery(event, aggregate, work) if isinstance(aggregate, Delivery) else of_notice(event, aggregate, work)

@@ -1,4 +1,4 @@
-"""What follows by itself when a fact about an application has come."""
+"""The notification service's automatic reactions to events about an application."""
 
 from services.notification.deadline.domain import find_wrong_escalations
 from services.notification.notice.handlers import send_automatic_notices
@@ -13,7 +13,10 @@ from shared.kernel.subscriptions.reactions import Reaction
 
 
 async def when_case_changes_then_notify_and_withdraw_wrong_escalations(work: UnitOfWork, row: EventRow) -> None:
-    """Which step a fact opens only the case can say, so every fact is looked at."""
+    """Send automatic notices and withdraw wrong escalations.
+
+    This runs for every case event, because only the whole case shows which step an event opens.
+    """
     case = await load_case(work, row.subject or "")
     await send_automatic_notices(work, case)
     for event in list(find_wrong_escalations(case, work.now)):

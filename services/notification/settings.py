@@ -1,4 +1,4 @@
-"""The mail server, as it is set. The only reader of the environment."""
+"""The mail server settings. No other module of this service reads environment variables."""
 
 import os
 from collections.abc import Mapping
@@ -10,9 +10,9 @@ from shared.environment import load_settings
 
 
 class MailSettings(BaseModel):
-    """The mail server that notices go to; `sender`: the address that they come from.
+    """The SMTP server that e-mails are sent through. `sender` is their From address.
 
-    `tls`: encrypted from the first byte; `starttls`: as soon as the server has greeted.
+    `tls` encrypts the connection from the start. `starttls` upgrades it after the server's greeting.
     """
 
     model_config = ConfigDict(frozen=True, hide_input_in_errors=True)
@@ -33,8 +33,12 @@ class MailSettings(BaseModel):
 
     @classmethod
     def from_environment(cls, environment: Mapping[str, str] = os.environ) -> "MailSettings | None":
-        """From SMTP_HOST, SMTP_PORT, SMTP_SENDER …; none without SMTP_HOST: nothing is mailed then. The password may
-        stand in a file instead, `smtp-password` in the folder SECRETS. Raises Unset."""
+        """Read SMTP_HOST, SMTP_PORT, SMTP_SENDER and so on. Return None, which disables e-mail, if SMTP_HOST is not
+        set.
+
+        The password may instead be in the file `smtp-password` in the folder SECRETS. Raise an error if a value is
+        invalid.
+        """
         if not environment.get("SMTP_HOST"):
             return None
         file = Path(environment.get("SECRETS", "")) / "smtp-password"

@@ -1,4 +1,4 @@
-"""One's own account: where letters go, the password, and where one is logged in."""
+"""The account page, where visitors change their e-mail address and password and end their sessions."""
 
 from collections.abc import Awaitable, Callable, Mapping
 from typing import Any
@@ -32,7 +32,7 @@ async def account_page(visit: Visit) -> Response:
 
 
 async def _render_account(visit: Visit, problem: ApiError | None = None, form: FormValues | None = None) -> Response:
-    """`given`: what was typed and not taken."""
+    """Render the account page. `form` holds rejected input, to fill the form in again."""
     me = await visit.api.get(MY_ACCOUNT_PATH)
     sessions = await visit.api.get(f"{INTAKE_API}/sessions")
     details = visit.describe_error(problem) if problem else None
@@ -60,4 +60,4 @@ ACCOUNT_CHANGES: dict[str, tuple[Callable[[Visit, FormValues], Awaitable[None]],
     "password": (_change_password, "change-password"),
     "end": (_end_session, "end-session"),
 }
-"""Each with what its button says."""
+"""For each form on the page, its handler and the translation key of its button."""

@@ -1,4 +1,4 @@
-"""The public interface, as the person who visits a page uses it."""
+"""The portal's client for the public API. It makes every request as the visitor."""
 
 import base64
 import json
@@ -10,14 +10,17 @@ import httpx
 
 T = TypeVar("T")
 INTAKE_API = "/api/intake/v1"
-"""Accounts and sessions are there too."""
+"""The base path of the intake API, which also serves accounts and sessions."""
 CASE_SERVICES = ("intake", "expertise", "commission", "notification")
-"""Each says at the same address what can be done with an application there."""
+"""The services that handle cases. Each lists an application's available commands under the same path."""
 ALL_SERVICES = (*CASE_SERVICES, "scoring")
 
 
 class ApiError(Exception):
-    """The interface said no: its status, and what it told in the visitor's language; nothing where it gave no answer."""
+    """An API request failed.
+
+    `details` is the problem response in the visitor's language, or empty if there was none.
+    """
 
     def __init__(self, status: int, details: Mapping[str, Any]) -> None:
         self.status, self.details = status, details
@@ -30,11 +33,11 @@ class ApiError(Exception):
 
     @property
     def key_reused(self) -> bool:
-        """Whether something else was sent from this form before: another press is another command, under a key of its own."""
+        """True if this form was already submitted with different data. Submitting again needs a new idempotency key."""
         return self.details.get("code") == "key-reused"
 
     def for_field(self, field: str, label: str) -> "ApiError":
-        """The same of one thing within a field of a form, named to people."""
+        """Return this error attached to a form field, with `label` naming the item that it concerns."""
         how = " ".join(filter(None, map(self.details.get, ("detail", "fix"))))
         error = {
             "pointer": field,
@@ -45,13 +48,13 @@ class ApiError(Exception):
         return ApiError(self.status, {**self.details, "errors": [error]})
 
     def nested_in(self, group: str) -> "ApiError":
-        """The same of fields that a form has within a group."""
+        """Return this error with its field pointers moved into a group of the form."""
         errors = [{**e, "pointer": f"{group}{e['pointer']}"} for e in self.details["errors"]]
         return ApiError(self.status, {**self.details, "errors": errors})
 
 
 def read_token_claims(token: str | None) -> dict[str, Any]:
-    """What the token says of its holder: enough for the menu; whether it holds is the interface's to say."""
+    """Decode a token's claims without verifying them. That is enough to build the menu; the API verifies the token."""
     try:
         part = (token or "").split(".")[1]
         claims = json.loads(base64.urlsafe_b64decode(part + "=" * (-len(part) % 4)))
@@ -61,7 +64,7 @@ def read_token_claims(token: str | None) -> dict[str, Any]:
 
 
 async def none_if_hidden(api_call: Awaitable[T]) -> T | None:
-    """None: it isn't this visitor's to see."""
+    """Await an API call. Return None if the visitor may not see the resource (403 or 404)."""
     try:
         return await api_call
     except ApiError as problem:
@@ -72,8 +75,11 @@ async def none_if_hidden(api_call: Awaitable[T]) -> T | None:
 
 @dataclass
 class ApiClient:
-    """`at`: where it answers. `browser`: the visitor's own, for the list of sessions. `now`: legal time, as the last answer
-    that told it said."""
+    """Calls the public API on behalf of one visitor.
+
+    `browser` is the visitor's User-Agent, shown in their list of sessions. `now` is the legal time from the latest
+    response that stated it.
+    """
 
     http: httpx.AsyncClient
     base_url: str
@@ -89,7 +95,7 @@ class ApiClient:
         return (await self.send("GET", path, params={k: v for k, v in params.items() if v} or None)).json()
 
     async def get_all_pages(self, path: str, **params: Any) -> list[dict[str, Any]]:
-        """A whole list, however many pages it comes in."""
+        """Fetch all pages of a list and return their items."""
         page = await self.get(path, limit=200, **params)
         items: list[dict[str, Any]] = page["items"]
         while cursor := page.get("next"):
@@ -98,7 +104,11 @@ class ApiClient:
         return items
 
     async def send_command(self, method: str, path: str, key: str, dry_run: str | None = None, **body: Any) -> Any:
-        """`body`: json, or data and files. The same key again is answered as the first time. `trial`: nothing is done."""
+        """Send a command with an idempotency key and return the response body.
+
+        Pass `json`, or `data` and `files`. Repeating a key returns the first response. With `dry_run`, nothing is
+        written.
+        """
         headers = {"Idempotency-Key": key, **({"Reglament-Trial": dry_run} if dry_run else {})}
         response = await self.send(method, path, headers, **body)
         return response.json() if response.content else None

@@ -1,4 +1,4 @@
-"""One application: what happens now, what its visitor may do, its papers and the whole way."""
+"""The pages of one application: its current step, available commands, documents and history."""
 
 import asyncio
 from collections.abc import Awaitable
@@ -11,7 +11,7 @@ from services.portal.visit import Visit
 
 
 async def case_page(visit: Visit) -> Response:
-    """One application: what happens now, what its visitor may do, and the whole way."""
+    """Show an application with its current step, the visitor's available commands and all steps of the procedure."""
     application, after = visit.request.path_params["application"], visit.request.query_params.get("after")
     state, commands, opinions, papers = await asyncio.gather(
         fetch_case_state(visit, application, after),
@@ -33,14 +33,17 @@ async def case_page(visit: Visit) -> Response:
 
 
 async def _fetch_signed_contract(visit: Visit, state: dict[str, Any]) -> Any:
-    """The signed one that the case ended with."""
+    """Return the signed contract if the case ended with one, or else None."""
     result = state.get("result") or {}
     return await none_if_hidden(visit.api.get(result["href"])) if result.get("event") == "ContractSigned" else None
 
 
 async def fetch_case_state(visit: Visit, application: str, after: str | None = None) -> dict[str, Any]:
-    """As the cabinet tells it, to the applicant or to the provider's officials; members of a body and experts may read it
-    at intake."""
+    """Fetch an application's state from the cabinet API (applicants) or the notification API (the provider's
+    officials).
+
+    Fall back to intake, where members of a body and experts may read it.
+    """
     apis = [p for p, is_allowed in (("cabinet", visit.is_applicant), ("notification", visit.is_official)) if is_allowed]
     for api in apis:
         state = await none_if_hidden(visit.api.get(f"/api/{api}/v1/applications/{application}", after=after))
@@ -58,7 +61,7 @@ async def fetch_case_commands(visit: Visit, application: str, after: str | None 
 
 
 async def fetch_case_documents(visit: Visit, application: str) -> list[dict[str, Any]]:
-    """What this visitor may print, service by service."""
+    """Collect the documents that this visitor may print, from all services."""
 
     async def fetch_from(api: str) -> Any:
         return await _none_if_unavailable(visit.api.get(f"/api/{api}/v1/applications/{application}/papers"))
@@ -68,7 +71,9 @@ async def fetch_case_documents(visit: Visit, application: str) -> list[dict[str,
 
 
 async def _none_if_unavailable(api_call: Awaitable[Any]) -> Any:
-    """None: the service hasn't heard of the application yet, or has nothing for this visitor."""
+    """Await an API call. Return None if the service does not know the application yet or has nothing for this
+    visitor.
+    """
     try:
         return await api_call
     except ApiError as problem:
@@ -78,7 +83,7 @@ async def _none_if_unavailable(api_call: Awaitable[Any]) -> Any:
 
 
 async def fetch_expert_opinions(visit: Visit, application: str) -> list[dict[str, Any]]:
-    """What the other experts found, as far as this one may read it: all of it whoever leads."""
+    """Return the other experts' opinions that this expert may read. The lead expert may read all of them."""
     if "institute-expert" not in visit.roles:
         return []
     expertise = await none_if_hidden(visit.api.get(f"/api/expertise/v1/expertises/{application}")) or {"opinions": []}
@@ -86,7 +91,7 @@ async def fetch_expert_opinions(visit: Visit, application: str) -> list[dict[str
 
 
 async def download_case_document(visit: Visit) -> Response:
-    """One of those that the page of the application lists, by its place there."""
+    """Return one of the documents listed on the application's page, selected by its index."""
     params = visit.request.path_params
     documents = await fetch_case_documents(visit, str(params["application"]))
     if params["paper"] >= len(documents):
@@ -95,14 +100,16 @@ async def download_case_document(visit: Visit) -> Response:
 
 
 async def download_attachment(visit: Visit) -> Response:
-    """A scan, as it came, for the page beside which it is read."""
+    """Return an uploaded scan unchanged, for display inside a page."""
     params = visit.request.path_params
     path = f"{INTAKE_API}/applications/{params['application']}/documents/{params['digest']}"
     return await visit.proxy_file(path)
 
 
 async def beneficiaries_page(visit: Visit) -> Response:
-    """Those on a list, a page at a time: all, those of one unit, the struck, or those whom the table repeated."""
+    """Show one page of a beneficiary list: everyone, one settlement, the removed people, or the duplicates in the
+    table.
+    """
     application, query = visit.request.path_params["application"], visit.request.query_params
     subset, unit = next((name for name in ("struck", "repeated") if name in query), ""), query.get("unit")
     path = f"{INTAKE_API}/applications/{application}/people/{subset}".rstrip("/")
@@ -115,7 +122,7 @@ async def beneficiaries_page(visit: Visit) -> Response:
 
 
 async def download_beneficiary_letters(visit: Visit) -> Response:
-    """To those on one page of the list."""
+    """Return the letters to the people on one page of a beneficiary list."""
     return await visit.proxy_file(
         f"{INTAKE_API}/applications/{visit.request.path_params['application']}/people/letters?{visit.query_with()}"
     )

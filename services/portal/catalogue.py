@@ -1,4 +1,4 @@
-"""Services: what one can apply for, what it needs, how long it takes."""
+"""The catalogue of public services: what people can apply for, what they need, and how long it takes."""
 
 from starlette.responses import Response
 
@@ -8,7 +8,7 @@ from services.portal.visit import Visit
 
 
 async def catalogue_page(visit: Visit) -> Response:
-    """Those that have ended are folded away: a real installation has all that came along, of other regions too."""
+    """List the public services. Expired ones are collapsed, because every installation includes all built-in acts."""
     procedures = await visit.api.get(f"{INTAKE_API}/procedures")
     formatter = PageFormatter(visit.language, visit.api.now, {})
     expired = (
@@ -22,7 +22,7 @@ async def service_page(visit: Visit) -> Response:
     details = await visit.api.get(path)
     has_commands = visit.roles and (details["in_force"] or "operator" in visit.roles)
     commands = await visit.api.get(f"{path}/commands") if has_commands else []
-    commands = [c for c in commands if not c["item"]]  # figures stand on the act's page, each under its name
+    commands = [c for c in commands if not c["item"]]  # Commands for reference figures are shown on the act's page.
     begin = next((visit.signer.sign(visit.account, c) for c in commands if c["name"] == "begin-application"), None)
     return visit.render_page(
         "service.html", found=details, procedure=details["procedure"], commands=commands, begin=begin

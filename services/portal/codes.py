@@ -1,5 +1,8 @@
-"""One-time codes: that of a receipt opens the cabinet; for one that the operator gives a new password is chosen; that of a new
-installation makes its first operator."""
+"""Pages that accept a one-time code.
+
+A receipt's code opens the personal cabinet. A code from the operator sets a new password. The installation code creates
+the first operator.
+"""
 
 from collections.abc import Mapping
 
@@ -24,13 +27,13 @@ async def choose_password_page(visit: Visit) -> Response:
 
 
 async def first_operator_page(visit: Visit) -> Response:
-    """What a new installation opens with."""
+    """Create the first operator account. A new installation starts with this page."""
     fields = {"code": "installation-code", "number": "number", "name": "name"}
     return await _handle_code_form(visit, f"{INSTALLATION_PATH}/operator", "first-operator", fields)
 
 
 async def is_new_installation(visit: Visit) -> bool:
-    """Whether nobody has an office here yet. Once somebody has, it isn't asked again."""
+    """Return True if the installation has no staff yet. Once it has, the answer is cached."""
     app_state = visit.request.app.state
     if not getattr(app_state, "staffed", False):
         app_state.staffed = (await visit.api.get(INSTALLATION_PATH))["staffed"]
@@ -38,7 +41,7 @@ async def is_new_installation(visit: Visit) -> bool:
 
 
 async def _handle_code_form(visit: Visit, path: str, title: str, fields: Mapping[str, str]) -> Response:
-    """`lines`: what is asked for beside the new password. Who gives it all is logged in."""
+    """Show or submit a form with `fields` and a new password. On success, log the visitor in."""
     if visit.request.method != "POST":
         return visit.render_page("with_code.html", title=title, lines=fields, given={})
     values = await _read_code_form(visit)
@@ -56,7 +59,7 @@ async def _handle_code_form(visit: Visit, path: str, title: str, fields: Mapping
 
 
 async def issue_password_code(visit: Visit) -> Response:
-    """From the operator's page. The code stands in the answer and in no address."""
+    """Issue a one-time password code as the operator. The code appears only in the response body, never in a URL."""
     if visit.request.method != "POST":
         return visit.redirect("/")
     values = await _read_code_form(visit)
@@ -66,7 +69,10 @@ async def issue_password_code(visit: Visit) -> Response:
 
 
 async def _read_code_form(visit: Visit) -> dict[str, str]:
-    """A number may be typed in groups; blanks around a password are part of it."""
+    """Read the submitted form and strip whitespace.
+
+    Remove all spaces from the number, but keep the password unchanged.
+    """
     form = await visit.read_form()
     special_cases = {"password": form.get("password", ""), "number": "".join(form.get("number", "").split())}
     return {name: value.strip() for name, value in form.items()} | special_cases

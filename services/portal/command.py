@@ -1,4 +1,4 @@
-"""Giving a command: its form, and once it is sent, the command itself, once however often the button is pressed."""
+"""Shows a command's form and submits the command. It runs only once, however often the button is pressed."""
 
 import asyncio
 from collections.abc import Mapping
@@ -18,7 +18,9 @@ from services.portal.table_errors import group_table_errors
 from services.portal.visit import Visit
 
 DRY_RUN_MODES = {"check": "1", "text": "text"}
-"""What the page's script asks while a form is filled: which fields are wrong, or what would be signed."""
+"""Maps the query parameters that the page's script sends to dry-run modes: validate the fields, or get the text to
+sign.
+"""
 API_PATH_BY_SECTION = {
     "services": f"{INTAKE_API}/procedures",
     "drafts": f"{INTAKE_API}/drafts",
@@ -29,7 +31,7 @@ API_PATH_BY_SECTION = {
     "sittings": "/api/commission/v1/sittings",
     "evaluations": "/api/scoring/v1/evaluations",
 }
-"""Where the interfaces have what the pages below each address are about; an application is with several services."""
+"""The API path behind each section of the portal. Applications are not listed, because several services handle them."""
 REDIRECT_BY_COMMAND = dict.fromkeys(("register", "give-code"), "/cases/{id}/receipt") | {
     "take-over-act": "/acts/{id}",
     "announce-call": "/acts/{act}",
@@ -42,13 +44,13 @@ REDIRECT_BY_COMMAND = dict.fromkeys(("register", "give-code"), "/cases/{id}/rece
     "send-registry": "/payments/{id}?part=stopped",
     "discard-draft": "/",
 }
-"""Where these commands lead; others lead back."""
+"""The page to open after each of these commands. Other commands return to the previous page."""
 TABLE_UPLOAD_TIMEOUT_SECONDS = 3600.0
-"""Seconds that a table may be checked and taken."""
+"""How long the API may take to validate and import an uploaded table."""
 
 
 async def command_page(visit: Visit) -> Response:
-    """The form of one command; sent, the command is given, once, however often the button is pressed."""
+    """Show a command's form on GET, and submit the command on POST. Repeated submissions run it only once."""
     back = visit.request.url.path.rsplit("/", 1)[0]
     if visit.request.method == "POST":
         async with visit.request.form() as form:
@@ -58,7 +60,7 @@ async def command_page(visit: Visit) -> Response:
 
 
 async def download_document_to_sign(visit: Visit) -> Response:
-    """One of those that a command signs, by its place among them."""
+    """Return one of the documents that a command signs, selected by its index."""
     offer, index = await _find_available_command(visit), visit.request.path_params["paper"]
     if offer is None or index >= len(offer["papers"]):
         raise ApiError(404, {})
@@ -66,7 +68,7 @@ async def download_document_to_sign(visit: Visit) -> Response:
 
 
 async def download_table_template(visit: Visit) -> Response:
-    """The one to fill in and send with a command."""
+    """Return the empty spreadsheet that the visitor fills in and uploads with a command."""
     offer = await _find_available_command(visit)
     url = offer and _find_field_url(offer, "empty")
     if not url:
@@ -75,12 +77,12 @@ async def download_table_template(visit: Visit) -> Response:
 
 
 def _find_field_url(offer: Mapping[str, Any], key: str) -> str | None:
-    """The address that one of a command's fields names."""
+    """Return the URL that one of the command's fields has under this key, if any."""
     return next((field[key] for field in offer["form"]["properties"].values() if key in field), None)
 
 
 async def _find_available_command(visit: Visit) -> dict[str, Any] | None:
-    """The command that this address names, where it is offered."""
+    """Return the command that the request's URL names, or None if it is not available to the visitor."""
     params = visit.request.path_params
     if "application" in params:
         commands = await fetch_case_commands(visit, params["application"])
@@ -92,7 +94,7 @@ async def _find_available_command(visit: Visit) -> dict[str, Any] | None:
 
 
 async def prepare_form(visit: Visit, offer: dict[str, Any]) -> dict[str, Any]:
-    """A form to be filled: its fields, its command under seal, the key under which it is given."""
+    """Return the template values of a command's form: its fields, the signed command and a new idempotency key."""
     return {
         "fields": await build_fields(offer["form"], visit.api.get),
         "sealed": visit.signer.sign(visit.account, offer),
@@ -101,7 +103,7 @@ async def prepare_form(visit: Visit, offer: dict[str, Any]) -> dict[str, Any]:
 
 
 def prefill_from_query(fields: list[Field], query: QueryParams) -> None:
-    """What a link suggests."""
+    """Prefill form fields from the URL's query parameters."""
     for field in (inner for top in fields for inner in top.with_descendants):
         if field.name in query:
             field.value = query.getlist(field.name) if field.kind == "several" else query[field.name]
@@ -115,7 +117,7 @@ async def show_form(
     problem: Mapping[str, Any] | None = None,
     status: int = 200,
 ) -> Response:
-    """`typed`: what the form held before; `problem`: why it wasn't taken."""
+    """Render a command's form. `submitted` holds the previous input, and `problem` says why it was rejected."""
     form, context, progress = await asyncio.gather(
         prepare_form(visit, offer), _fetch_form_context(visit, offer), _fetch_import_progress(visit, offer)
     )
@@ -139,13 +141,13 @@ async def show_form(
 
 
 async def _fetch_import_progress(visit: Visit, offer: Mapping[str, Any]) -> Any:
-    """How far the tables have come that were sent before; None where the command takes none."""
+    """Return the progress of earlier table uploads, or None if the command takes no table."""
     url = _find_field_url(offer, "progress")
     return await visit.api.get(url) if url else None
 
 
 async def _fetch_form_context(visit: Visit, offer: dict[str, Any]) -> dict[str, Any]:
-    """What the command is about, to be read beside its form."""
+    """Fetch the application, service or draft that the command is about, to show next to its form."""
     params = visit.request.path_params
     if application := params.get("application") or ("sitting" in params and offer["item"]):
         state, opinions = await asyncio.gather(
@@ -181,7 +183,7 @@ async def _submit_command(visit: Visit, back: str, submitted: dict[str, list[Any
         return await _handle_refusal(visit, offer, submitted, back, problem)
     if dry_run:
         return JSONResponse({})
-    if "code" in result:  # it stands in the answer and in no address
+    if "code" in result:  # Show a one-time code in the response body, never in a URL.
         return visit.render_page("operator/code.html", code=result, says=offer["says"], back=back)
     next_path, _, query = (
         REDIRECT_BY_COMMAND.get(offer["name"], back).format_map(visit.request.path_params | result).partition("?")
@@ -192,7 +194,10 @@ async def _submit_command(visit: Visit, back: str, submitted: dict[str, list[Any
 
 
 def _success_message(visit: Visit, offer: Mapping[str, Any], result: Mapping[str, Any]) -> str:
-    """What was done; of a table also what it brought."""
+    """Return the confirmation text of a command.
+
+    For an uploaded table, it says how many organisations were imported.
+    """
     if "organisations" not in result:
         return str(offer["title"])
     return (
@@ -205,10 +210,11 @@ def _success_message(visit: Visit, offer: Mapping[str, Any], result: Mapping[str
 async def _handle_refusal(
     visit: Visit, offer: dict[str, Any], submitted: dict[str, list[Any]], back: str, problem: ApiError
 ) -> Response:
-    """The form again, with what was typed."""
+    """Show the form again with the visitor's input and the error."""
     if problem.status == 401:
         return await session.render_login(visit, 401, to=back, kept=submitted)
-    if "draft" in visit.request.path_params and problem.status in (404, 409):  # another device was faster
+    # Another device changed the draft first.
+    if "draft" in visit.request.path_params and problem.status in (404, 409):
         fresh = await none_if_hidden(_find_available_command(visit))
         if fresh is None:
             return visit.redirect(back)
@@ -220,7 +226,7 @@ async def _handle_refusal(
 
 
 async def _skip_options(_: str) -> list[Any]:
-    """Who only reads what was typed needs no list to choose from."""
+    """Return no options. Parsing submitted values does not need the lists of choices."""
     return []
 
 
@@ -236,8 +242,12 @@ def _request_arguments(offer: dict[str, Any], body: dict[str, Any]) -> dict[str,
 
 
 async def _upload_scan(visit: Visit, submitted: dict[str, list[Any]], scan: Any, url: str) -> str:
-    """Keeps a scan for the applicant, whose number is typed where there is no application yet; returns its digest. Each has a
-    key of its own: the same file may come under another name, or for somebody else, and is kept once in any case."""
+    """Upload a scan for the applicant and return its digest. Without an application, the form's number identifies the
+    applicant.
+
+    Each upload gets a new idempotency key, because the same file may be sent under another name or for another person.
+    The API stores it only once.
+    """
     number = submitted.get("applicant.number")
     file = {"file": (scan.filename, await scan.read(), scan.content_type)}
     data = {"number": "".join(number[0].split())} if number else {}

@@ -1,5 +1,7 @@
-"""For who tries Reglament: a role with one click, the legal clock, and worked cases to watch. Nowhere else than in a
-demonstration does the interface answer this."""
+"""The demonstration page: log in as any role with one click, move the legal clock, and play example cases.
+
+The API behind it exists only in a demonstration installation.
+"""
 
 import asyncio
 from collections.abc import Mapping
@@ -16,7 +18,7 @@ PLAYBACK_ACTIONS = ("step", "resume", "stop")
 
 
 async def detect_demonstration(visit: Visit) -> None:
-    """Whether this installation is a demonstration: what it is it stays, so it is asked until it has answered once."""
+    """Find out whether this installation is a demonstration. The first definite answer is cached."""
     app_state = visit.request.app.state
     if hasattr(app_state, "demonstration"):
         return
@@ -45,7 +47,7 @@ async def demonstration_page(visit: Visit) -> Response:
 
 
 async def _run_action(visit: Visit, form: Mapping[str, str]) -> str:
-    """What was asked for is done; returns the part of the page that tells of it."""
+    """Move the clock or control a playback, and return the id of the page section that shows the result."""
     if "by" in form:
         await visit.api.send("POST", f"{DEMONSTRATION_API}/clock/moves", json={"by": form["by"]})
         return "clock"

@@ -1,4 +1,4 @@
-"""An application that is being filled in at home: its parts in any order, and once all is there the whole to read and sign."""
+"""Pages for an application draft. The applicant fills in its parts in any order, then reviews and signs it."""
 
 import asyncio
 
@@ -10,7 +10,7 @@ from services.portal.visit import PageRoute, Visit
 
 
 async def draft_page(visit: Visit) -> Response:
-    """Once it is filed, the application has its id."""
+    """Show a draft. If it was already filed, redirect to the application, which has the same id."""
     path = _draft_api_path(visit)
     try:
         draft_data, commands, me = await asyncio.gather(

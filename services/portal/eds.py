@@ -1,4 +1,4 @@
-"""What the page's script has NCALayer sign: the text, and whose key is looked for."""
+"""Responses for signing with NCALayer, the visitor's local signing program: the text to sign and whose key to use."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -10,19 +10,25 @@ from services.portal.api_client import INTAKE_API, ApiError
 from services.portal.visit import Visit
 
 BIN_FIFTH_DIGITS = "456"
-"""The fifth digit of a BIN; that of an IIN begins a day."""
+"""The possible fifth digits of an organisation's number (BIN). In a person's IIN that digit starts the day of birth."""
 STATUS_OVERRIDES = {"revocation-unknown": 424}
-"""Refusals that the page's script mustn't take for a lost connection, with the status under which it shows them."""
+"""Replacement HTTP statuses for refusals that the page's script would otherwise mistake for a lost connection."""
 
 
 async def signing_request_for_command(visit: Visit, refusal: Mapping[str, Any]) -> Response:
-    """`told`: the interface's refusal, which has the text."""
+    """Return the signing request for a command.
+
+    `refusal` is the API's problem response, which contains the text to sign.
+    """
     number = (await visit.api.get(f"{INTAKE_API}/accounts/me"))["number"]
     return _signing_request_response(refusal["text"], number, refusal.get("bin"))
 
 
 async def signing_request_for_login(visit: Visit, number: str) -> Response:
-    """`number`: of the account, where it was typed."""
+    """Return the signing request for a login challenge.
+
+    `number` is the account's IIN or BIN, if the visitor typed it.
+    """
     try:
         text = (await visit.api.send("POST", f"{INTAKE_API}/sessions/challenges")).json()["text"]
     except ApiError as problem:

@@ -1,4 +1,4 @@
-"""A command within its form, under seal: a second press sends the very same, and no other site can make such a form."""
+"""Signs the command embedded in a form. Resubmitting sends the same command, and no other site can forge the form."""
 
 import base64
 import hmac
@@ -11,22 +11,23 @@ from shared.identity.digests import keyed_digest
 
 
 class ForgedForm(Exception):
-    """A form that isn't ours, or somebody else's."""
+    """The form was not created by this portal, or was created for another account."""
 
 
 @dataclass(frozen=True)
 class FormSigner:
-    """`secret`: the same in all processes of the portal, also after a restart."""
+    """Signs and verifies form data. `secret` must be the same in all portal processes and across restarts."""
 
     secret: bytes
 
     def sign(self, account: str, command: Any) -> str:
         payload = json.dumps(command, ensure_ascii=False, separators=(",", ":"))
-        text = base64.urlsafe_b64encode(zlib.compress(payload.encode())).decode()  # a form's own schema may be long
+        # Compressed, because a form's schema may be long.
+        text = base64.urlsafe_b64encode(zlib.compress(payload.encode())).decode()
         return f"{self._compute_signature(account, text)}.{text}"
 
     def verify(self, account: str, signed: str) -> dict[str, Any]:
-        """Raises Forged."""
+        """Return the signed value. Raise ForgedForm if the signature is not valid for this account."""
         signature, _, text = signed.partition(".")
         if not hmac.compare_digest(signature.encode(), self._compute_signature(account, text).encode()):
             raise ForgedForm

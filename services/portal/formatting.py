@@ -1,4 +1,4 @@
-"""Dates, sums and sentences, as people say them."""
+"""Formats dates, amounts and texts for the portal's templates, in the visitor's language."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -17,19 +17,22 @@ from shared.texts.paragraphs import paragraph_text
 from shared.texts.texts import display_name
 
 DEFAULT_ZONE = ZoneInfo("Asia/Almaty")
-"""Where an instant is told that came without an act's zone."""
+"""The time zone for timestamps that do not come with an act's offset."""
 DATE_WITH_YEAR_FORMATS = {"kk": "y 'ж.' d MMMM", "ru": "d MMMM y 'г.'", "en": "d MMMM y"}
 
 
 def preferred_language(request: Request) -> str:
-    """The language that the browser asks for first, of ours; Kazakh else."""
+    """Return the first supported language in the browser's Accept-Language header, or Kazakh."""
     tags = [tag.strip()[:2].lower() for tag in request.headers.get("accept-language", "").split(",")]
     return next((tag for tag in tags if tag in BABEL_LOCALES), "kk")
 
 
 @dataclass(frozen=True)
 class PageFormatter:
-    """`now`: legal time; without it, days are told by their dates alone."""
+    """Formats values for one page. Templates call it as `say`.
+
+    `now` is the legal time. Without it, dates are never shown as "today" or "tomorrow".
+    """
 
     language: Language
     now: str | None
@@ -39,7 +42,7 @@ class PageFormatter:
         return self.words[name].format(*values)
 
     def format_day(self, text: str) -> str:
-        """Today, tomorrow, yesterday, or its date; with its year where that isn't the present one."""
+        """Return "today", "tomorrow", "yesterday" or the date. The year is shown only if it is not the current one."""
         at, today = datetime.fromisoformat(text), self._today(text)
         near = {-1: "yesterday", 0: "today", 1: "tomorrow"}.get((at.date() - today).days) if today else None
         if near:
@@ -48,42 +51,42 @@ class PageFormatter:
         return format_date(at, pattern, locale=BABEL_LOCALES[self.language])
 
     def format_full_date(self, text: str) -> str:
-        """With its year, whatever year it is."""
+        """Format a date, always with its year."""
         return format_date(datetime.fromisoformat(text), "long", locale=BABEL_LOCALES[self.language])
 
     def is_upcoming(self, procedure: Mapping[str, Any]) -> bool:
-        """Whether its first day in force is still to come."""
+        """Return True if the procedure has not come into force yet."""
         return not procedure["in_force"] and self.now is not None and procedure["interval"]["since"] >= self.now[:10]
 
     def format_month(self, text: str) -> str:
-        """Its name and year."""
+        """Format a date as its month and year."""
         return format_date(date.fromisoformat(text), "LLLL y", locale=BABEL_LOCALES[self.language])
 
     def format_moment(self, text: str) -> str:
         return f"{self.format_day(text)}, {text[11:16]}"
 
     def format_moment_capitalised(self, text: str) -> str:
-        """A moment that a line begins with."""
+        """Format a date and time for the start of a line."""
         return self.upper_first(self.format_moment(text))
 
     def upper_first(self, text: str) -> str:
-        """A text that a line begins with."""
+        """Make the first letter upper case, for the start of a line."""
         return text[0].upper() + text[1:]
 
     def format_paragraph(self, reference: str | None) -> str:
         return paragraph_text(reference, self.language) if reference else ""
 
     def lower_first(self, text: str) -> str:
-        """A text that goes on in a line."""
+        """Make the first letter lower case, for use inside a sentence."""
         return text[0].lower() + text[1:]
 
     def day_and_month(self, text: str) -> tuple[str, str]:
-        """Day and month, as on a calendar's leaf."""
+        """Return the day and the abbreviated month, for a calendar icon."""
         at = datetime.fromisoformat(text)
         return str(at.day), format_date(at, "MMM", locale=BABEL_LOCALES[self.language]).rstrip(".")
 
     def urgency(self, text: str | None) -> str:
-        """late, soon (today), or nothing."""
+        """Return "late" for a past deadline, "soon" for one later today, and "" otherwise."""
         if not text or not self.now:
             return ""
         if datetime.fromisoformat(text) < datetime.fromisoformat(self.now):
@@ -92,7 +95,7 @@ class PageFormatter:
 
     @staticmethod
     def earliest_deadline(task: Mapping[str, Any]) -> str | None:
-        """When something is due, or that outcome of it which is due first."""
+        """Return the earliest deadline of a task, including the deadlines of single outcomes."""
         due = [task["due"], *(o["due"] for o in task.get("by_outcome", ()))]
         return min(filter(None, due), key=datetime.fromisoformat, default=None)
 
@@ -102,11 +105,11 @@ class PageFormatter:
         return f"{grouped}{',' + rest if rest.strip('0') else ''}\u00a0₸"
 
     def format_number(self, value: float) -> str:
-        """To a hundredth at most."""
+        """Format a number with at most two decimals."""
         return format_decimal(value, "#,##0.##", locale=BABEL_LOCALES[self.language])
 
     def localise(self, names: Any) -> str:
-        """Of names in three languages the one that is read here."""
+        """Return the visitor's language from a name in three languages. A plain string is returned unchanged."""
         return str(names[self.language]) if isinstance(names, dict) else str(names)
 
     def role_name(self, code: str) -> str:
@@ -116,7 +119,7 @@ class PageFormatter:
         return display_name(kind, code, self.language)
 
     def format_full_datetime(self, text: str) -> str:
-        """An instant's whole date with the time."""
+        """Format an instant with its full date and time, in the default time zone."""
         at = datetime.fromisoformat(text).astimezone(DEFAULT_ZONE)
         return f"{format_date(at, 'long', locale=BABEL_LOCALES[self.language])}, {at:%H:%M}"
 
@@ -127,6 +130,6 @@ class PageFormatter:
         return uuid4().hex
 
     def _today(self, text: str) -> date | None:
-        """The legal day where that instant is told."""
+        """Return the current legal date in the time zone of this timestamp."""
         zone = datetime.fromisoformat(text).tzinfo
         return datetime.fromisoformat(self.now).astimezone(zone).date() if self.now else None

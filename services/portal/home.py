@@ -1,4 +1,4 @@
-"""The first page: what an official has to do next, where an applicant's applications stand."""
+"""The home page: an official's next tasks, or the status of an applicant's applications."""
 
 import asyncio
 from collections.abc import Iterable
@@ -21,10 +21,10 @@ from services.portal.visit import Visit
 ROWS_PER_PAGE = 30
 NO_DEADLINE = "9999-01-01T00:00:00Z"
 URGENCY_BY_TAB = {"all": "", "overdue": "late", "today": "soon", "colleagues": None}
-"""What one can look at alone, each with the urgency that its work has."""
+"""The tabs of the work queue, each with the urgency of the tasks that it shows."""
 Row = dict[str, Any]
 START_PAGES = {"system": system_page, "audit": audit_page, "evaluations": evaluations_page}
-"""Of whom no step of a case waits for."""
+"""The start pages of roles that have no work queue."""
 
 
 async def home_page(visit: Visit) -> Response:
@@ -74,7 +74,7 @@ async def _render_work_queue(visit: Visit) -> Response:
 
 
 async def _fetch_own_applications(visit: Visit) -> dict[str, Any]:
-    """The visitor's own."""
+    """Fetch one page of the visitor's own applications."""
     if not visit.is_applicant:
         return {"items": [], "next": None}
     cursor = None if visit.is_official else visit.request.query_params.get("from")
@@ -82,7 +82,10 @@ async def _fetch_own_applications(visit: Visit) -> dict[str, Any]:
 
 
 def group_sitting_tasks(visit: Visit, waiting: Iterable[Row]) -> dict[str, list[Row]]:
-    """What waits for the visitor at sittings, by the parts that it belongs to; the queue tells of contracts."""
+    """Group the visitor's tasks at sittings by work queue tab.
+
+    Contract tasks are left out, because the queue has them.
+    """
     formatter = PageFormatter(visit.language, visit.api.now, {})
     with_urgency = [(formatter.urgency(PageFormatter.earliest_deadline(row)), row) for row in waiting if row["sitting"]]
     return {

@@ -1,4 +1,4 @@
-"""Tells an open page that what it shows has changed; the page then reads itself anew."""
+"""Server-sent events that tell an open page when its data has changed, so that the page reloads itself."""
 
 import json
 from collections.abc import AsyncIterator, Callable
@@ -11,7 +11,7 @@ from starlette.responses import Response, StreamingResponse
 from services.portal.visit import PAGE_HEADERS, PageRoute, Visit
 
 ChangeMarker = Callable[[str], object]
-"""What is another one once something else stands in a frame; nothing for a sign of life."""
+"""A function that returns a value that changes with a WebSocket frame's content, or None for a heartbeat."""
 
 
 async def stream_case_changes(visit: Visit) -> Response:
@@ -32,7 +32,10 @@ async def stream_work_changes(visit: Visit) -> Response:
 def _event_stream_response(
     visit: Visit, socket_path: str, extract_marker: ChangeMarker, **hello_fields: str
 ) -> Response:
-    """Once it ends, the browser asks again by itself, with the cookies that it has then."""
+    """Relay an API WebSocket as server-sent events.
+
+    When the stream ends, the browser reconnects with its current cookies.
+    """
     hello = {"token": visit.api.token, **hello_fields}
     changes = _relay_changes(visit.api.websocket_url(socket_path), hello, extract_marker)
     return StreamingResponse(changes, media_type="text/event-stream", headers=PAGE_HEADERS)
@@ -41,7 +44,7 @@ def _event_stream_response(
 async def _relay_changes(
     address: str, hello: dict[str, str | None], extract_marker: ChangeMarker
 ) -> AsyncIterator[str]:
-    """A comment where there is no change, so that nobody on the way takes the connection for dead."""
+    """Yield an event for each change, and a comment for each heartbeat so that proxies keep the connection open."""
     with suppress(websockets.WebSocketException, OSError):
         async with websockets.connect(address, proxy=None, max_size=None) as socket:
             await socket.send(json.dumps(hello))

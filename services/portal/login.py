@@ -1,4 +1,4 @@
-"""Who is there: log-in and log-out."""
+"""The login and logout pages."""
 
 import re
 from collections.abc import Mapping
@@ -14,7 +14,7 @@ from services.portal.form_signing import ForgedForm
 from services.portal.visit import Visit
 
 LOCAL_PATH_PATTERN = re.compile(r"/(?![/\\])[^\s\\]*")
-"""An address on this site: a browser takes a second slash, and a backslash, for the beginning of another's."""
+"""Matches a path on this site. Browsers treat a second slash or a backslash as the start of another host."""
 
 
 async def log_in(visit: Visit) -> Response:
@@ -40,7 +40,7 @@ async def log_in(visit: Visit) -> Response:
 
 
 async def _authenticate(visit: Visit, credentials: Mapping[str, str]) -> httpx.Response:
-    """By a signature, where there is one; else by the password."""
+    """Create a session with the certificate signature if there is one, or else with the password."""
     if not credentials["signature"]:
         body = {name: credentials[name] for name in ("number", "password")}
         return await visit.api.send("POST", f"{INTAKE_API}/sessions", json=body)
@@ -53,7 +53,10 @@ async def _authenticate(visit: Visit, credentials: Mapping[str, str]) -> httpx.R
 
 
 async def _restore_interrupted_form(visit: Visit, saved_input: Mapping[str, list[Any]], back: str) -> Response | None:
-    """What was being typed when the session ended stands in its form again; somebody else's isn't shown."""
+    """Show the form that the visitor was filling in when their session expired.
+
+    Return None if it was another account's.
+    """
     try:
         return (
             await show_form(

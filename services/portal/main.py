@@ -1,4 +1,4 @@
-"""The portal: pages over the public interfaces. It keeps no data and knows no rules."""
+"""The portal: server-rendered pages on top of the public API. It stores no data and contains no business rules."""
 
 from collections.abc import Awaitable, Callable
 
@@ -83,15 +83,15 @@ ROUTES: tuple[PageRoute, ...] = (
     ),
     *((f"{page_path}/{{command}}/table.xlsx", download_table_template, ()) for page_path in PATHS_WITH_COMMANDS),
 )
-"""The first that an address fits answers it."""
+"""All routes of the portal. The first one that matches a request handles it."""
 MAX_FORM_BYTES = 100_000_000
-"""Bytes of a form with all its scans; each of them has a limit of its own behind the interface."""
+"""The size limit of a form including all its scans. The API also limits each scan."""
 KEEPALIVE_SECONDS = 3.0
-"""Seconds; interfaces close a connection that was idle a little longer, and a request might meet that."""
+"""Slightly shorter than the API's own keep-alive timeout, so that no request uses a connection that is being closed."""
 
 
 def create_http_client(api_url: str = "") -> httpx.AsyncClient:
-    """What asks the public interfaces at this address; without one, where the pages themselves are served."""
+    """Create the HTTP client for the public API. Without `api_url`, the portal calls the host that serves its pages."""
     limits = httpx.Limits(keepalive_expiry=KEEPALIVE_SECONDS)
     return httpx.AsyncClient(base_url=api_url, timeout=30, trust_env=False, limits=limits)
 
@@ -99,8 +99,12 @@ def create_http_client(api_url: str = "") -> httpx.AsyncClient:
 def create_portal_app(
     http: httpx.AsyncClient, secret: bytes, encrypted: bool = False, trace_viewer: str | None = None
 ) -> Starlette:
-    """The pages. `secret`: what seals forms, the same in all processes of the portal; `encrypted`: whether browsers reach them by
-    https, however they come here; `trace_viewer`: the operator's own, with {trace} in its address."""
+    """Create the portal's ASGI app.
+
+    `secret` signs forms and must be the same in all portal processes. `encrypted` says that browsers connect by HTTPS,
+    even if a proxy forwards plain HTTP. `trace_viewer` is the URL of the operator's trace viewer, with a {trace}
+    placeholder.
+    """
     portal = Starlette(
         routes=[_build_route(*page) for page in (*ROUTES, ("/{nowhere:path}", _not_found_page, GET_AND_POST))],
         exception_handlers={500: _server_error_page},
@@ -136,7 +140,7 @@ def _wrap_page(page: PageHandler) -> Callable[[Request], Awaitable[Response]]:
         except ForgedForm:
             response = visit.render_page("problem.html", 403, problem=visit.portal_problem("not-from-here"))
         finally:
-            await request.close()  # the files that came with a form
+            await request.close()  # Closes the uploaded files.
         visit.apply_cookies(response)
         return response
 
@@ -153,14 +157,17 @@ async def _server_error_page(request: Request, _: Exception) -> Response:
 
 
 def _content_length(request: Request) -> int:
-    """Browsers say it; a body without a length may have any."""
+    """Return the request body's length. A chunked body counts as too large, because browsers always send a length."""
     return (
         MAX_FORM_BYTES + 1 if "transfer-encoding" in request.headers else int(request.headers.get("content-length", 0))
     )
 
 
 def _is_cross_site(request: Request) -> bool:
-    """Browsers say where a form comes from; by one that doesn't, the session's cookie isn't sent with another site's."""
+    """Return True if the browser says that the form came from another site.
+
+    A browser that sends neither header is still protected by the SameSite session cookie.
+    """
     if site := request.headers.get("sec-fetch-site"):
         return site not in ("same-origin", "none")
     origin = request.headers.get("origin")

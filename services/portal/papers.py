@@ -1,4 +1,4 @@
-"""Whether a paper is genuine, for whoever was handed one: by the code that stands on it, or as a file."""
+"""Public pages that verify a document, either by the code printed on it or by uploading its file."""
 
 from collections.abc import Awaitable, Callable
 from typing import TypeVar
@@ -17,7 +17,7 @@ ISSUING_SERVICES = ("commission", "intake", "notification", "expertise")
 async def verify_document_page(visit: Visit) -> Response:
     if (
         code := visit.request.query_params.get("code", "").strip().rpartition("/")[2]
-    ):  # the whole address stands there, too
+    ):  # The visitor may type the whole printed URL.
         return visit.redirect(f"/papers/{quote(code, safe='')}")
     if visit.request.method != "POST":
         return visit.render_page("check.html")
@@ -32,7 +32,7 @@ async def verify_document_page(visit: Visit) -> Response:
 
 
 async def document_by_code_page(visit: Visit) -> Response:
-    """What the paper with this code says now, to be compared with the one in the hand."""
+    """Show the current content of the document with this code, to compare with a printed copy."""
     code = visit.request.path_params["code"]
     try:
         document = await _fetch_from_issuer(code, visit.api.get)
@@ -47,7 +47,7 @@ async def download_document_by_code(visit: Visit) -> Response:
 
 
 async def _fetch_from_issuer(code: str, fetch: Callable[[str], Awaitable[T]]) -> T:
-    """Asks by turns, for the code doesn't say who gave the paper out. Raises Problem."""
+    """Try each issuing service in turn, because the code does not say which one issued the document. Raise ApiError."""
     last_error = ApiError(404, {})
     for service in ISSUING_SERVICES:
         try:

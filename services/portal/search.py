@@ -1,4 +1,4 @@
-"""Every application that an official may find: listed by where it stands, whose it is and until when, or searched for."""
+"""The register of applications for officials, with filters (status, procedure, executor, deadline) and search."""
 
 import asyncio
 from collections.abc import Mapping
@@ -16,13 +16,15 @@ APPLICATIONS_PATH = f"{INTAKE_API}/applications"
 ROWS_PER_PAGE = 20
 FILTERS = ("state", "procedure", "executor", "sort")
 NON_FINAL_STATUSES = ("in-progress", "contract-issued", "erased")
-"""Statuses that are told otherwise, or aren't an application's."""
+"""Statuses that are not offered as "how the case ended", because they are shown elsewhere or do not apply to
+applications.
+"""
 SEARCH_COOKIE = "sought"
-"""What was searched for may name a person, so it stands in a cookie, which no script reads, and in no address."""
+"""The search text may name a person, so it is kept in an HttpOnly cookie and never in a URL."""
 
 
 Choice = tuple[str, str]
-"""A value, and what it is called."""
+"""An option of a drop-down list: (value, label)."""
 
 
 async def register_page(visit: Visit) -> Response:
@@ -53,7 +55,7 @@ async def register_page(visit: Visit) -> Response:
 
 
 async def _fetch_applications(visit: Visit, search_text: str, filters: Mapping[str, Any]) -> dict[str, Any]:
-    """A page of the list; where a search can't be answered, why."""
+    """Fetch one page of applications. If the search text is invalid, return an empty page with the problem."""
     params = {name: value for name, value in filters.items() if value}
     if not search_text:
         return dict(await visit.api.get(APPLICATIONS_PATH, **params))
@@ -67,14 +69,14 @@ async def _fetch_applications(visit: Visit, search_text: str, filters: Mapping[s
 
 
 async def _fetch_tab_counts(visit: Visit, search_text: str, filters: Mapping[str, str]) -> Any:
-    """For the tabs, which a search doesn't have."""
+    """Fetch the counts for the register's tabs. Search results have no tabs, so return None for a search."""
     if search_text:
         return None
     return await visit.api.get(f"{APPLICATIONS_PATH}/counts", **{name: filters.get(name) for name in FILTERS})
 
 
 async def _handle_search(visit: Visit) -> Response:
-    """To the only application that there is, or to the list of several."""
+    """Redirect to the application if exactly one matches, or else to the list of results."""
     search_text = (await visit.read_form()).get("sought", "").strip()[:200]
     if not search_text:
         return visit.redirect("/cases")
@@ -86,7 +88,7 @@ async def _handle_search(visit: Visit) -> Response:
 
 
 async def _open_by_number(visit: Visit, number: str) -> Response:
-    """The one with the number on a receipt."""
+    """Redirect to the application with this number, as printed on a receipt."""
     matches = (await visit.api.get(APPLICATIONS_PATH, number=number or "-"))["items"]
     if not matches:
         return visit.render_page("problem.html", 404, problem=visit.portal_problem("no-such-case"))
@@ -94,7 +96,7 @@ async def _open_by_number(visit: Visit, number: str) -> Response:
 
 
 async def _fetch_executor_choices(visit: Visit) -> list[Choice]:
-    """Of the visitor's providers, by name."""
+    """Return the executors of the visitor's providers, sorted by name."""
     paths = [f"{INTAKE_API}/people?role=executor&provider={quote(provider)}" for provider in visit.providers]
     responses = await asyncio.gather(*(none_if_hidden(visit.api.get(path)) for path in paths))
     name_by_account = {item["const"]: item["title"] for people in responses for item in people or ()}
@@ -102,14 +104,17 @@ async def _fetch_executor_choices(visit: Visit) -> list[Choice]:
 
 
 def _procedure_choices(procedures: list[dict[str, Any]], language: Language) -> list[Choice]:
-    """Regions call theirs alike: then with who provides it."""
+    """Return the procedures as choices.
+
+    With several providers, add the provider's name, because titles repeat across regions.
+    """
     has_several_providers = len({p["provider"] for p in procedures}) > 1
     label_keys = ("short", "provider_title") if has_several_providers else ("short",)
     return [(p["code"], " · ".join(p[name][language] for name in label_keys)) for p in procedures]
 
 
 def _status_choices(language: Language) -> list[Choice]:
-    """It runs, or how it ended."""
+    """Return the status choices: in progress, and each way a case can end."""
     ends = [code for code in load_display_names("statuses") if code not in NON_FINAL_STATUSES]
     return [
         ("running", display_name("statuses", "in-progress", language)),

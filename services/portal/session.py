@@ -1,4 +1,4 @@
-"""The visitor's session at the interface: kept in cookies that no script reads, renewed before it runs out."""
+"""The visitor's API session. Its tokens are kept in HttpOnly cookies and refreshed before they expire."""
 
 import time
 from typing import Any
@@ -10,25 +10,28 @@ from services.portal.api_client import INTAKE_API, ApiError, none_if_hidden, rea
 from services.portal.visit import Visit
 
 RENEW_BEFORE_EXPIRY_SECONDS = 120
-"""Seconds before a token's end in which it is renewed: a page may be built of several calls."""
+"""Refresh a token this long before it expires, because one page may need several API calls."""
 MONTH_SECONDS = 30 * 86_400
 
 
 async def render_login(visit: Visit, status: int = 200, **values: Any) -> Response:
-    """The page that asks who is there."""
+    """Render the login page with the login methods that the API offers."""
     login_methods = await none_if_hidden(visit.api.get(f"{INTAKE_API}/sessions/ways")) or ["password"]
     return visit.render_page("login.html", status, ways=login_methods, **values)
 
 
 async def start_session(visit: Visit, session: dict[str, Any]) -> None:
-    """From here on the visitor is who this session is of."""
+    """Log the visitor in with this API session, and store their name in a cookie."""
     _store_tokens(visit, session)
     name = (await visit.api.get(f"{INTAKE_API}/accounts/me"))["name"]
     visit.cookies["name"] = (quote(name or ""), _cookie_max_age(visit))
 
 
 async def renew_session(visit: Visit) -> None:
-    """Where it is about to run out. One that is over is forgotten; the page then says whether it needs one."""
+    """Refresh the access token if it is about to expire.
+
+    If the session has ended, clear it. The page then decides whether it needs a login.
+    """
     renewal = visit.request.cookies.get("renewal")
     if renewal is None or read_token_claims(visit.api.token).get("exp", 0) > time.time() + RENEW_BEFORE_EXPIRY_SECONDS:
         return
@@ -54,5 +57,5 @@ def _store_tokens(visit: Visit, session: dict[str, Any]) -> None:
 
 
 def _cookie_max_age(visit: Visit) -> int | None:
-    """An official's ends with the browser at the latest: others may sit down at that desk."""
+    """Return the cookie lifetime. An official's cookies end when the browser closes, because desks may be shared."""
     return None if visit.is_official else MONTH_SECONDS

@@ -1,4 +1,4 @@
-"""A sitting as it goes: the item at hand, what its visitor may do, who has voted."""
+"""The page of a sitting in progress: the current agenda item, the visitor's commands and the votes cast."""
 
 import asyncio
 from typing import Any
@@ -10,7 +10,7 @@ from services.portal.visit import Visit
 
 
 async def sitting_page(visit: Visit) -> Response:
-    """A sitting as it goes: the item at hand, what its visitor may do, who has voted."""
+    """Show a sitting with its current agenda item, the visitor's available commands, and who has voted."""
     path = f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}"
     details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
     items = [i for i in details["items"] if not i["off"]]
@@ -32,12 +32,15 @@ async def sitting_page(visit: Visit) -> Response:
 
 
 async def download_protocol(visit: Visit) -> Response:
-    """On paper."""
+    """Return the sitting's protocol as PDF."""
     return await visit.proxy_file(f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}/protocol/paper")
 
 
 async def _fetch_conclusions(visit: Visit, path: str, application: str) -> Any:
-    """What the expertise says of an item. Each reading is recorded, so a page that only looks for changes does without."""
+    """Fetch the experts' conclusions on an agenda item.
+
+    Every read goes into the access log, so background refreshes of the page skip them.
+    """
     if visit.request.headers.get("sec-fetch-dest") == "empty":
         return []
     return await visit.api.get(f"{path}/items/{application}/conclusions")

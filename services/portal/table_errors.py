@@ -1,4 +1,6 @@
-"""What is wrong in a table that was sent, as people mend it: by column and mistake, each with all of its cells."""
+"""Groups the errors in an uploaded spreadsheet by column and message, each with its cells, so that they are easy to
+fix.
+"""
 
 import re
 from collections.abc import Mapping
@@ -9,7 +11,10 @@ CELL_PATTERN = re.compile(r"[A-Z]{1,3}[0-9]+(:[A-Z]{1,3}[0-9]+)?")
 
 
 class TableError(NamedTuple):
-    """`column`: its heading, where it has one. No `cells`: the sheet as a whole, or without a name the file."""
+    """One error message and the cells that it applies to. `column` is the column's heading, if it has one.
+
+    Without `cells`, the error is about the whole sheet, or about the whole file if `sheet` is empty.
+    """
 
     sheet: str
     column: str | None
@@ -19,7 +24,7 @@ class TableError(NamedTuple):
 
 
 def group_table_errors(problem: Mapping[str, Any]) -> list[TableError]:
-    """In the order in which they are met."""
+    """Group the spreadsheet errors of an API problem, in order of first occurrence."""
     groups: dict[tuple[Any, ...], TableError] = {}
     for error in problem.get("errors") or ():
         _, field, *location = error["pointer"].split("/")
@@ -34,7 +39,9 @@ def group_table_errors(problem: Mapping[str, Any]) -> list[TableError]:
 
 
 def _collapse_ranges(cells: list[str]) -> list[str]:
-    """Three or more below each other as a spreadsheet names them, H2:H901: a column is often wrong as a whole."""
+    """Collapse three or more consecutive cells of a column into a range such as H2:H901. Often a whole column is
+    wrong.
+    """
     runs: list[list[str]] = []
     for cell in cells:
         if runs and runs[-1][-1] == ROW_NUMBER_PATTERN.sub(lambda row: str(int(row[0]) - 1), cell) and ":" not in cell:

@@ -1,4 +1,4 @@
-"""One request of a browser: who comes, in which language, and the page that answers."""
+"""The Visit class: one browser request with its visitor and language, and helpers that build the response."""
 
 import base64
 import re
@@ -28,12 +28,12 @@ TRANSLATIONS: dict[str, dict[str, str]] = {
     for name, translations in yaml.safe_load(file.read_text()).items()
 }
 APPLICANT_ROLES = ("applicant", "representative")
-"""Roles of who acts in their own matter; all others are officials."""
+"""The roles of people who apply for services. All other roles are officials."""
 EVALUATION_ROLES = ("evaluator", "evaluated-body", "reporter")
 ROLES_WITHOUT_QUEUE = (*APPLICANT_ROLES, *EVALUATION_ROLES, "operator", "auditor")
-"""For whom no step of a case waits."""
+"""The roles that have no work queue."""
 CASE_HANDLER_ROLES = ("chancellery", "executor", "head", "secretary")
-"""Who acts in the cases of a provider, and finds all of them."""
+"""The roles that handle a provider's cases and can search all of them."""
 YEAR_SECONDS = 365 * 86_400
 FIELD_LABEL_KEYS = {
     **{name: name for name in ("number", "password", "email")},
@@ -42,9 +42,9 @@ FIELD_LABEL_KEYS = {
     "old": "old-password",
     "new": "new-password",
 }
-"""What the fields of the pages' own forms are called."""
+"""The translation keys of the field labels in the portal's own forms."""
 MINIFY_PATTERN = re.compile(r"^ +|^/\*.*\*/\n|^//.*\n", re.MULTILINE)
-"""Indents and lines of comment, which no page needs to carry."""
+"""Matches indentation and comment lines, which are stripped from templates, styles and scripts."""
 
 
 def _read_minified(name: str) -> str:
@@ -66,7 +66,7 @@ def _csp_hash(text: str) -> str:
 
 
 NCALAYER_URL = "wss://127.0.0.1:13579"
-"""Where the program that signs listens on the visitor's own machine; a demonstration answers in its place."""
+"""The address of NCALayer, the signing program on the visitor's own machine. A demonstration simulates it."""
 PAGE_HEADERS = {
     "Content-Security-Policy": f"default-src 'none'; style-src {_csp_hash(STYLE)}; script-src {_csp_hash(SCRIPT)};"
     f" img-src data:; connect-src 'self' {NCALAYER_URL}; frame-src 'self'; form-action 'self'; base-uri 'none';"
@@ -80,8 +80,11 @@ FILE_HEADERS = PAGE_HEADERS | {"Content-Security-Policy": "frame-ancestors 'self
 
 @dataclass
 class Visit:
-    """`interface`: the public one, as this person. `cookies`: what the browser is to keep, and for how many seconds (None:
-    until it is closed); None in place of both: to forget."""
+    """One browser request to the portal.
+
+    `api` calls the public API as this visitor. `cookies` holds the cookies to set, as (value, lifetime in seconds). A
+    lifetime of None makes a session cookie, and an entry of None deletes the cookie.
+    """
 
     request: Request
     api: ApiClient
@@ -100,7 +103,7 @@ class Visit:
         )
         state, browser = request.app.state, request.headers.get("user-agent", "").encode("ascii", "ignore").decode()
         cookie = request.cookies.get("session", "")
-        token = cookie if cookie.isascii() else None  # another site of this host may keep its own
+        token = cookie if cookie.isascii() else None  # Another site on this host may use the same cookie name.
         api = ApiClient(state.http, _api_base_url(request), token or None, language, browser)
         visit = cls(request, api, state.seal, language)
         if "lang" in request.query_params:
@@ -129,12 +132,12 @@ class Visit:
 
     @property
     def has_work_queue(self) -> bool:
-        """Whether steps of cases may wait for this official."""
+        """True if the visitor has a role to which case steps can be assigned."""
         return any(role not in ROLES_WITHOUT_QUEUE for role in self.roles)
 
     @property
     def start_page(self) -> str:
-        """What their first page is called."""
+        """The name of the visitor's start page."""
         if self.has_work_queue or not self.roles:
             return "my-work"
         page_by_role = {"operator": "system", "auditor": "audit", **dict.fromkeys(EVALUATION_ROLES, "evaluations")}
@@ -146,23 +149,23 @@ class Visit:
 
     @property
     def can_see_evaluations(self) -> bool:
-        """Whether they take part in evaluations, or look into them."""
+        """True if the visitor takes part in evaluations or audits them."""
         return any(role in (*EVALUATION_ROLES, "auditor") for role in self.roles)
 
     @property
     def can_audit(self) -> bool:
-        """Whether they look into what others did."""
+        """True if the visitor is an operator or an auditor."""
         return any(role in ("operator", "auditor") for role in self.roles)
 
     @property
     def providers(self) -> list[str]:
-        """For whom they keep cases."""
+        """The providers whose cases the visitor handles."""
         grants = [g for g in self.claims.get("grants", ()) if g["role"] in CASE_HANDLER_ROLES]
         return list(dict.fromkeys(g["provider"] for g in grants if "provider" in g))
 
     @property
     def handles_cases(self) -> bool:
-        """Whether it is an official of those who take, lead and decide cases."""
+        """True if the visitor is an official who registers, processes or decides a provider's cases."""
         return any(role in CASE_HANDLER_ROLES for role in self.roles)
 
     @property
@@ -176,24 +179,27 @@ class Visit:
 
     @property
     def flash_message(self) -> str | None:
-        """What was done on the page before; under seal, so that no link can say something in our name."""
+        """The confirmation of the previous page's action.
+
+        It is signed, so that a crafted link cannot display its own text.
+        """
         try:
             return str(self.signer.verify(self.account, self.request.query_params.get("done", "")))
         except ForgedForm:
             return None
 
     def trace_viewer_url(self, trace: str | None) -> str | None:
-        """Where the operator's own trace viewer shows it; None where there is none, or no trace."""
+        """Return the URL of this trace in the operator's trace viewer, or None if there is no viewer or no trace."""
         address = self.request.app.state.trace_viewer
         return address.replace("{trace}", trace) if address and trace else None
 
     def query_with(self, **changes: str | None) -> str:
-        """The query of this very page, with something else asked; None: no more."""
+        """Return this page's query string with some parameters changed. A value of None removes the parameter."""
         url = self.request.url.remove_query_params(["done", "after", *changes])
         return url.include_query_params(**{name: value for name, value in changes.items() if value}).query
 
     async def read_form(self) -> dict[str, str]:
-        """What a form that was sent says, by its fields' names."""
+        """Return the values of the submitted form, by field name."""
         return {name: str(value) for name, value in (await self.request.form()).items()}
 
     def render_page(self, template: str, status: int = 200, **values: Any) -> HTMLResponse:
@@ -213,7 +219,10 @@ class Visit:
         return HTMLResponse(text, status, PAGE_HEADERS)
 
     def describe_error(self, problem: ApiError) -> Mapping[str, Any]:
-        """What the interface said of it; without an answer of its, that there was none. People know nothing of keys."""
+        """Return the texts to show for an API error, with a general text if the API gave none.
+
+        A reused idempotency key gets the portal's own text, because visitors do not know about keys.
+        """
         if problem.key_reused:
             return self.portal_problem("sent-before")
         return problem.details or self.portal_problem("not-found" if problem.status == 404 else "no-answer")
@@ -221,22 +230,22 @@ class Visit:
     def field_errors(
         self, problem: Mapping[str, Any], label_keys: Mapping[str, str] = FIELD_LABEL_KEYS
     ) -> list[tuple[str, str]]:
-        """Which lines of a page's own form are wrong, and how."""
+        """Return (field name, message) for each invalid field of one of the portal's own forms."""
         errors = [(e["pointer"].strip("/"), e["what"]) for e in problem.get("errors") or ()]
         return [(name, f"{self.word(label_keys[name])}: {what}.") for name, what in errors if name in label_keys]
 
     def portal_problem(self, name: str) -> dict[str, str]:
-        """A problem of the page's own."""
+        """Return the title and detail of an error that the portal itself detects."""
         return {"title": self.word(name), "detail": self.word(f"{name}-how")}
 
     def word(self, name: str) -> str:
         return TRANSLATIONS[name][self.language]
 
     async def proxy_file(self, path: str) -> Response:
-        """What the interface has there, as it comes: also for the page beside which it is read."""
+        """Return a file from the API unchanged. It may be displayed in a frame of the portal's own pages."""
         response = await self.api.send("GET", path)
         content_type = response.headers["content-type"]
-        is_spreadsheet = "spreadsheet" in content_type  # which no browser shows: it is saved under its name
+        is_spreadsheet = "spreadsheet" in content_type  # Browsers cannot display it, so it is saved under its name.
         download_headers = {"Content-Disposition": response.headers["content-disposition"]} if is_spreadsheet else {}
         return Response(response.content, media_type=content_type, headers=FILE_HEADERS | download_headers)
 
@@ -244,7 +253,7 @@ class Visit:
         return RedirectResponse(str(httpx.URL(path, params=query) if query else path), 303)
 
     def redirect_with_message(self, message: str, path: str, **query: str) -> Response:
-        """To a page that says first what was done."""
+        """Redirect to a page that first shows a confirmation message."""
         return self.redirect(path, done=self.signer.sign(self.account, message), **query)
 
     def apply_cookies(self, response: Response) -> None:
@@ -256,13 +265,13 @@ class Visit:
 
 
 def _api_base_url(request: Request) -> str:
-    """Of the interfaces: as the portal was told, else where this very request came in."""
+    """Return the configured URL of the public API, or else the address on which this request arrived."""
     host, port = request.scope["server"]
     return str(request.app.state.http.base_url).rstrip("/") or f"http://{host}:{port}"
 
 
 PageHandler = Callable[[Visit], Awaitable[Response]]
 GET_AND_POST = ("GET", "POST")
-"""How a page with a form of its own is asked for."""
+"""The HTTP methods of a page that handles its own form."""
 PageRoute = tuple[str, PageHandler, tuple[str, ...]]
-"""Of a page: its path, and the methods that it takes, GET alone where none is named."""
+"""A route as (path, handler, HTTP methods). An empty tuple of methods means GET only."""

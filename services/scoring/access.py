@@ -1,4 +1,4 @@
-"""Who may: whom the routes of scoring are for, and what of it somebody sees or reports."""
+"""Access rules of the scoring service: which roles may call its routes, and what each caller may see or report."""
 
 from typing import Annotated
 from uuid import UUID
@@ -22,23 +22,26 @@ REQUIRE_READER = Depends(allow(*REPORTING_ROLES, Role.AUDITOR))
 Reader = Annotated[Caller, REQUIRE_READER]
 REQUIRE_OVERSEER = Depends(allow(*FULL_ACCESS_ROLES, Role.EVALUATED_BODY))
 Overseer = Annotated[Caller, REQUIRE_OVERSEER]
+"""A caller who may see a whole evaluation: an evaluator, an auditor or the evaluated body."""
 
 
 def can_see_all_bodies(caller: Caller) -> bool:
-    """The evaluating authority and the auditor."""
+    """Return True if the caller is an evaluator or an auditor."""
     return any(caller.has_role(role) for role in FULL_ACCESS_ROLES)
 
 
 def get_visible_bodies(caller: Caller) -> list[UUID] | None:
-    """The bodies that the caller is, or reports to; None: all."""
+    """Return the ids of the bodies that the caller represents or reports to, or None if the caller may see all."""
     if can_see_all_bodies(caller):
         return None
     return [g.body for g in caller.grants if g.role in (Role.EVALUATED_BODY, Role.REPORTER) and g.body]
 
 
 def get_visible_organisations(caller: Caller, body: UUID) -> list[str] | None:
-    """BINs that the caller sees of this body's organisations; None: all of them. A reporter's grant names the body, and as
-    provider the organisation that reports. Raises UnknownEvaluation."""
+    """Return the BINs of the body's organisations that the caller may see, or None for all. Raises UnknownEvaluation.
+
+    A reporter's grant holds the body, and the reporting organisation's BIN as its provider.
+    """
     if has_body_access(caller, body):
         return None
     visible = [g.provider for g in caller.grants if (g.role, g.body) == (Role.REPORTER, body) and g.provider]
@@ -48,8 +51,10 @@ def get_visible_organisations(caller: Caller, body: UUID) -> list[str] | None:
 
 
 def find_reporting_grant(caller: Caller, body: UUID, organisation: str | None = None) -> Grant:
-    """The grant by which the caller reports for this body, the widest first; of this organisation, where one is named.
-    Raises UnknownEvaluation, NotYourOrganisation."""
+    """Return the caller's widest grant for reporting to this body, and for this organisation if one is given.
+
+    Raises UnknownEvaluation or NotYourOrganisation.
+    """
     for grant in _list_reporting_grants(caller, body):
         if grant.role is not Role.REPORTER or organisation in (None, grant.provider):
             return grant
@@ -57,13 +62,13 @@ def find_reporting_grant(caller: Caller, body: UUID, organisation: str | None = 
 
 
 def get_reportable_organisations(caller: Caller, body: UUID) -> tuple[str, ...] | None:
-    """BINs of those that the caller reports; None: all of the body's. Raises UnknownEvaluation."""
+    """Return the BINs that the caller may report for, or None for all of the body's. Raises UnknownEvaluation."""
     widest, *others = _list_reporting_grants(caller, body)
     return tuple(g.provider for g in (widest, *others) if g.provider) if widest.role is Role.REPORTER else None
 
 
 def _list_reporting_grants(caller: Caller, body: UUID) -> list[Grant]:
-    """The widest first; an auditor's is none. Raises UnknownEvaluation."""
+    """Return the caller's grants that allow reporting, widest first. Raises UnknownEvaluation if there is none."""
     grants = [
         g
         for role in REPORTING_ROLES
@@ -76,25 +81,27 @@ def _list_reporting_grants(caller: Caller, body: UUID) -> list[Grant]:
 
 
 def has_body_access(caller: Caller, body: UUID) -> bool:
-    """All of a body's evaluation is for the authority, the auditor and the body itself."""
+    """Return True if the caller may see all of a body's evaluation: an evaluator, an auditor or the body itself."""
     return can_see_all_bodies(caller) or caller.has_role(Role.EVALUATED_BODY, body=body)
 
 
 def require_body_access(caller: Caller, body: UUID) -> None:
-    """Raises NotYourBody."""
+    """Raise NotYourBody unless the caller may see all of this body's evaluations."""
     if not has_body_access(caller, body):
         raise NotYourBody(role=Role.EVALUATED_BODY)
 
 
 def require_visible_evaluation(caller: Caller, body: UUID) -> None:
-    """Whoever has nothing to do with a body isn't told that it is evaluated: an evaluation's id follows from the body's.
-    Raises UnknownEvaluation."""
+    """Raise UnknownEvaluation unless the caller has access to the body.
+
+    An evaluation's id is derived from the body's id, so any other error would reveal that the body is being evaluated.
+    """
     if not has_body_access(caller, body):
         raise UnknownEvaluation
 
 
 def require_organisation_access(caller: Caller, body: UUID, organisation: str) -> None:
-    """Raises UnknownEvaluation, NotYourOrganisation."""
+    """Raise UnknownEvaluation or NotYourOrganisation unless the caller may see this organisation."""
     visible = get_visible_organisations(caller, body)
     if visible is not None and organisation not in visible:
         raise NotYourOrganisation(organisation=organisation)

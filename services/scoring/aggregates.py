@@ -1,4 +1,4 @@
-"""The aggregates of scoring: the names under which their facts are stored, and how one of them is loaded."""
+"""Load the scoring service's aggregates, and map their events to stored names."""
 
 import json
 from collections.abc import Sequence
@@ -20,12 +20,12 @@ from shared.kernel.store.vault import KeyRing, Vault
 
 EVENT_NAMES = EventRegistry(bodies.STORED, editions.STORED, evaluations.STORED, organisations.STORED)
 NO_PERSON_KEYS = KeyRing({})
-"""Nothing here is personal."""
+"""Empty key set: scoring events hold no personal data, so nothing needs decrypting."""
 A = TypeVar("A", bound=Aggregate)
 
 
 async def load_body(work: UnitOfWork, body: UUID) -> StateBody:
-    """Raises UnknownBody."""
+    """Load a state body. Raises UnknownBody."""
     aggregate = await work.find(StateBody, StateBody.create_id(body))
     if aggregate is None:
         raise UnknownBody
@@ -33,7 +33,7 @@ async def load_body(work: UnitOfWork, body: UUID) -> StateBody:
 
 
 async def load_evaluation(work: UnitOfWork, evaluation: UUID) -> Evaluation:
-    """Raises UnknownEvaluation."""
+    """Load an evaluation. Raises UnknownEvaluation."""
     aggregate = await work.find(Evaluation, Evaluation.create_id(evaluation))
     if aggregate is None:
         raise UnknownEvaluation
@@ -41,7 +41,7 @@ async def load_evaluation(work: UnitOfWork, evaluation: UUID) -> Evaluation:
 
 
 async def load_organisation(work: UnitOfWork, evaluation: UUID, bin: str) -> ManagedOrganisation:
-    """Raises UnknownOrganisation."""
+    """Load an organisation of an evaluation by its BIN. Raises UnknownOrganisation."""
     aggregate = await work.find(ManagedOrganisation, ManagedOrganisation.create_id(evaluation, bin))
     if aggregate is None:
         raise UnknownOrganisation(organisation=bin)
@@ -49,16 +49,16 @@ async def load_organisation(work: UnitOfWork, evaluation: UUID, bin: str) -> Man
 
 
 def accept_every_event(_: EventRow) -> bool:
-    """A read model that is folded from aggregates concerns all of their facts."""
+    """Event filter for projections that replay whole aggregates and therefore need every event."""
     return True
 
 
 async def load_no_context(_: EventStore, __: Vault, ___: Sequence[EventRow]) -> None:
-    """Nor does its fold need anything beside them."""
+    """Context loader for projections that need nothing except the aggregate's own events."""
 
 
 def replay_aggregate(cls: type[A], rows: list[EventRow]) -> A:
-    """The aggregate whose whole stream these rows are, for a read model."""
+    """Rebuild an aggregate from all rows of its stream, for use in a projection."""
     events = (
         EVENT_NAMES.load(
             row.type,

@@ -1,4 +1,4 @@
-"""What may be done about evaluations: a year opened, then what its stage calls for, the usual first."""
+"""Available commands for evaluations: opening them, and the commands of each stage, most common first."""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
@@ -30,7 +30,7 @@ EvaluationKey = tuple[int, UUID, str]
 def list_opening_commands(
     state_bodies: Sequence[BodyShown], opened: Collection[EvaluationKey], now: datetime, language: Language
 ) -> Iterator[Offer]:
-    """Years in which somebody isn't evaluated yet; the bodies themselves."""
+    """Yield the commands to open evaluations that do not exist yet, and to register or rename state bodies."""
     all_keys = (
         (period, body.id, part)
         for period in list_evaluable_years(now)
@@ -72,12 +72,14 @@ def list_opening_commands(
 def list_evaluation_commands(
     evaluation: Evaluation, edition: ScaleEdition, own_bins: Sequence[str] | None, now: datetime, language: Language
 ) -> Iterator[Offer]:
-    """What its way calls for now, then what else is possible. `own`: the organisations that a reporter has; None: all."""
+    """Yield the commands of the evaluation's current stage, then the others.
+
+    `own_bins` are the organisations of a reporter, or None for all.
+    """
     path_params = {"evaluation": evaluation.evaluation}
     steps = [*_list_review_commands(evaluation, edition, language)]
-    if (
-        evaluation.stage is not Stage.SENT
-    ):  # none of these is possible then, and to try a computation is to count everything
+    # Skip these once the sheet is sent: none is possible, and a dry run of the computation counts everything.
+    if evaluation.stage is not Stage.SENT:
         steps = [*_list_commands_before_sending(evaluation, edition, own_bins, now, language), *steps]
     for stop in build_stage_progress(evaluation, now, language):
         if stop.state == "now":
@@ -103,7 +105,7 @@ def _list_commands_before_sending(
 
 
 def _list_review_commands(evaluation: Evaluation, edition: ScaleEdition, language: Language) -> Iterator[Offer]:
-    """What the body objects, the answers, the approval."""
+    """Yield the commands for answering objections, approving, agreeing and objecting."""
     path_params = {"evaluation": evaluation.evaluation}
     for item in evaluation.objections:
         if item.answer is None:
@@ -147,12 +149,15 @@ def _list_review_commands(evaluation: Evaluation, edition: ScaleEdition, languag
 
 
 def _build_ruling_schema(language: Language) -> dict[str, object]:
-    """A choice, since a tick that was overlooked would reject an objection for good."""
+    """Return the form field for upholding an objection.
+
+    It is an explicit choice, because an overlooked checkbox would reject the objection for good.
+    """
     titles = choice_titles(("upheld", "not-upheld"), language)
     return {"upheld": {"type": "boolean", "oneOf": [{"const": c == "upheld", "title": t} for c, t in titles.items()]}}
 
 
 def _build_multi_select_schema(choices: dict[str, str]) -> dict[str, object]:
-    """A field where everything is chosen at first."""
+    """Return a multi-select form field with all options selected by default."""
     options = [{"const": value, "title": title} for value, title in choices.items()]
     return {"type": "array", "minItems": 1, "default": list(choices), "items": {"oneOf": options}}

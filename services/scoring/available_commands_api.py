@@ -1,4 +1,4 @@
-"""What the caller may do now about evaluations and organisations, over HTTP."""
+"""HTTP routes that list the commands available to the caller for evaluations and organisations."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -70,7 +70,7 @@ async def get_organisation_commands(
 async def _add_context_labels(
     work: UnitOfWork, aggregate: Evaluation, edition: ScaleEdition, offers: Iterable[Offer], **more: object
 ) -> list[Offer]:
-    """The authority has the same forms for every body, year and part."""
+    """Label each command with its body, year and part, because the forms look the same for all evaluations."""
     name, part = (await load_body(work, aggregate.body)).name, edition.part(aggregate.part).title
     labels = {"evaluated": name, "evaluation": (part, aggregate.period), **more}
     return [replace(offer, summary_values={**labels, **offer.summary_values}) for offer in offers]

@@ -1,4 +1,7 @@
-"""`?fresh=true`: a reader waits for the read models. Few commands here publish a fact that `?after=` could name."""
+"""The `?fresh=true` query option, which makes a read wait for the projections to catch up.
+
+Other services use `?after=` for this, but few scoring commands publish an event that it could refer to.
+"""
 
 import asyncio
 from time import monotonic

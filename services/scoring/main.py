@@ -1,4 +1,4 @@
-"""Scoring, wired: the only place that knows all of its parts."""
+"""Composition root of the scoring service: builds its node and its FastAPI app."""
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 from fastapi import FastAPI
@@ -27,12 +27,12 @@ SERVICE = ServiceDefinition("scoring", EVENT_NAMES, publish)
 
 
 def build(store: EventStore, vault: Vault, clock: Clock) -> Node:
-    """The service at work on its store."""
+    """Build the scoring service's node, with its projections, on the given event store."""
     return Node(SERVICE, store, vault, clock, projections=(STATE_BODIES, EVALUATIONS, ORGANISATIONS))
 
 
 def app(node: Node, public_key: Ed25519PublicKey, secret: bytes) -> FastAPI:
-    """Its REST interface."""
+    """Build the scoring service's REST API."""
     body_limits = imports.BODY_LIMITS_BY_PATH
     api = create_app("Scoring", "1", API_PREFIX, public_key, secret, larger_bodies=body_limits)
     api.state.node, api.state.readiness = node, node.check_readiness

@@ -1,4 +1,4 @@
-"""Private fact to public fact: an approved evaluation, for everybody."""
+"""Map the scoring service's domain events to integration events: SheetSent and EvaluationApproved."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -14,7 +14,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, aggregate: Any, _: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
-    """Called when a private fact is saved."""
+    """Yield the integration event, with its subject, for a domain event that is being saved. Most events have none."""
     if isinstance(event, ReviewPhase.SentForObjections):
         yield str(aggregate.evaluation), build_sheet_sent(event, aggregate)
     if isinstance(event, Evaluation.Approved):
@@ -50,7 +50,7 @@ def build_evaluation_approved(event: Evaluation.Approved, evaluation: Evaluation
 
 
 def _build_common_fields(sheet: SignedSheet, evaluation: Evaluation) -> dict[str, Any]:
-    """Whose sheet, for when."""
+    """Return the fields that both integration events share: version number, body, period, part and edition."""
     return {
         "number": sheet.number,
         "body": evaluation.body,

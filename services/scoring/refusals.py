@@ -1,22 +1,25 @@
-"""Why something can't be done in any part of scoring."""
+"""Errors shared by all parts of the scoring service."""
 
 from shared.refusal import Forbidden, NotFound, Refused
 
 
 class NotYourOrganisation(Forbidden):
-    """A reporter sees and reports the organisations that the grant names."""
+    """A reporter may see and report only the organisations named in their grants."""
 
     param_names = ("organisation",)
 
 
 class CantBePrinted(Refused, ValueError):
-    """A text has characters that the papers can't show; a ValueError too, so that a field of it tells its place."""
+    """A text has characters that the documents' font cannot print.
+
+    It is also a ValueError, so that pydantic reports which field is invalid.
+    """
 
     status = 422
 
 
 class BodyThere(Refused):
-    """Another body was registered with this BIN."""
+    """A different state body is already registered with this BIN."""
 
     status = 422
     field = "/bin"
@@ -39,19 +42,19 @@ class UnknownRow(Refused):
 
 
 class UnknownOrganisation(NotFound):
-    """Nothing was reported of this organisation in this evaluation."""
+    """No facts were reported for this organisation in this evaluation."""
 
     param_names = ("organisation",)
 
 
 class CantBeCounted(Refused):
-    """What was reported of these organisations can't be counted, and never will by itself."""
+    """Reports of these organisations failed to be processed and will not be counted until an operator intervenes."""
 
     param_names = ("organisations",)
 
 
 class ViewBehind(Refused):
-    """Facts were reported that the count doesn't have yet; it catches up by itself."""
+    """Some reported facts are not counted yet. The read model catches up by itself, so retry shortly."""
 
     param_names = ("organisations",)
     default_retry_after = 1

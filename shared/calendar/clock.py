@@ -1,4 +1,7 @@
-"""Legal time: the one port through which services ask what time it is in law. System time is the machine's own."""
+"""The clock interface through which services get legal time, the time in which deadlines are counted.
+
+Legal time can differ from system time, which is the machine's own.
+"""
 
 from datetime import UTC, datetime
 from typing import Protocol
@@ -6,12 +9,12 @@ from typing import Protocol
 
 class Clock(Protocol):
     async def now(self) -> datetime:
-        """Legal time, aware, in UTC."""
+        """Return the current legal time as an aware datetime in UTC."""
         ...
 
 
 class SystemClock:
-    """Legal time of a real installation: the machine's."""
+    """The clock of a production installation, where legal time equals system time."""
 
     async def now(self) -> datetime:
         return datetime.now(UTC)

@@ -1,4 +1,4 @@
-"""The days of one year that differ from a plain working day, each with its reason; read from the `holidays` library."""
+"""Reads a year's days off and transferred working days from the `holidays` library, each with its reason."""
 
 import re
 from collections.abc import Iterator
@@ -16,12 +16,15 @@ TRANSFERRED_DAY_PATTERN = re.compile(r"\((\d\d)\.(\d\d)\.(\d{4}) бастап а
 
 
 class UnknownYear(ValueError):
-    """No calendar reaches that year."""
+    """The year is outside the range that the calendar supports."""
 
 
 @dataclass(frozen=True)
 class CalendarYear:
-    """`off`: non-working days; `worked`: working days that would not be so without a transfer or a correction."""
+    """The special days of one year, each with its reason.
+
+    `extra_working_days` are days that are working days only because of a transfer or a correction.
+    """
 
     days_off: dict[date, Reason]
     extra_working_days: dict[date, Reason]
@@ -48,8 +51,10 @@ def days_of_year(year: int) -> Iterator[date]:
 
 
 def _load_holidays(year: int) -> Kazakhstan:
-    """The year after is read too: its transfers may make a day of this year a working day. The language is named:
-    without it the library follows the machine's."""
+    """Load Kazakhstan's holidays for this year and the next, whose transfers may make a day of this year a working day.
+
+    The language is set explicitly, because the library would otherwise use the machine's locale.
+    """
     return Kazakhstan(years=(year, year + 1), expand=False, islamic_show_estimated=False, language="kk")
 
 
@@ -62,7 +67,10 @@ def _weekend_reason(day: date) -> Reason:
 
 
 def _holiday_reason(day: date, names: list[str], rules: CalendarRules) -> Reason:
-    """A day may have several names; the holiday itself says more than a day off moved there."""
+    """Build the reason for a day off from its names in the library.
+
+    Prefer a holiday to a day off moved to the same date.
+    """
     name = min(names, key=lambda name: (name not in rules.holidays, name))
     if match := TRANSFERRED_DAY_PATTERN.search(name):
         worked = date(int(match[3]), int(match[2]), int(match[1]))

@@ -1,4 +1,7 @@
-"""Until when: the instant at which a term ends, with its explanation. The texts leave the rules open: assumed."""
+"""Calculates a deadline from a starting moment and a time limit, with an explanation.
+
+The acts do not define the counting rules, so the rules here are assumptions.
+"""
 
 from calendar import monthrange
 from collections.abc import Iterator, Sequence
@@ -23,11 +26,11 @@ from shared.calendar.term import Term
 
 ONE_DAY = timedelta(days=1)
 _DeadlineParts = tuple[datetime, tuple[Reason, ...], bool]
-"""What `Due` has, but for where counting started."""
+"""The deadline, its reasons (without the reason for the start of counting), and whether it is provisional."""
 
 
 class Pause(BaseModel):
-    """A stretch in which the clock of the term stood still; its start is inside, its end is outside."""
+    """A period in which a time limit does not run. It includes `start` and excludes `end`."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -45,7 +48,10 @@ class Pause(BaseModel):
 
 
 class Due(BaseModel):
-    """The last instant in time (UTC). Provisional: it rests on days that no official calendar has confirmed yet."""
+    """A deadline: the last instant (in UTC) at which an action is on time, with the reasons that explain it.
+
+    It is `provisional` if it depends on days that are not yet confirmed by the official calendar.
+    """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -55,7 +61,9 @@ class Due(BaseModel):
 
 
 class _CountResult(NamedTuple):
-    """Where counting ended, the days that it looked at, and what the rule itself has to say."""
+    """The result of counting a time limit: the deadline, the days examined, and the reasons that the counting rule
+    adds.
+    """
 
     at: datetime
     days: Sequence[date]
@@ -63,7 +71,10 @@ class _CountResult(NamedTuple):
 
 
 def compute_deadline(moment: datetime, term: Term, calendar: Calendar, pauses: Sequence[Pause] = ()) -> Due:
-    """When a term that runs from a moment ends. ValueError: moment without offset, or the calendar lacks its year."""
+    """Return the deadline of a time limit that runs from `moment`.
+
+    Raise ValueError if `moment` has no offset or the calendar does not cover its year.
+    """
     if moment.tzinfo is None:
         raise ValueError(f"the moment {moment.isoformat()} has no offset; state it, for example {moment.isoformat()}Z")
     start = _next_working_time(moment.astimezone(UTC), calendar)
@@ -79,7 +90,10 @@ def compute_deadline(moment: datetime, term: Term, calendar: Calendar, pauses: S
 
 @lru_cache(10_000)
 def _compute_end_for_start_day(first: date, start: date, term: Term, calendar: Calendar) -> _DeadlineParts:
-    """A term in days ends alike for all cases of one day."""
+    """Compute the end of a time limit in days or months.
+
+    It is the same for all cases that start on one day, so it is cached.
+    """
     return _compute_end(first, _end_of_working_day(start, calendar), term, calendar, ())
 
 
@@ -100,7 +114,9 @@ def _compute_end(
 
 
 def deadline_on_day(day: date, calendar: Calendar) -> Due:
-    """When work ends on that day, or on the last working day before it, where the act names the day itself."""
+    """Return the deadline for an act that names a fixed day: the end of work on that day or the last working day before
+    it.
+    """
     last = next(d for d in (day - n * ONE_DAY for n in range(366)) if calendar.is_working_day(d))
     at, provisional = _end_of_working_day(last, calendar), not calendar.is_confirmed(last, day)
     because = (
@@ -116,7 +132,7 @@ def _next_working_time(moment: datetime, calendar: Calendar) -> datetime:
 
 
 def _working_intervals_after(moment: datetime, calendar: Calendar) -> Iterator[Interval]:
-    """The intervals of working time that end after the moment."""
+    """Yield the working intervals that end after `moment`."""
     for day in _days_from(calendar.local_date(moment)):
         yield from (span for span in calendar.working_time(day) if moment < span.end)
 
@@ -140,7 +156,7 @@ def _count_time_limit(start: datetime, term: Term, calendar: Calendar, pauses: S
 def _count_working_time(
     start: datetime, length: timedelta, calendar: Calendar, pauses: Sequence[Pause]
 ) -> _CountResult:
-    """Only working time outside pauses runs; a term that fills an interval is due at its very end."""
+    """Count minutes or hours of working time outside pauses. A limit that exactly fills an interval ends at its end."""
     at, left = start, length
     for span in _unpaused_intervals(start, calendar, pauses):
         at = min(span.end, span.begin + left)
@@ -164,7 +180,7 @@ def _unpaused_intervals(start: datetime, calendar: Calendar, pauses: Sequence[Pa
 
 
 def _count_working_days(start: datetime, count: int, calendar: Calendar, pauses: Sequence[Pause]) -> _CountResult:
-    """The day of the start isn't counted, nor a working day with a pause in its working time."""
+    """Count working days. Skip the starting day and any day with a pause during its working hours."""
     first = calendar.local_date(start)
     for day in _days_from(first + ONE_DAY):
         if calendar.is_working_day(day) and not (pauses and _is_paused(calendar.working_time(day), pauses)):
@@ -176,7 +192,7 @@ def _count_working_days(start: datetime, count: int, calendar: Calendar, pauses:
 
 
 def _count_days(start: datetime, days: int, calendar: Calendar, pauses: Sequence[Pause]) -> _CountResult:
-    """Each day after that of the start, moved on by the days paused, then to a working day."""
+    """Count calendar days from the day after the start, add the paused days, then move to the next working day."""
     first = calendar.local_date(start)
     last = _extend_by_paused_days(first, first + days * ONE_DAY, calendar, pauses)
     day = next(day for day in _days_from(last) if calendar.is_working_day(day))
@@ -185,7 +201,7 @@ def _count_days(start: datetime, days: int, calendar: Calendar, pauses: Sequence
 
 
 def _count_months(start: datetime, months: int, calendar: Calendar, pauses: Sequence[Pause]) -> _CountResult:
-    """The same day of a later month or that month's last, moved on by the days paused, then to a working day."""
+    """Count months to the same day of the month (or its last day), add the paused days, then move to a working day."""
     first = calendar.local_date(start)
     same = add_months(first, months)
     last = _extend_by_paused_days(first, same, calendar, pauses)
@@ -195,7 +211,7 @@ def _count_months(start: datetime, months: int, calendar: Calendar, pauses: Sequ
 
 
 def add_months(day: date, months: int) -> date:
-    """Where that month has no such day, its last."""
+    """Return the same day of the month `months` months later, or that month's last day if it is shorter."""
     years, month = divmod(day.month - 1 + months, 12)
     year = day.year + years
     return date(year, month + 1, min(day.day, monthrange(year, month + 1)[1]))

@@ -1,4 +1,4 @@
-"""One question about a due instant, as a line of JSON holds it, and its answer."""
+"""Answers a deadline query given as a JSON object, such as one line of a JSON Lines file."""
 
 from collections.abc import Callable, Mapping
 from datetime import datetime
@@ -14,16 +14,16 @@ from shared.calendar.term import Term
 
 QUERY_KEYS = ("zone", "from", "term")
 ProviderCalendarLookup = Callable[[str], Calendar]
-"""The calendar of a provider by its code. Raises ValueError."""
+"""A function that returns a provider's calendar by the provider's code, or raises ValueError."""
 EXAMPLE_QUERY = '{"zone": "Asia/Almaty", "from": "2019-03-07T05:00Z", "term": {"working_days": 3}}'
 
 
 class InvalidQuery(ValueError):
-    """The question can't be answered; the text says what is wrong, where, and how to mend it."""
+    """The deadline query is invalid. The message says what is wrong, in which field, and how to fix it."""
 
 
 def answer_query(query: Mapping[str, Any], providers: ProviderCalendarLookup, locale: Locale = "en") -> dict[str, Any]:
-    """The due instant with the offset of the zone asked for, and the sentences that explain it."""
+    """Return the deadline in the query's time zone, with the sentences that explain it."""
     keys = set(query) if isinstance(query, Mapping) else set()
     implied_keys = {"zone"} if "provider" in keys else set()
     if (keys | implied_keys) - {"provider"} != set(QUERY_KEYS):

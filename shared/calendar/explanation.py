@@ -1,4 +1,4 @@
-"""The parts of an explanation: where counting started, what wasn't counted, where it ended."""
+"""Builds the reasons that explain a deadline: where counting started, which days were skipped, and where it ended."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, date, datetime, timedelta
@@ -24,12 +24,12 @@ TEXT_KEY_BY_UNIT: dict[Unit, str] = {
 
 
 def format_utc(at: datetime) -> str:
-    """An instant as reasons keep it."""
+    """Format an instant as RFC 3339 in UTC, the form in which reasons store it."""
     return at.astimezone(UTC).isoformat().replace("+00:00", "Z")
 
 
 def days_between(first: date, last: date) -> Sequence[date]:
-    """All days from the first to the last, both included."""
+    """Return all days from `first` to `last`, inclusive."""
     return [first + timedelta(days=n) for n in range((last - first).days + 1)]
 
 
@@ -46,7 +46,7 @@ def explain_time_limit(term: Term) -> Reason:
 
 
 def time_limit_text(term: Term, locale: Locale) -> str:
-    """The term alone: «2 жұмыс күні»."""
+    """Format a time limit in one language, such as «2 жұмыс күні» (2 working days)."""
     return format_quantity(str(term.count), TEXT_KEY_BY_UNIT[term.unit], locale)
 
 
@@ -60,8 +60,10 @@ def _start_shift_code(moment: datetime, calendar: Calendar) -> ReasonCode:
 
 
 def explain_days_off(days: Iterable[date], calendar: Calendar) -> tuple[Reason, ...]:
-    """The non-working days among these: each run of a holiday in one reason, all weekends in one; then the days
-    among them that a transfer or a correction made working days."""
+    """Return reasons for the non-working days among `days`, and for days off that were made working days.
+
+    Consecutive days of one holiday become one reason, and all weekend days become one reason.
+    """
     unique_days = sorted(set(days))
     off = [reason for day in unique_days if (reason := calendar.day_off_reason(day))]
     worked = [reason for day in unique_days if (reason := calendar.extra_working_day_reason(day))]
@@ -76,7 +78,7 @@ def _merge_weekends(weekends: Sequence[Reason]) -> Iterator[Reason]:
 
 
 def _merge_consecutive_days(off: Iterable[Reason]) -> Iterator[Reason]:
-    """Neighbouring days off of the same holiday as one reason."""
+    """Merge consecutive days off for the same holiday into one reason."""
     run: Reason | None = None
     for reason in off:
         if run and _continues_run(run, reason):
@@ -103,7 +105,7 @@ def _last_day(reason: Reason) -> date:
 
 
 def explain_end(first: date, at: datetime, calendar: Calendar, provisional: bool) -> Iterator[Reason]:
-    """Where it ended, and by which calendar; `first`: the day on which counting began."""
+    """Yield the reasons that state the deadline and the calendar used. `first` is the day on which counting began."""
     last = calendar.local_date(at)
     yield Reason(code="due", params={"at": format_utc(at)})
     paragraph = calendar.rules.working_time.paragraph
@@ -120,7 +122,7 @@ def explain_end(first: date, at: datetime, calendar: Calendar, provisional: bool
 
 
 def working_hours_params(calendar: Calendar) -> dict[str, str]:
-    """Working time as reasons tell it."""
+    """Return the calendar's working hours and break as parameters of a reason."""
     working_time = calendar.rules.working_time
     spans = {"hours": working_time.hours, "break": working_time.pause or ()}
     return {name: "/".join(f"{end:%H:%M}" for end in span) for name, span in spans.items()}

@@ -1,4 +1,7 @@
-"""Why a due instant is what it is: codes with plain values, kept as they stood, told in three languages."""
+"""Reasons that explain a deadline.
+
+Each is stored as a code with plain values and can be rendered in three languages.
+"""
 
 from collections.abc import Callable
 from datetime import date, datetime
@@ -57,7 +60,10 @@ BABEL_LOCALES = {"kk": "kk_KZ", "ru": "ru_KZ", "en": "en_GB"}
 
 
 class Reason(BaseModel):
-    """One reason. Values are text: instants in RFC 3339 UTC, days in ISO 8601, stretches of days as `first/last`."""
+    """One reason in the explanation of a deadline.
+
+    Parameter values are strings: instants in RFC 3339 UTC, days in ISO 8601, and ranges of days as `first/last`.
+    """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -65,39 +71,44 @@ class Reason(BaseModel):
     params: dict[str, str] = {}
 
     def render(self, locale: Locale, zone: ZoneInfo) -> str:
-        """The sentence, with instants in that zone's civil time. KeyError: a value is missing."""
+        """Render the reason as a sentence, with instants in the local time of `zone`.
+
+        Raise KeyError if a parameter is missing.
+        """
         return _render_reason(self.code, tuple(self.params.items()), locale, zone)
 
 
 @lru_cache(20_000)
 def _render_reason(code: ReasonCode, params: tuple[tuple[str, str], ...], locale: Locale, zone: ZoneInfo) -> str:
-    """A case tells the same reason at several places, and again in each of its states."""
+    """Render a reason. The result is cached, because a case shows the same reason in several places and after every
+    change.
+    """
     return _ReasonFormatter(locale, zone).format(load_reason_texts()["sentences"][code][locale], **dict(params))
 
 
 @lru_cache(10_000)
 def format_day(value: date, locale: Locale) -> str:
-    """A date as it is written in this language."""
+    """Format a date in the long form of this language."""
     return format_date(value, "long", locale=BABEL_LOCALES[locale])
 
 
 @cache
 def load_reason_texts() -> dict[str, Any]:
-    """The words of all reasons: sentences, units, holidays."""
+    """Load the translations for reasons: sentences, units and holiday names."""
     loaded: dict[str, Any] = yaml.safe_load(Path(__file__).with_name("reasons.yaml").read_text("utf-8"))
     return loaded
 
 
 @lru_cache(10_000)
 def format_quantity(value: str, unit: str, locale: Locale) -> str:
-    """So many of a unit, in the form that this number takes."""
+    """Format a number with its unit, using the plural form that the number requires."""
     forms: dict[str, str] = load_reason_texts()["units"][unit][locale]
     form = Territory.parse(BABEL_LOCALES[locale]).plural_form(int(value))
     return forms.get(form, forms["other"]).format(n=value)
 
 
 class _ReasonFormatter(Formatter):
-    """Fills a sentence; what follows the colon in `{moment:instant}` says how the value is told."""
+    """Fills in the placeholders of a reason. In `{moment:instant}`, the part after the colon selects the format."""
 
     def __init__(self, locale: Locale, zone: ZoneInfo) -> None:
         self.locale, self.zone = locale, zone

@@ -1,8 +1,8 @@
-"""The data of a calendar: working time, confirmed years, corrections. Anything unknown is refused.
+"""Models of the calendar data: working hours, confirmed years and corrections. Unknown keys are rejected.
 
-What an operator knows better (a year confirmed, a day corrected) is an overlay: a file that REGLAMENT_CALENDAR names.
+An operator can confirm a year or correct a day in an overlay file, named by REGLAMENT_CALENDAR.
 
-Why: docs/decisions/0018-load-calendar-data-at-startup.md
+See docs/decisions/0018-load-calendar-data-at-startup.md.
 """
 
 import os
@@ -34,7 +34,10 @@ class UnknownCalendar(ValueError):
 
 
 class InvalidCalendar(ValueError):
-    """The overlay can't be read, or doesn't fit the calendar that it changes: which file, and what is wrong."""
+    """The calendar overlay file cannot be read or does not fit its calendar.
+
+    The message names the file and the problem.
+    """
 
 
 class CalendarModel(BaseModel):
@@ -57,8 +60,10 @@ TimeOfDay = Annotated[time, BeforeValidator(_require_quoted_time), AfterValidato
 
 
 class WorkingTime(CalendarModel):
-    """Civil time of the calendar's zone; each pair is a half-open interval. `paragraph`: which states it; assumed: no text
-    does."""
+    """Working days and hours in the calendar's local time. Each pair of times is a half-open interval.
+
+    `paragraph` cites the act that states them. `assumed` means that no legal text does.
+    """
 
     paragraph: str | None = None
     assumed: bool = False
@@ -87,15 +92,16 @@ class WorkingTime(CalendarModel):
 
 
 class CountingRule(CalendarModel):
-    """A rule of counting, in words; the code that carries it is in due.py."""
+    """A rule for counting time limits, described in words. The rule is implemented in deadline.py."""
 
     assumed: bool
     says: str
 
 
 class YearConfirmation(CalendarModel):
-    """Until which day of its year the calendar was compared with the official one, with what, and since which revision
-    of the data that is said."""
+    """Records that a year was checked against the official calendar: up to which day, by which source, and in which
+    revision.
+    """
 
     until: date
     source: str
@@ -103,7 +109,7 @@ class YearConfirmation(CalendarModel):
 
 
 class DayCorrection(CalendarModel):
-    """A day on which the library is wrong, and the act that says so."""
+    """A day that the `holidays` library gets wrong, with the legal source of the correct value."""
 
     day: date
     working: bool
@@ -111,7 +117,7 @@ class DayCorrection(CalendarModel):
 
 
 class CalendarRevision(CalendarModel):
-    """What is said of days, in one revision; of two corrections of a day the later stands."""
+    """One revision of confirmed years and corrected days. If a day is corrected twice, the later correction applies."""
 
     revision: int
     confirmed: dict[int, YearConfirmation] = Field(default_factory=dict)
@@ -126,7 +132,7 @@ class CalendarRevision(CalendarModel):
 
 
 class CalendarRules(CalendarRevision):
-    """One calendar as written; `holidays` maps the library's names to codes of reasons.yaml."""
+    """The full definition of one calendar. `holidays` maps the library's holiday names to codes in reasons.yaml."""
 
     confirmed: dict[int, YearConfirmation] = Field(min_length=1)
     working_time: WorkingTime
@@ -135,7 +141,10 @@ class CalendarRules(CalendarRevision):
 
 
 class CalendarOverlay(CalendarRevision):
-    """What an operator adds to a calendar; its revision is above the product's, and whatever it confirms is of it."""
+    """An operator's additions to a calendar.
+
+    Its revision must be higher than the built-in one, and the years that it confirms get that revision.
+    """
 
     def apply_to(self, rules: CalendarRules) -> CalendarRules:
         if self.revision <= rules.revision:
@@ -155,14 +164,17 @@ class CalendarOverlay(CalendarRevision):
 
 @cache
 def load_all_rules() -> dict[str, CalendarRules]:
-    """Every calendar by its name, with the operator's overlay. Raises InvalidCalendar."""
+    """Return every calendar by name, with the operator's overlay applied.
+
+    Raise InvalidCalendar if the overlay is invalid.
+    """
     built_in = TypeAdapter(dict[str, CalendarRules]).validate_python(_read_yaml(Path(__file__).with_name("kz.yaml")))
     overlay_path = os.environ.get("REGLAMENT_CALENDAR")
     return apply_overlay_file(built_in, Path(overlay_path)) if overlay_path else built_in
 
 
 def apply_overlay_file(built_in: dict[str, CalendarRules], path: Path) -> dict[str, CalendarRules]:
-    """These calendars with what the file adds. Raises InvalidCalendar."""
+    """Return the calendars with the overlay file applied. Raise InvalidCalendar if the file is invalid."""
     try:
         overlays = TypeAdapter(dict[str, CalendarOverlay]).validate_python(_read_yaml(path))
         if unknown := sorted(overlays.keys() - built_in.keys()):

@@ -1,5 +1,7 @@
-"""Why a term ends when it does, in the few lines that people need: from when, how long, what didn't count, by which
-paragraph. The whole account, with the calendar's release, stays what it is."""
+"""Shortens the explanation of a deadline to the start, the time limit, the days off and the legal paragraph.
+
+The full explanation, which includes the calendar's release, is not changed.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
@@ -24,12 +26,12 @@ KEPT_REASON_CODES: tuple[ReasonCode, ...] = (
     "extended",
     "provisional",
 )
-"""Told as they are, in this order."""
+"""The reasons that the short explanation includes unchanged, in this order."""
 DAYS_OFF_REASON_CODES: tuple[ReasonCode, ...] = ("holiday", "holiday-moved", "day-off-transferred", "corrected-day-off")
 
 
 def shorten_explanation(reasons: Sequence[Reason], paragraph: str | None) -> list[Reason]:
-    """Of the whole account, what somebody who waits can check."""
+    """Reduce the full explanation of a deadline to the reasons that an applicant can check."""
     kept_reasons = sorted(
         (r for r in reasons if r.code in KEPT_REASON_CODES), key=lambda r: KEPT_REASON_CODES.index(r.code)
     )
@@ -37,13 +39,13 @@ def shorten_explanation(reasons: Sequence[Reason], paragraph: str | None) -> lis
 
 
 def _start_reason(reasons: Iterable[Reason]) -> Iterator[Reason]:
-    """The moment, where the term is so short that the hour matters."""
+    """Yield the starting moment, unless the time limit is counted in whole days from the next day."""
     if not any(r.code == "first-day-not-counted" for r in reasons):
         yield from (r for r in reasons if r.code == "counted-from")
 
 
 def _summarise_days_off(reasons: Iterable[Reason]) -> Iterator[Reason]:
-    """All that fell within the term as one number, with the holidays by name."""
+    """Yield one reason with the total number of days off within the time limit and the names of the holidays."""
     weekends = sum(int(r.params["count"]) for r in reasons if r.code == "weekend")
     others = [r for r in reasons if r.code in DAYS_OFF_REASON_CODES]
     count = str(weekends + sum(_count_days_in_range(r.params["days"]) for r in others))

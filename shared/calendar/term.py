@@ -1,4 +1,4 @@
-"""How long something may take, in the unit that the text names."""
+"""The `Term` model: a time limit, in the unit that the legal text uses."""
 
 from typing import Literal, Self
 
@@ -11,7 +11,10 @@ UNITS: tuple[Unit, ...] = ("minutes", "hours", "working_days", "days", "months")
 
 
 class Term(BaseModel):
-    """A term in exactly one unit; a whole number, at least one. The upper bounds only keep slips out."""
+    """A time limit in exactly one unit, as a whole number of at least one.
+
+    The upper bounds only catch typing errors.
+    """
 
     model_config = ConfigDict(frozen=True, extra="forbid", strict=True, json_schema_extra={"minProperties": 1})
 

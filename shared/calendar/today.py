@@ -1,4 +1,4 @@
-"""The present day, where no act says whose: lists of what is due today tell of many procedures."""
+"""The current day in a default time zone, for lists of due tasks that span procedures of several acts."""
 
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
@@ -11,5 +11,5 @@ def date_in_default_zone(now: datetime) -> date:
 
 
 def end_of_day(now: datetime) -> datetime:
-    """The first instant of the next one."""
+    """Return the first instant of the next day in the default time zone."""
     return datetime.combine(date_in_default_zone(now) + timedelta(days=1), time(), DEFAULT_ZONE)

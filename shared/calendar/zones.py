@@ -1,4 +1,4 @@
-"""Time zones by the release of their data that is installed with us: that of the machine may not know the last changes."""
+"""Makes `zoneinfo` use the installed `tzdata` package, because the machine's time zone data may be out of date."""
 
 from importlib.metadata import version
 from zoneinfo import reset_tzpath

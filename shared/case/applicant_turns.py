@@ -1,4 +1,4 @@
-"""When it is the applicant's turn: they have to bring something, and until when."""
+"""The steps in which the applicant has to bring documents, and their deadlines."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -11,7 +11,7 @@ from shared.procedure.format import Step
 
 
 class ApplicantTurn(NamedTuple):
-    """`by`: the fact with which it began; `due`: None where the case has ended meanwhile."""
+    """A step that the applicant has to do, the event that started it, and its deadline (None if the case has ended)."""
 
     step: Step
     started_by: CaseEvent
@@ -19,7 +19,7 @@ class ApplicantTurn(NamedTuple):
 
 
 def iter_applicant_turns(case: Case) -> Iterator[ApplicantTurn]:
-    """Each that has begun, also if it is over."""
+    """Yield each of the applicant's steps that has started, including those that are over."""
     for step in case.get_steps_of_kind(APPLICANT_STEP_KIND):
         prerequisites = [
             (after, case.progress.get_completion_or_skip(after.step)) for after in (*step.after, *step.only)

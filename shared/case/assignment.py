@@ -1,7 +1,8 @@
-"""Whom the facts of a case name, as far as this service knows: the executor and the experts.
+"""The executor and experts assigned to a case, according to the events that this service has received.
 
-A step of the executor's is done by whoever the head named last, by their deputy while they are away, by any executor of the
-provider where nobody is named. What another role carries isn't held to the named one.
+An executor's step is done by the executor whom the head assigned last, or by that executor's deputy during an absence.
+If no executor is assigned, any executor of the provider may do it. Steps of other roles are not restricted to one
+person.
 """
 
 from collections.abc import Iterable
@@ -20,7 +21,7 @@ from shared.kernel.store.event_store import EventRow
 
 
 def get_involved_offices(case: Case) -> set[str]:
-    """The offices beside the provider whose turn in this case has come."""
+    """Return the offices, other than the provider, that have an open or completed step in this case."""
     steps = [s for _, s in case.procedure.steps.values() if s.office]
     involved = {
         case.get_step_office(s)
@@ -31,13 +32,13 @@ def get_involved_offices(case: Case) -> set[str]:
 
 
 def get_assigned_executor(case: Case) -> UUID | None:
-    """Whom the head named last."""
+    """Return the account of the executor whom the head assigned last, if any."""
     assigned = case.get_latest_event(ExecutorAssigned)
     return assigned.executor if assigned else None
 
 
 def get_responsible_executor(case: Case, rows: Iterable[EventRow]) -> UUID | None:
-    """The provider's executor of the case: whom the head named, or, where nobody was, who did something in that role last."""
+    """Return the assigned executor or, if there is none, the provider's executor who acted on the case last."""
     if assigned := get_assigned_executor(case):
         return assigned
     other_offices, metas = get_involved_offices(case), ((row.at, from_json(row.meta)) for row in rows)
@@ -50,20 +51,22 @@ def get_responsible_executor(case: Case, rows: Iterable[EventRow]) -> UUID | Non
 
 
 def get_assigned_experts(case: Case) -> tuple[UUID, ...]:
-    """Who examines at the institute, as they are now."""
+    """Return the accounts of the institute's experts who are currently assigned to the case."""
     assigned = case.get_latest_event(ExpertsNamed)
     return assigned.experts if assigned else ()
 
 
 async def may_act(work: UnitOfWork, account: UUID, case: Case, role: Role, at: datetime) -> bool:
-    """Whether a step of this role is the account's to do at that instant, as far as the head named somebody."""
+    """Return whether the head's assignment allows this account to do a step of this role at the given time."""
     assigned = _get_assignee_for_role(case, role)
     return assigned in (None, account) or account in await _load_deputies(work, assigned, case, at)
 
 
 async def resolve_on_behalf_of(work: UnitOfWork, account: UUID, case: Case, role: Role, at: datetime) -> UUID | None:
-    """The executor on whose behalf the account acts at that instant; none when it acts for itself. Raises
-    AssignedToAnother."""
+    """Return the executor for whom the account acts as deputy, or None if the account acts for itself.
+
+    Raises AssignedToAnother if the account is neither the assigned executor nor the deputy.
+    """
     if not await may_act(work, account, case, role, at):
         raise AssignedToAnother
     assigned = _get_assignee_for_role(case, role)
@@ -75,7 +78,7 @@ def _get_assignee_for_role(case: Case, role: Role) -> UUID | None:
 
 
 async def _load_deputies(work: UnitOfWork, executor: UUID | None, case: Case, at: datetime) -> set[UUID]:
-    """Who acts for the executor on the day of that instant, where the provider is."""
+    """Return the accounts that stand in for the executor on that day, in the provider's time zone."""
     day = at.astimezone(case.calendar.zone).date()
     rows = [r for r in await work.load_events(str(executor)) if r.type == AbsencesRecorded.name()]
     records = [work.parse_event(AbsencesRecorded, r) for r in sorted(rows, key=lambda r: r.version)]

@@ -1,4 +1,4 @@
-"""What a decision gives, in words: the thing, and the sum with how it was worked out, or how long a right holds."""
+"""Texts that describe a granted benefit: its name, its amount and calculation, or how long a right is valid."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -26,9 +26,12 @@ def get_benefit_definition(procedure: Procedure, proposed: Proposed) -> What:
 
 
 def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByLanguage]:
-    """By language: `what`, `sum`, `limit`, which says why it isn't more, `reckoning` where the act counts by a figure of the
-    year, and `months` where it is paid again and again; of a right its `last` day, and
-    `renew`, from when on one can apply again."""
+    """Return the texts that describe a granted benefit, by key and then by language.
+
+    Every benefit has `what`, its name. Money has `sum` and `limit`, which explains why the sum is not higher. It also
+    has `reckoning` if the act calculates by a yearly figure, and `months` if the payment recurs. A right has `last`,
+    its last valid day, and `renew`, the first day on which the holder can apply again.
+    """
     definition = get_benefit_definition(procedure, benefit)
     title = {"what": definition.title.by_language}
     if benefit.renews:
@@ -63,12 +66,12 @@ def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByL
 
 
 def calculate_max_payment(definition: What, benefit: Giving) -> str:
-    """What the act allows of one payment, in tenge."""
+    """Return the largest single payment that the act allows, in tenge."""
     return f"{round_to_tiyn(definition.max_amount * Decimal(benefit.figure or 1)):.2f}"
 
 
 def describe_proposal(title: Mapping[str, str], unit: str, count: str) -> dict[Language, str]:
-    """What a body votes on; `unit`: mci, tenge or right."""
+    """Return the text of a proposed benefit on which a body votes, by language. `unit` is "mci", "tenge" or "right"."""
     return {
         language: _format_text(unit, language, what=title[language], count=_format_quantity(count, unit))
         for language in LANGUAGES
@@ -76,7 +79,7 @@ def describe_proposal(title: Mapping[str, str], unit: str, count: str) -> dict[L
 
 
 def describe_benefit_option(definition: What) -> TextByLanguage:
-    """As it is offered: with how much that is, or its limit, in MCI or tenge, and how often."""
+    """Return the label of a benefit in a list of choices: name, amount or limit (in MCI or tenge), and frequency."""
     unit = f"up-to-{get_benefit_unit(definition)}" if definition.up_to else get_benefit_unit(definition)
     labels = describe_proposal(definition.title.by_language, unit, str(definition.max_amount))
     return {
@@ -92,7 +95,7 @@ def get_benefit_unit(definition: What) -> str:
 
 
 def _format_quantity(count: str, unit: str) -> str:
-    """«21,9» of MCI, «400 000,50» of tenge."""
+    """Format a quantity for its unit: «21,9» for MCI (monthly calculation index), «400 000,50» for tenge."""
     return format_money(count) if unit.endswith("tenge") else count.replace(".", ",")
 
 
@@ -105,7 +108,10 @@ def _describe_limit(definition: What, benefit: Giving) -> TextByLanguage:
 
 
 def _describe_paid_months(benefit: Giving) -> TextByLanguage:
-    """From the first that is paid for to the last: a quarter's payment is for three."""
+    """Return the range from the first to the last month paid for, by language.
+
+    A quarterly payment covers three months.
+    """
     last = add_months(benefit.first, benefit.payments * PAYMENT_INTERVAL_MONTHS[benefit.every or "month"] - 1)
     ends = dict.fromkeys((benefit.first, last))
     return {

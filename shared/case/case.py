@@ -1,6 +1,6 @@
-"""A case as one service knows it: its facts, where it stands, and what may be done to it now.
+"""The `Case` class: an application's events, its progress, and the checks on which steps can be done now.
 
-Commands ask it whether a step is open for them; publish asks it for the common part of a fact.
+Command handlers use it to check that a step is open. Publishers use it to build the step data of an integration event.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -30,7 +30,10 @@ CaseFactT = TypeVar("CaseFactT", bound=CaseFact)
 
 
 class Case:
-    """One application in one service. `registered` is its registration; `number`, `provider` come from there."""
+    """One application as one service sees it: its events and the edition of the regulation that it follows.
+
+    `registered` is the registration event, which holds the application's number and provider.
+    """
 
     def __init__(
         self,
@@ -54,7 +57,7 @@ class Case:
 
     @property
     def person(self) -> UUID:
-        """Whose key the personal fields are sealed under."""
+        """The id of the person whose key encrypts the personal fields of this case."""
         return self.registered.applicant.person
 
     @property
@@ -67,41 +70,49 @@ class Case:
 
     @property
     def corrected_fields(self) -> dict[str, str | None]:
-        """What of the registration was put right, by field, as it stands now; None where it was erased."""
+        """The current value of each corrected registration field. The value is None if it was erased."""
         events = sorted(self.events.values(), key=lambda f: f.version)
         return {f.body.field: f.body.now.text for f in events if isinstance(f.body, RegistrationCorrected)}
 
     @property
     def amount(self) -> str:
-        """What is asked for, in tenge, as corrected; only where money is decided on."""
+        """The requested amount in tenge, after corrections. Only valid for a procedure that decides on money."""
         amount = self.corrected_fields.get("project.amount") or self.registered.project.amount
         assert amount, f"{self.subject} asks for no money"
         return amount
 
     @property
     def has_custody(self) -> bool:
-        """Whether this service has custody."""
+        """Whether this service has custody of the case, that is, the sole right to end or suspend it."""
         return self.progress.custodian == self.service
 
     @property
     def custody_dependencies(self) -> tuple[UUID, ...]:
-        """What an end rests on that this service chooses: the hand-over that gave it the case."""
+        """The id of the handover event that gave this service custody, if any.
+
+        An event with which this service ends the case lists that id as its dependency.
+        """
         handover = self.progress.handover
         return (handover.id,) if handover else ()
 
     def add_event(self, event_id: UUID, version: int, event: PublicFact) -> None:
-        """The unit of work wrote this about the application: it counts for what is decided next."""
+        """Add an event that the current unit of work has just recorded, so that later decisions take it into
+        account.
+        """
         if isinstance(event, CaseFact):
             self.events[event_id] = CaseEvent(event_id, self.service, version, event.name(), event)
             self.__dict__.pop("progress", None)
 
-    # -- what the procedure says
+    # -- the procedure's definition
 
     def get_steps_of_kind(self, kind: str) -> list[Step]:
         return [step for _, step in self.procedure.steps.values() if step.kind == kind]
 
     def get_current_step(self, kind: str) -> Step:
-        """The step of this kind that is next, or the last one that was done. Raises NoSuchStep."""
+        """Return the open step of this kind, else the next incomplete one, else the last one.
+
+        Raises NoSuchStep if the procedure has no step of this kind.
+        """
         steps = self.get_steps_of_kind(kind)
         if not steps:
             raise refusals.NoSuchStep
@@ -111,13 +122,18 @@ class Case:
         )
 
     def get_step_office(self, step: Step) -> str:
-        """For whom one has to hold the step's role: an office of the act, where it was registered, or the provider."""
+        """Return the organisation in which an official must hold the step's role.
+
+        It is an office that the act names, the office that registered the application, or the provider.
+        """
         if step.fixed_office:
             return self.edition.act.office_scope(step.fixed_office, self.registered.unit)
         return (self.registered.received_by if step.office else None) or self.registered.provider
 
     def get_step_performer(self, step: Step) -> str:
-        """Who is to be named for it: the office that does it in this case, else its role at the provider."""
+        """Return the code of the step's performer, for display: the office if one does the step, else the step's
+        role.
+        """
         office = self.get_step_office(step)
         return step.role if office == self.registered.provider else office.partition("/")[0]
 
@@ -125,18 +141,18 @@ class Case:
         return self.procedure.steps[step][0]
 
     def get_latest_event(self, event_type: type[CaseFactT]) -> CaseFactT | None:
-        """What the newest fact of this event says."""
+        """Return the body of the latest event of this type, or None if the case has no such event."""
         candidates = [(f.version, f.body) for f in self.events.values() if isinstance(f.body, event_type)]
         return max(candidates, key=itemgetter(0), default=(0, None))[1]
 
-    # -- what may be done
+    # -- checks on which steps can be done
 
     def require_open_step(
         self, step: str, caller: Caller | None, at: datetime, now: datetime, part: str | None = None
     ) -> OpenStep:
-        """The open step, when this caller may do it at this legal instant; else a refusal that says why.
+        """Return the open step if the caller may do it at legal time `at`. Otherwise raise a refusal that says why.
 
-        `caller` None is the system. `part` None with missing parts asks for no particular one.
+        A `caller` of None means the system. A `part` of None accepts any part that is still missing.
         """
         open_step = self.progress.get_open_step(step)
         action, definition = self.procedure.steps[step]
@@ -149,13 +165,16 @@ class Case:
         return open_step
 
     def require_not_ended(self) -> None:
-        """Raises CaseEnded."""
+        """Raise CaseEnded if the case has ended."""
         if ended := self.progress.ended:
             raise refusals.CaseEnded(outcome=ended.status, ended_at=self.format_local_time(ended.at))
 
     def check_legal_time(self, at: datetime, now: datetime, step: str) -> None:
-        """Legal time is never later than now, never before what the step rests on nor, while it is open, before its
-        term begins."""
+        """Check the legal time `at` that a command states for a step.
+
+        It must not be in the future or before the steps that this step depends on. If the step is open, it must not be
+        before the step's time limit starts.
+        """
         if at > now:
             raise refusals.InTheFuture(stated=self.format_local_time(at), now=self.format_local_time(now))
         action, definition = self.procedure.steps[step]
@@ -168,7 +187,7 @@ class Case:
         self.require_not_before(earliest, at, action)
 
     def require_not_before(self, earliest: datetime, at: datetime, action: Action) -> None:
-        """A case's own facts never go back in legal time. Raises BeforeItsGround."""
+        """Raise BeforeItsGround if `at` is before `earliest`. The events of a case never go back in legal time."""
         if at < earliest:
             raise refusals.BeforeItsGround(
                 stated=self.format_local_time(at), ground=self.format_local_time(earliest), paragraph=action.paragraph
@@ -188,7 +207,7 @@ class Case:
             step=action.title, awaited=awaited, expected=expected, paragraph=action.paragraph
         )
 
-    # -- what a fact says
+    # -- step data for integration events
 
     def build_step_done(
         self,
@@ -200,7 +219,7 @@ class Case:
         parts: dict[str, tuple[str, ...]] | None = None,
         pins: Sequence[str] = (),
     ) -> StepDone:
-        """The common part of a fact that completes this step, or one part of it, with its deadline as it stands."""
+        """Build the step data for an event that completes this step, or one part of it, with the current deadline."""
         open_step = self.progress.get_open_step(step)
         if open_step is None:
             raise self._build_not_open_refusal(step, self.get_step_action(step))
@@ -222,7 +241,10 @@ class Case:
         )
 
     def build_step_undone(self, step: str, at: datetime) -> StepDone:
-        """The common part of a fact that undoes this step. Raises BeforeItsGround."""
+        """Build the step data for an event that undoes this step.
+
+        Raises BeforeItsGround if `at` is before the step's completion.
+        """
         action, definition = self.procedure.steps[step]
         if done := self.progress.get_completion(step):
             self.require_not_before(done.at, at, action)
@@ -236,18 +258,21 @@ class Case:
             happened_at=at,
         )
 
-    # -- time
+    # -- deadlines
 
     def calculate_deadline(self, open_step: OpenStep, outcome: str | None = None) -> Due | None:
-        """When the action of an open step is due and why; None for one without a term that holds, or whose moment isn't
-        known. `outcome`: with which the step is being completed."""
+        """Return the deadline of an open step's action, with the reasons for it.
+
+        Returns None if no time limit applies or its start is not yet known. `outcome` is the outcome with which the
+        step is being completed.
+        """
         if open_step.until:
             return deadline_on_day(self.calendar.local_date(open_step.until), self.calendar)
         pending_outcomes = {open_step.step.code: outcome} if outcome else {}
         term = self.get_time_limit(open_step.action, pending_outcomes)
         if term is None or open_step.since is None:
             return None
-        first = open_step.action.steps[0]  # an action has one due instant: by the hours of where it begins
+        first = open_step.action.steps[0]  # an action has one deadline, set by its first step's office hours
         own_hours = first.office and self.edition.act.working_time
         days = self.edition.calendar_for_office(self.get_step_office(first)) if own_hours else self.calendar
         deadline = compute_deadline(open_step.since, term, days, self.progress.pauses)
@@ -259,7 +284,7 @@ class Case:
         return deadline
 
     def calculate_outcome_deadlines(self, open_step: OpenStep) -> dict[str, Due]:
-        """When an open step is due if it ends so, for each outcome to which the act gives a term of its own."""
+        """Return the open step's deadline for each outcome to which the act gives a separate time limit."""
         conditions = [*(o.outcome for o in open_step.action.other_terms), *filter(None, [open_step.action.term_for])]
         outcomes = [a.outcome for a in conditions if a.step == open_step.step.code and a.outcome]
         default_deadline = self.calculate_deadline(open_step)
@@ -269,7 +294,10 @@ class Case:
         }
 
     def get_step_deadline(self, step: str) -> datetime | None:
-        """When a step is due that is open, or was when it was done. None: it has no term, or nobody has come to it."""
+        """Return the deadline of an open step, or the deadline that a completed step had.
+
+        Returns None if the step has no time limit or the case has not reached it.
+        """
         if open_step := self.progress.get_open_step(step):
             deadline = self.calculate_deadline(open_step)
             return deadline.at if deadline else None
@@ -277,8 +305,11 @@ class Case:
         return done.events[-1].step.due if done and done.events[-1].step else None
 
     def get_time_limit(self, action: Action, pending_outcomes: Mapping[str, str] = MappingProxyType({})) -> Term | None:
-        """The term that the action has now: the one it was extended to, that of an outcome that has come, or its own; one
-        for a certain outcome only holds once that has come. `ending`: outcomes of steps that are being completed."""
+        """Return the action's current time limit: the extended one, else the one for a reached outcome, else its own.
+
+        A time limit for one particular outcome applies only once that outcome is reached. `pending_outcomes` holds the
+        outcomes of the steps that are being completed.
+        """
         outcome_limit = next(
             (o.term for o in action.other_terms if self._is_outcome_reached(o.outcome, pending_outcomes)), None
         )
@@ -300,26 +331,27 @@ class Case:
         return outcome is not None and awaited.outcome in (None, outcome)
 
     def format_local_time(self, at: datetime) -> str:
-        """An instant as those concerned read it: in the act's zone, with its offset."""
+        """Format an instant as ISO 8601 in the act's time zone, with the UTC offset."""
         return _format_in_zone(at, self.calendar.zone)
 
 
 @lru_cache(10_000)
 def _format_in_zone(at: datetime, zone: ZoneInfo) -> str:
-    """A state tells the same instants at several places."""
+    """Format an instant in a time zone. Cached, because a case's state repeats the same instants in several places."""
     return at.astimezone(zone).isoformat(timespec="seconds")
 
 
 def encode_deadline_reasons(deadline: Due) -> tuple[Because, ...]:
+    """Convert the reasons for a deadline to the form in which events store them."""
     return tuple(_encode_reason(r.code, *r.params.items()) for r in deadline.because)
 
 
 @lru_cache(10_000)
 def _encode_reason(code: str, *params: tuple[str, str]) -> Because:
-    """Most reasons are those of a term, a day or a calendar, the same in many cases."""
+    """Build one stored reason for a deadline. Cached, because most reasons are the same in many cases."""
     return Because(code=code, params=dict(params))
 
 
 def decode_deadline_reasons(stored_reasons: Iterable[Because]) -> list[Reason]:
-    """What facts keep, as it is told."""
+    """Convert the deadline reasons stored in an event to `Reason` objects, which can be rendered as text."""
     return [Reason.model_validate(b.model_dump()) for b in stored_reasons]

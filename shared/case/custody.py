@@ -1,8 +1,8 @@
-"""Who has a case: one service at a time, by the hand-overs among its facts.
+"""Custody: which service is in charge of a case. One service has it at a time, determined by handover events.
 
-Custody passes with the last step that a service carries before another custodian's: where that waits for several, with the
-last of them. What a service writes after its hand-over, resting on nothing that gave custody back, is shown as later and
-doesn't count; so is an end that it chose.
+A service hands a case over when it completes its last step before a step of another service. If that next step waits
+for several steps, the last of them is the handover. A service may write an event after its handover, without depending
+on an event that gave custody back. Such an event is reported as late and does not count, even if it ends the case.
 """
 
 from collections.abc import Mapping
@@ -15,7 +15,7 @@ from shared.procedure.kinds import NOTIFICATION, custodian_of
 
 
 def get_handover_target(procedure: Procedure, events: CaseEventSet, event: CaseEvent) -> str | None:
-    """The service that this fact hands the case over to, if it does."""
+    """Return the service to which this event hands the case over, or None if the event is not a handover."""
     done = event.step
     return (
         None if done is None or done.undone else _find_next_custodian(procedure, events, event, done.step, done.outcome)
@@ -25,7 +25,10 @@ def get_handover_target(procedure: Procedure, events: CaseEventSet, event: CaseE
 def _find_next_custodian(
     procedure: Procedure, events: CaseEventSet, event: CaseEvent, step: str, outcome: str | None
 ) -> str | None:
-    """Who has the case after this step; what isn't this case's step is passed over. `outcome` None: so was this one."""
+    """Return the service that gets the case after this step, looking past steps that the case skips.
+
+    An `outcome` of None means that this step was skipped too.
+    """
     for awaited_outcome, service, other_prerequisites, next_step in procedure.next_custodians.get(step, ()):
         if awaited_outcome not in (None, outcome) or not all(
             _is_done_or_skipped(procedure, events, a, event) for a in other_prerequisites
@@ -40,7 +43,7 @@ def _find_next_custodian(
 
 
 def _is_done_or_skipped(procedure: Procedure, events: CaseEventSet, after: After, event: CaseEvent) -> bool:
-    """Whether the same service had done that too when it wrote the fact, or had to pass it over."""
+    """Return whether the event's service had completed or skipped the prerequisite `after` when it wrote the event."""
     if _was_completed(events, after, event, event.source):
         return True
     return after.outcome is None and _is_skipped(events, procedure.steps[after.step][1], event)
@@ -51,7 +54,10 @@ def _is_skipped(events: CaseEventSet, step: Step, event: CaseEvent) -> bool:
 
 
 def _was_completed(events: CaseEventSet, after: After, event: CaseEvent, source: str | None = None) -> bool:
-    """Whether that had been done, so far as whoever wrote the fact knew; `source`: by this service."""
+    """Return whether the prerequisite `after` was complete, as far as the service that wrote the event knew.
+
+    If `source` is given, only completions by that service count.
+    """
     step_events = (f for f in events.get_for_step(after.step) if source in (None, f.source))
     completions = [f.step for f in step_events if f.source != event.source or f.version <= event.version]
     newest = completions[-1] if completions else None
@@ -59,12 +65,15 @@ def _was_completed(events: CaseEventSet, after: After, event: CaseEvent, source:
 
 
 def find_handovers(procedure: Procedure, events: CaseEventSet) -> dict[CaseEvent, str]:
-    """The facts that hand the case over, each with the service that gets it."""
+    """Return the events that hand the case over, each mapped to the service that receives it."""
     return {f: service for f in events.ordered if (service := get_handover_target(procedure, events, f))}
 
 
 def find_late_events(events: CaseEventSet, handovers: Mapping[CaseEvent, str]) -> frozenset[CaseEvent]:
-    """Facts written after their service had handed the case over; notification writes beside custody."""
+    """Return the events that a service wrote after it had handed the case over.
+
+    Events of the notification service are never late, because that service needs no custody.
+    """
     late_events: set[CaseEvent] = set()
     for handover in handovers:
         after = [f for f in events.ordered if _needs_custody(f) and _is_written_after(f, handover)]
@@ -83,7 +92,9 @@ def find_custodian(
     handovers: Mapping[CaseEvent, str],
     effective_events: frozenset[CaseEvent],
 ) -> tuple[str, CaseEvent | None]:
-    """The service that has the case now, and the hand-over that gave it the case; the first custodian has none."""
+    """Return the service that has custody now and the handover event that gave it custody (None for the first
+    service).
+    """
     first = procedure.actions[0].steps[0]
     holder = custodian_of(first.kind) or "intake"
     handover: CaseEvent | None = None

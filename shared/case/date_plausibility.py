@@ -1,4 +1,4 @@
-"""A slip in the year: a day that nobody means who states it today."""
+"""Detects mistyped years: dates that are implausibly far from today."""
 
 from datetime import datetime, timedelta
 from functools import cache
@@ -10,7 +10,7 @@ from shared.case.refusals import FarFromNow
 
 
 def require_plausible_date(stated: datetime, now: datetime, field: str) -> None:
-    """What this field of a command states. Raises FarFromNow, in whichever direction."""
+    """Raise FarFromNow for this command field if the stated date is too far in the past or the future."""
     if abs(stated - now) > _load_max_distance():
         raise FarFromNow(stated=stated, now=now.astimezone(stated.tzinfo)).for_field(field)
 

@@ -1,4 +1,7 @@
-"""How the custodian changes the terms of a case, where the procedure's data allow it: a suspension, its end, more time."""
+"""Suspending a case, resuming it and extending a time limit.
+
+Only the service that has custody does this, and only if the procedure allows it.
+"""
 
 from datetime import datetime
 from typing import TypeVar
@@ -17,7 +20,10 @@ RuleT = TypeVar("RuleT", Suspension, Extension)
 
 
 def suspend_case(case: Case, caller: Caller, until: datetime, reason: str, at: datetime) -> CaseSuspended:
-    """No term runs until then; whoever has something to do may do it all the same."""
+    """Return the event that pauses all time limits of the case until `until`.
+
+    Open steps can still be done meanwhile.
+    """
     rule = _require_rule(case.procedure.suspension, "suspension")
     _require_may_change(case, caller, rule, at)
     if suspension := _find_active_suspension(case, at):
@@ -30,7 +36,7 @@ def suspend_case(case: Case, caller: Caller, until: datetime, reason: str, at: d
 
 
 def resume_case(case: Case, caller: Caller, reason: str, at: datetime) -> CaseResumed:
-    """The case goes on before the instant that its suspension had stated."""
+    """Return the event that resumes a suspended case before the planned end of the suspension."""
     rule = _require_rule(case.procedure.suspension, "suspension")
     _require_may_change(case, caller, rule, at)
     suspension = _find_active_suspension(case, at)
@@ -49,7 +55,10 @@ def resume_case(case: Case, caller: Caller, reason: str, at: datetime) -> CaseRe
 
 
 def extend_time_limit(case: Case, caller: Caller, action: str, term: Term, reason: str, at: datetime) -> TermExtended:
-    """An action that is open and not yet overdue has this longer term, from the moment that it ran from before."""
+    """Return the event that gives a longer time limit to an open action that is not yet overdue.
+
+    The new time limit runs from the same start as the old one.
+    """
     rule = _require_rule(case.procedure.extension, "extension")
     _require_may_change(case, caller, rule, at)
     open_step = next((o for o in case.progress.open_steps if o.action.code == action), None)
@@ -92,7 +101,7 @@ def _require_may_change(case: Case, caller: Caller, rule: Suspension | Extension
 
 
 def _find_active_suspension(case: Case, at: datetime) -> tuple[CaseEvent, CaseSuspended] | None:
-    """The suspension that nobody has ended and that lasts beyond this instant."""
+    """Return the suspension that has not been ended by a resumption and lasts beyond `at`, if any."""
     resumed_ids = {f.body.stopped_by for f in case.events.values() if isinstance(f.body, CaseResumed)}
     suspensions = [
         (f, f.body) for f in case.events.values() if isinstance(f.body, CaseSuspended) and f.id not in resumed_ids

@@ -1,4 +1,4 @@
-"""What every service does that keeps papers of applicants, when one of them is erased."""
+"""The reaction that removes an erased person's documents. Every service that stores applicants' documents uses it."""
 
 from uuid import UUID
 

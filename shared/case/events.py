@@ -1,4 +1,4 @@
-"""A public fact about one application, as `progress` reads it."""
+"""The integration events of one application, in the form that the progress calculation reads."""
 
 from collections.abc import Iterable
 from datetime import UTC, datetime
@@ -9,25 +9,31 @@ from shared.contracts.common import CaseFact
 
 
 class CaseEvent:
-    """One public fact: where it stands (source, version), the common part of what it says, and `at`, the legal time of what
-    happened. A fold asks each some hundreds of times: all of it is worked out once, and each is equal to itself alone."""
+    """One integration event of an application, with its position (`source`, `version`), step data and legal time
+    (`at`).
+
+    A projection reads these attributes hundreds of times, so they are computed once. Instances compare by identity.
+    """
 
     __slots__ = ("at", "body", "id", "name", "position", "source", "step", "version")
 
     def __init__(self, id: UUID, source: str, version: int, name: str, body: CaseFact) -> None:
         self.id, self.source, self.version, self.name, self.body = id, source, version, name, body
         self.position, self.step = (source, version), body.step
-        # Python's own zone: instants with pydantic's ask it for its offset at each comparison.
+        # Use Python's own UTC: pydantic's time zone object is asked for its offset at every comparison.
         self.at = (self.step or body).happened_at.astimezone(UTC)
 
 
 def legal_time_key(event: CaseEvent) -> tuple[datetime, tuple[str, int]]:
-    """Sorts by legal time, then as written."""
+    """Return a sort key that orders events by legal time, then by their position in the event store."""
     return event.at, event.position
 
 
 class CaseEventSet:
-    """The set of public facts about one application: no order, no doubles. What is asked of it is worked out once."""
+    """The integration events of one application, without duplicates and independent of arrival order.
+
+    Lookups by step and by dependency are cached.
+    """
 
     def __init__(self, events: Iterable[CaseEvent]) -> None:
         self.by_id = {event.id: event for event in events}
@@ -42,18 +48,18 @@ class CaseEventSet:
         return self._events_by_step.get(step, [])
 
     def get_direct_dependencies(self, event: CaseEvent) -> list[CaseEvent]:
-        """The facts that have come of those that it rests on."""
+        """Return the events that this event directly depends on, leaving out those that have not arrived yet."""
         return [self.by_id[i] for i in event.body.grounds if i in self.by_id]
 
     @cached_property
     def missing_dependencies(self) -> dict[UUID, tuple[UUID, ...]]:
-        """Each fact that rests on facts which haven't come, with the ids of those."""
+        """The ids of the dependencies that have not arrived yet, by the id of the event that waits for them."""
         received_ids = self.by_id.keys()
         incomplete = ((f, f.body.grounds) for f in self.ordered if not received_ids >= set(f.body.grounds))
         return {f.id: tuple(i for i in ids if i not in received_ids) for f, ids in incomplete}
 
     def get_dependency_closure(self, event: CaseEvent) -> frozenset[CaseEvent]:
-        """It, and every fact that it rests on through any number of facts, as far as they have come."""
+        """Return the event together with all received events that it depends on, directly or indirectly."""
         if event.id not in self._dependency_cache:
             closure, todo = {event}, [event]
             while todo:
@@ -64,11 +70,11 @@ class CaseEventSet:
         return self._dependency_cache[event.id]
 
     def depends_on(self, event: CaseEvent, other: CaseEvent) -> bool:
-        """Whether `fact` rests on `other`, through any number of facts."""
+        """Return whether the first event depends on `other`, directly or indirectly."""
         return event is not other and other in self.get_dependency_closure(event)
 
     def has_all_dependencies(self, event: CaseEvent) -> bool:
-        """Whether all that it rests on, through any number of facts, has come."""
+        """Return whether all direct and indirect dependencies of the event have arrived."""
         return not self.missing_dependencies or not any(
             dependency.id in self.missing_dependencies for dependency in self.get_dependency_closure(event)
         )

@@ -1,4 +1,7 @@
-"""The figures that the operator has entered for an act. They stand in no edition, so cases that run count by them too."""
+"""Figures that the operator enters for an act, such as the yearly monthly calculation index (MCI).
+
+They belong to no edition, so they also apply to cases that are already running.
+"""
 
 from datetime import date
 
@@ -12,6 +15,7 @@ def figures_subject(act: str) -> str:
 
 
 async def load_entered_figures(work: UnitOfWork, act: str) -> EnteredFigures:
+    """Return the figures entered for the act, by figure code and by the date from which each value applies."""
     figures: dict[str, dict[date, Figure]] = {}
     for row in sorted(await work.load_events(figures_subject(act)), key=lambda row: row.version):
         entry = work.parse_event(FigureSet, row)

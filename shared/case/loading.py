@@ -1,4 +1,4 @@
-"""Reading cases from a service's log: rows to facts, facts and edition to a Case."""
+"""Loads cases from a service's event store: parses rows into events and combines them with their edition."""
 
 from collections.abc import Iterable, Mapping, Set
 from datetime import datetime
@@ -21,11 +21,11 @@ from shared.procedure.act import Edition
 from shared.procedure.editions import PublishedEdition, parse_edition
 
 PUBLISHED_EDITIONS_SQL = "select data from events where type = 'EditionPublished' order by at, subject"
-_edition_texts: dict[str, str] = {}  # by digest: what a digest names never changes
+_edition_texts: dict[str, str] = {}  # cache by digest; the text behind a digest never changes
 
 
 def parse_case_event(row: EventRow, keys: KeyRing | None) -> CaseEvent | None:
-    """The fact in a row about an application; None for a fact about something else."""
+    """Parse a stored row into a case event. Return None if the event is not about an application."""
     event_type = topic_of(row.source, row.type, row.meta).fact
     if not issubclass(event_type, CaseFact):
         return None
@@ -36,7 +36,7 @@ def parse_case_event(row: EventRow, keys: KeyRing | None) -> CaseEvent | None:
 def build_case(
     service: str, subject: str, rows: Iterable[EventRow], keys: KeyRing | None, editions: Mapping[str, PublishedEdition]
 ) -> Case:
-    """The case that these rows make. Raises Waiting while its registration or its edition hasn't come."""
+    """Build a case from stored rows. Raises Waiting if its registration or its edition has not arrived yet."""
     return _build_from_events(service, subject, _parse_case_events(rows, keys), editions)
 
 
@@ -56,12 +56,12 @@ def _build_from_events(
 
 
 async def load_editions_for_rows(store: EventStore, rows: Iterable[EventRow]) -> dict[str, PublishedEdition]:
-    """The editions named by the registrations among these rows, as far as they have come."""
+    """Return the editions that the registration events in these rows refer to, leaving out those not yet received."""
     return await load_editions(store, {_get_edition_digest(row) for row in rows if row.type == AnyRegistered.name()})
 
 
 async def load_editions(store: EventStore, digests: Set[str]) -> dict[str, PublishedEdition]:
-    """Those of these digests, as far as they have come."""
+    """Return the editions with these digests, leaving out those not yet received."""
     if missing := digests - _edition_texts.keys():
         for row in await store.read_subjects(missing):
             published = parse_edition(EditionPublished.model_validate_json(row.data).edition)
@@ -70,7 +70,7 @@ async def load_editions(store: EventStore, digests: Set[str]) -> dict[str, Publi
 
 
 async def load_published_editions(store: EventStore) -> list[PublishedEdition]:
-    """Every edition of every procedure, as far as they have come, in the order of publication."""
+    """Return every received edition of every procedure, with its text and digest, in order of publication."""
     return [
         parse_edition(EditionPublished.model_validate_json(row.data).edition)
         for row in await store.pool.fetch(PUBLISHED_EDITIONS_SQL)
@@ -78,7 +78,7 @@ async def load_published_editions(store: EventStore) -> list[PublishedEdition]:
 
 
 async def load_edition_contents(store: EventStore, active_at: datetime | None = None) -> list[Edition]:
-    """What they say. `under_way`: only those of acts that aren't over by then."""
+    """Return the parsed content of every edition. With `active_at`, leave out acts that have expired by that time."""
     contents = [published.edition for published in await load_published_editions(store)]
     return (
         contents if active_at is None else [edition for edition in contents if not edition.act.has_expired(active_at)]
@@ -86,7 +86,7 @@ async def load_edition_contents(store: EventStore, active_at: datetime | None = 
 
 
 async def load_case(work: UnitOfWork, application: UUID | str) -> Case:
-    """The case in this unit of work, read once. Raises UnknownApplication, Waiting."""
+    """Load an application's case, once per unit of work. Raises UnknownApplication or Waiting."""
     subject = str(application)
     if subject not in work.loaded_subjects:
         rows = await work.load_events(subject)
@@ -102,7 +102,10 @@ async def load_case(work: UnitOfWork, application: UUID | str) -> Case:
 
 
 def get_loaded_case(work: UnitOfWork, application: UUID | str) -> Case:
-    """The case that was read in this unit of work: for `publish`, which is called when an aggregate is saved and can't wait."""
+    """Return a case that this unit of work has already loaded.
+
+    Publishers use it because they run synchronously when an aggregate is saved.
+    """
     case: Case = work.loaded_subjects[str(application)]
     return case
 

@@ -1,4 +1,4 @@
-"""What officials are called, as intake told it: for papers that name them."""
+"""Names of officials, as published by the intake service, for use in documents."""
 
 from collections.abc import Collection
 from uuid import UUID
@@ -12,20 +12,23 @@ UNKNOWN_NAME = "–"
 
 
 class Official(BaseModel):
-    """Who has to do with a case for its provider."""
+    """An official who works on a case for its provider."""
 
     account: UUID
     name: str = Field(description="A dash where it was erased", examples=["Ерлан Сағатов"])
 
 
 async def load_officials(work: UnitOfWork, accounts: Collection[UUID]) -> dict[UUID, Official]:
-    """Read at once. Names are kept in no read model of cases, so that whoever was erased has none anywhere."""
+    """Load the names of these accounts in one query.
+
+    No read model of cases stores names, so an erased official's name disappears everywhere.
+    """
     await work.prefetch(map(str, accounts))
     return {a: Official(account=a, name=await load_official_name(work, a) or UNKNOWN_NAME) for a in accounts}
 
 
 async def load_official_name(work: UnitOfWork, account: UUID | None) -> str | None:
-    """`UNKNOWN` for somebody whose name was erased or never told; None: it is about nobody."""
+    """Return the official's name, or `UNKNOWN_NAME` if it was erased or never published. Return None for no account."""
     if account is None:
         return None
     rows = [row for row in await work.load_events(str(account)) if row.type == OfficialNamed.name()]

@@ -1,4 +1,7 @@
-"""Terms that hold for one outcome alone: whoever may still refuse reads from the start until when."""
+"""Deadlines that apply to only one outcome of a step.
+
+They let an official see from the start until when, for example, a refusal is still on time.
+"""
 
 from collections.abc import Callable, Iterable
 from typing import Any
@@ -14,7 +17,7 @@ from shared.texts.texts import display_name, load_display_names
 
 
 class ByOutcome(BaseModel):
-    """Until when the step can end so in time, where the act gives that outcome a term of its own."""
+    """The deadline for one outcome of a step, where the act gives that outcome its own time limit."""
 
     outcome: str = Field(examples=["refused"])
     title: str = Field(examples=["a refusal"])
@@ -49,7 +52,10 @@ def serialize_outcome_deadlines(
     format_title: Callable[[str], Any] = _get_outcome_titles,
     format_reasons: Callable[[Iterable[Reason]], list[Any]] = _serialize_reasons,
 ) -> list[dict[str, Any]]:
-    """The same for a document that is read in any language: `title` and `why` say what stands there in the place of words."""
+    """Return a step's outcome deadlines as language-independent JSON, for a read model.
+
+    `format_title` and `format_reasons` produce the values that are stored instead of translated text.
+    """
     return [
         {
             "outcome": outcome,

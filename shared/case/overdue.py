@@ -1,4 +1,4 @@
-"""Until when an open step is in time."""
+"""Calculates when an open step becomes overdue."""
 
 from datetime import datetime
 
@@ -7,9 +7,9 @@ from shared.case.progress import OpenStep
 
 
 def was_completed_on_time(case: Case, open_step: OpenStep, due: datetime, part: str | None = None) -> bool:
-    """Whether what is open again was done in time before, while its term ran from the same moment: it isn't overdue.
+    """Return whether a reopened step was completed on time earlier, under a time limit with the same start.
 
-    Of a step with parts each that is missing counts, or the one that is asked for.
+    Such a step is not overdue. For a step with parts, check `part` if it is given, else every missing part.
     """
     earlier_completions = [f.step for f in case.events.values() if f.step and f not in case.progress.late_events]
     timely_parts = {
@@ -23,13 +23,18 @@ def was_completed_on_time(case: Case, open_step: OpenStep, due: datetime, part: 
 
 
 def get_overdue_time(case: Case, open_step: OpenStep, part: str | None = None) -> datetime | None:
-    """None: it has no term, or was once done in time."""
+    """Return the time after which the step is overdue, or None if it has no time limit or was once completed on
+    time.
+    """
     deadline = case.calculate_deadline(open_step)
     return deadline.at if deadline and not was_completed_on_time(case, open_step, deadline.at, part) else None
 
 
 def get_earliest_deadline(case: Case, open_step: OpenStep, part: str | None = None) -> datetime | None:
-    """Until when it can end in some way in time: an outcome may be due sooner, or alone have a term."""
+    """Return the step's earliest deadline over all outcomes.
+
+    An outcome can have a shorter time limit, or the only one.
+    """
     due, outcome_deadlines = (
         get_overdue_time(case, open_step, part),
         case.calculate_outcome_deadlines(open_step).values(),

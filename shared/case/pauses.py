@@ -1,6 +1,6 @@
-"""When the clock of a case stood still, and which actions were given more time: what the facts say of its terms.
+"""Finds the pauses and time limit extensions of a case in its events.
 
-Why: docs/decisions/0017-every-pause-has-an-end.md
+See docs/decisions/0017-every-pause-has-an-end.md for the reasons.
 """
 
 from collections.abc import Iterable
@@ -12,7 +12,10 @@ from shared.contracts.common import ExtendsTerm, StartsClock, StopsClock
 
 
 def find_pauses(events: Iterable[CaseEvent]) -> tuple[Pause, ...]:
-    """Each stretch in which no term ran: until the instant stated, or the first fact before it that starts the clock."""
+    """Return the periods in which no time limit ran.
+
+    A pause lasts until its stated end, or until an earlier event restarts the clock.
+    """
     events = list(events)
     restarts: dict[UUID, list[CaseEvent]] = {}
     for event in events:
@@ -27,6 +30,6 @@ def find_pauses(events: Iterable[CaseEvent]) -> tuple[Pause, ...]:
 
 
 def find_extensions(events: Iterable[CaseEvent]) -> dict[str, ExtendsTerm]:
-    """By action, the latest fact that gave it more time."""
+    """Return the latest time limit extension of each action, by action code."""
     extension_events = sorted((f for f in events if isinstance(f.body, ExtendsTerm)), key=legal_time_key)
     return {f.body.action: f.body for f in extension_events if isinstance(f.body, ExtendsTerm)}

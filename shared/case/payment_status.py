@@ -1,4 +1,4 @@
-"""How what was granted stands by the public facts: what is still to be paid, whether it is stopped, what is owed."""
+"""Derives a granted benefit's payment status from integration events: payments due, stops and debt."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -23,19 +23,19 @@ ZERO_TENGE = "0.00"
 
 
 def list_payment_months(gives: Giving) -> list[date]:
-    """Of every payment that was granted."""
+    """Return the month of each payment that was granted."""
     step = PAYMENT_INTERVAL_MONTHS[gives.every] if gives.every else 1
     return [add_months(gives.first, index * step) for index in range(gives.payments)]
 
 
 def get_granted_benefit(case: Case) -> Giving | None:
-    """To the applicant themselves, once they were told."""
+    """Return the benefit granted to the applicant personally (not through a list), once the case has ended."""
     determination = case.get_latest_event(ApplicationDetermined)
     return determination.gives if determination and case.progress.ended and not case.procedure.people else None
 
 
 def is_granted_in_kind(case: Case) -> bool:
-    """Whether goods stand for the money."""
+    """Return whether the benefit is given as goods instead of money."""
     determination = case.get_latest_event(ApplicationDetermined)
     return bool(determination and determination.in_kind)
 
@@ -55,7 +55,7 @@ def calculate_payment_status(case: Case, gives: Giving) -> Standing:
 
 
 def get_paid_months(case: Case) -> set[date]:
-    """The months whose payments reached the applicant."""
+    """Return the months whose payments reached the applicant."""
     paid = set[date]()
     for event in sorted(case.events.values(), key=lambda f: f.version):
         if isinstance(change := event.body, PaymentMade):
@@ -66,18 +66,18 @@ def get_paid_months(case: Case) -> set[date]:
 
 
 def calculate_debt(gives: Giving, status: Standing, paid_months: Iterable[date]) -> dict[str, str]:
-    """In tenge: what was `overpaid` by the payments for these months, how much of it was `returned`, and what is `owed`."""
+    """Return, in tenge, how much was `overpaid` for these months, how much was `returned`, and what is still `owed`."""
     overpaid = Decimal(gives.sum) * sum(status.since is not None and month >= status.since for month in paid_months)
     return {"overpaid": f"{overpaid:.2f}", "returned": f"{overpaid - Decimal(status.owed):.2f}", "owed": status.owed}
 
 
 def get_latest_share_changes(rows: Iterable[EventRow]) -> dict[UUID, ShareChanged]:
-    """Of the facts about a list's parts: by person, how it stands with those whose share went its own way."""
+    """Return the latest `ShareChanged` event of each person on a list whose share was changed individually."""
     changes = sorted((row for row in rows if row.type == ShareChanged.name()), key=lambda row: row.version)
     return {change.person: change for change in (ShareChanged.model_validate_json(row.data) for row in changes)}
 
 
 def get_stop_ground_titles(case: Case, language: str) -> dict[str, str]:
-    """The grounds on which what the procedure gives is stopped, by code."""
+    """Return the titles of the grounds for stopping the procedure's benefit, by ground code."""
     gives = case.procedure.gives
     return {stop.code: getattr(stop.title, language) for stop in gives.stops} if gives else {}

@@ -1,8 +1,9 @@
-"""Where a case stands: one pure function over the set of public facts about an application.
+"""Calculates the progress of a case as a pure function of the application's integration events.
 
-A fact that completes or undoes a step counts only while it is the latest of its step and part, and every fact that it
-rests on has come, counts and is no undoing. A step with parts is complete when each part has answered. From what counts
-follow the steps that are open, how the case has ended, and who has it. No clock is read and no order is needed.
+An event that completes or undoes a step is effective only while it is the latest one for its step and part. All its
+dependencies must also have arrived, be effective, and not undo a step. A step with parts is complete when every part is
+done. The effective events determine which steps are open, how the case ended and which service has custody. The
+calculation reads no clock and does not depend on the order of arrival.
 """
 
 from collections.abc import Iterable, Iterator
@@ -23,8 +24,10 @@ READY_MOMENT = Moment(moment="ready")
 
 @dataclass(frozen=True, slots=True)
 class StepCompletion:
-    """A step that is complete: by which facts (one, or one a part), with which outcome, since when. One that isn't this
-    case's is `passed` over, with the facts that it waited for."""
+    """A completed step, with its outcome and the events that completed it (one event, or one for each part).
+
+    A step that does not apply to this case is `skipped`. Its events are then those of the steps that it waited for.
+    """
 
     step: Step
     action: Action
@@ -39,8 +42,12 @@ class StepCompletion:
 
 @dataclass(frozen=True, slots=True)
 class OpenStep:
-    """A step that can be done now: the parts still to answer, the moment its term runs from (None: untimed, or not known
-    yet), the facts that whoever does it rests on, and on which day it is due, where the act names one."""
+    """A step that can be done now.
+
+    `missing_parts` are the parts that are not done yet. `since` is the start of the time limit (None if there is no
+    limit or the start is not yet known). `dependencies` are the events that its completion will depend on. `until` is
+    the day on which it is due, if the act names a day.
+    """
 
     step: Step
     action: Action
@@ -61,17 +68,20 @@ class CaseEnd:
 
     @property
     def status(self) -> str:
-        """Its code among the names of statuses: a contract that was only issued isn't concluded."""
+        """The status code of the ended case. A contract that was only issued, not concluded, has its own status."""
         issued = self.outcome == "contract" and self.ending_event.name == "ResultIssued"
         return "contract-issued" if issued else self.outcome
 
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """`passed`: steps that this case goes without. `reopened`: steps that were complete once and aren't now. `given`: the
-    hand-over that gave the custodian the case, if one did. `later`: facts that came after their service's hand-over. `waiting`:
-    facts that rest on facts which haven't come, with the ids of those. `pauses`: when no term ran; `extended`: by action, what
-    gave it more time."""
+    """The state of a case: completed and open steps, end, custody and changes to time limits.
+
+    `skipped`: steps that do not apply to this case. `reopened`: steps that were complete once and are not now.
+    `handover`: the event that gave the custodian the case, if any. `late_events`: events written after their service's
+    handover. `missing_dependencies`: ids of events that have not arrived, by the event that waits for them. `pauses`:
+    periods in which no time limit ran. `extensions`: the latest extension of each action.
+    """
 
     done: tuple[StepCompletion, ...]
     skipped: tuple[StepCompletion, ...]
@@ -90,7 +100,7 @@ class Progress:
         return next((c for c in self.done if c.step.code == step), None)
 
     def get_completion_or_skip(self, step: str) -> StepCompletion | None:
-        """The same, or how the step was passed over."""
+        """Return the step's completion if the step was completed or skipped, else None."""
         return self.get_completion(step) or next((c for c in self.skipped if c.step.code == step), None)
 
     def get_open_step(self, step: str) -> OpenStep | None:
@@ -98,7 +108,7 @@ class Progress:
 
 
 def calculate_progress(procedure: Procedure, events: Iterable[CaseEvent]) -> Progress:
-    """Fold the facts of one application, in any order, doubled or not, under its edition's procedure."""
+    """Calculate a case's progress from its events under the procedure. Order and duplicates make no difference."""
     event_set = CaseEventSet(events)
     handovers = find_handovers(procedure, event_set)
     late_events = find_late_events(event_set, handovers)
@@ -141,7 +151,7 @@ def _find_effective_events(events: CaseEventSet, late_events: frozenset[CaseEven
 
 def _is_effective(event: CaseEvent, events: CaseEventSet, candidate_ids: set[UUID], verdicts: dict[UUID, bool]) -> bool:
     if event.id not in verdicts:
-        verdicts[event.id] = False  # facts that rest on each other count for nothing
+        verdicts[event.id] = False  # events that depend on each other in a cycle are not effective
         verdicts[event.id] = event.step is None or (
             event.id in candidate_ids
             and all(
@@ -157,18 +167,18 @@ def _is_undo(event: CaseEvent) -> bool:
 
 
 class _StepEvaluator:
-    """One evaluation: what the facts that count make of each step."""
+    """Derives the state of each step from the effective events, during one progress calculation."""
 
     def __init__(self, procedure: Procedure, events: CaseEventSet, effective_events: frozenset[CaseEvent]) -> None:
         self.procedure, self.events, self.effective_events = procedure, events, effective_events
         self._completions: dict[str, StepCompletion | None] = {}
 
     def get_effective_events(self, code: str) -> list[CaseEvent]:
-        """The facts that count for this step, undoings left out."""
+        """Return the effective events of this step, without those that undo it."""
         return [f for f in self.events.get_for_step(code) if f in self.effective_events and not _is_undo(f)]
 
     def get_parts(self, step: Step) -> tuple[str, ...] | None:
-        """Who has to answer; None while the fact that lists them isn't there; empty for a step without parts."""
+        """Return the step's parts: empty if it has none, None while the event that lists them has not arrived."""
         if step.parts_from is None:
             return step.parts
         opening = self.get_effective_events(step.parts_from)
@@ -194,14 +204,17 @@ class _StepEvaluator:
         return StepCompletion(step, action, tuple(events), _combine_outcomes(events)) if events else None
 
     def _compute_skip(self, action: Action, step: Step) -> StepCompletion | None:
-        """Once all has come that it would have waited for: what follows it goes on with that."""
+        """Return the step as skipped once all its prerequisites are complete.
+
+        Later steps then depend on their events.
+        """
         if not self.are_prerequisites_met(step) or not all(self.get_completion(a.step) for a in step.only):
             return None
         events = [f for a in step.after if (c := self.get_completion(a.step)) for f in c.events]
         return StepCompletion(step, action, tuple(events), SKIPPED_OUTCOME, skipped=True)
 
     def is_applicable(self, step: Step) -> bool:
-        """Whether it is a step of this case, as far as is known."""
+        """Return whether the step's `only` conditions are met, so that it applies to this case."""
         return all(self.is_met(a) for a in step.only)
 
     def is_met(self, after: After) -> bool:
@@ -225,7 +238,7 @@ class _StepEvaluator:
         return OpenStep(step, action, missing, since, dependencies, until)
 
     def resolve_moment(self, moment: Moment, code: str) -> datetime | None:
-        """The instant that the term of a step runs from; None while no fact gives it."""
+        """Return the instant from which a step's time limit runs, or None while no event supplies it."""
         if moment.moment == "ready":
             return max(self.iter_prerequisite_times(code), default=None)
         if moment.moment:
@@ -238,7 +251,7 @@ class _StepEvaluator:
         return rounds[0] if rounds else None
 
     def iter_prerequisite_times(self, code: str) -> Iterator[datetime]:
-        """When each thing was complete that the step's action waited for to get so far."""
+        """Yield the completion time of each step of another action that this step waited for."""
         action, step = self.procedure.steps[code]
         for after in step.after:
             if self.procedure.steps[after.step][0] is action:
@@ -247,7 +260,9 @@ class _StepEvaluator:
                 yield done.at
 
     def list_completion_times(self, code: str) -> list[datetime]:
-        """When the step was completed, each time that it was, in order; also what has fallen since."""
+        """Return every time at which the step was completed, in order, including completions that are no longer
+        effective.
+        """
         step = self.procedure.steps[code][1]
         events = [f for f in self.events.get_for_step(code) if not _is_undo(f) and self.events.has_all_dependencies(f)]
         if not (step.parts or step.parts_from):
@@ -266,13 +281,13 @@ class _StepEvaluator:
         return completed
 
     def find_explicit_end(self, late_events: frozenset[CaseEvent]) -> CaseEnd | None:
-        """The end that the custodian chose: withdrawn, declined, closed."""
+        """Return the end of the case that the custodian recorded explicitly: withdrawn, declined or closed."""
         ends = [f for f in self.events.ordered if f.body.ends and f not in late_events]
         first = min(ends, key=legal_time_key, default=None)
         return CaseEnd(first.body.ends, first) if first and first.body.ends else None
 
     def find_derived_end(self) -> CaseEnd | None:
-        """The end that follows from what is complete."""
+        """Return the end of the case that follows from its completed steps, if any."""
         for end in self.procedure.ends:
             done = [self.get_completion(a.step) for a in end.after if self.is_met(a)]
             events = [f for c in done if c for f in c.events]

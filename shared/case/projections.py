@@ -1,4 +1,4 @@
-"""What the read models of cases have in common: which facts they fold, and what a fold needs of the store."""
+"""Helpers for the projections of cases: which events they read, and the data that they load beforehand."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -14,14 +14,17 @@ from shared.procedure.editions import PublishedEdition
 
 @dataclass(frozen=True, slots=True)
 class ProjectionContext:
-    """`keys` of personal fields. A case is built once for all views that are brought up to date together."""
+    """The decryption keys and editions that a projection of cases needs.
+
+    It builds each case once for all projections that are updated together.
+    """
 
     keys: KeyRing
     editions: Mapping[str, PublishedEdition]
     _cases: dict[str, Case] = field(default_factory=dict)
 
     def get_case(self, service: str, subject: str, rows: Sequence[EventRow]) -> Case:
-        """Raises Waiting while its registration or its edition hasn't come."""
+        """Return the case built from these rows. Raises Waiting if its registration or edition has not arrived yet."""
         if subject not in self._cases:
             self._cases[subject] = build_case(service, subject, rows, self.keys, self.editions)
         return self._cases[subject]
@@ -38,5 +41,5 @@ async def load_projection_context(store: EventStore, vault: Vault, rows: Sequenc
 
 
 async def load_editions_only(store: EventStore, _: Vault, rows: Sequence[EventRow]) -> Mapping[str, PublishedEdition]:
-    """The editions alone, for rows in which nobody's words stand."""
+    """Load the editions but no decryption keys, for a projection whose rows hold no personal data."""
     return await load_editions_for_rows(store, rows)

@@ -1,4 +1,4 @@
-"""Which providers and offices there are, and which bodies decide for them: those that the published procedures name."""
+"""Looks up providers, offices and their deciding bodies in the published procedures."""
 
 from shared.case.loading import load_edition_contents
 from shared.kernel.store.event_store import EventStore
@@ -6,7 +6,7 @@ from shared.refusal import NotOpenYet, Refused
 
 
 class UnknownProvider(Refused):
-    """No procedure is given by a provider of this code."""
+    """No procedure has a provider with this code."""
 
     status = 422
     field = "/provider"
@@ -14,7 +14,7 @@ class UnknownProvider(Refused):
 
 
 class UnknownKindOfBody(Refused):
-    """In no procedure of this provider such a body decides."""
+    """No procedure of this provider is decided by a body of this kind."""
 
     status = 422
     field = "/kind"
@@ -22,8 +22,10 @@ class UnknownKindOfBody(Refused):
 
 
 async def load_body_kinds(store: EventStore, provider: str) -> set[str]:
-    """The kinds of bodies in the provider's procedures, none for an office. Raises UnknownProvider, and NotOpenYet before any
-    procedure has come."""
+    """Return the kinds of bodies that decide in the provider's procedures. An office has none.
+
+    Raises UnknownProvider, or NotOpenYet if no procedure has been published yet.
+    """
     editions = await load_edition_contents(store)
     procedures, offices = (
         [e.procedure for e in editions],

@@ -1,5 +1,8 @@
-"""Who may look at an application: its applicant, officials of its provider and of offices whose turn has come, who sits over
-it or examines it, the auditor."""
+"""Read access to an application.
+
+It is open to its applicant, officials of its provider and of the offices involved so far, members of the body that
+considers it, the institute that examines it, and the auditor.
+"""
 
 from datetime import datetime
 from uuid import UUID
@@ -20,7 +23,11 @@ READER_ROLES = (Role.APPLICANT, *OFFICIAL_ROLES, *BODY_ROLES, *INSTITUTE_ROLES, 
 
 
 async def require_read_access(store: EventStore, case: Case, caller: Caller, now: datetime) -> None:
-    """Raises NotYourProvider for an official of another provider, UnknownApplication for anybody else."""
+    """Check that the caller may read the application.
+
+    Raises NotYourProvider for an official of another provider, and UnknownApplication for any other caller without
+    access.
+    """
     if (
         can_act_for_applicant(case, caller.account, now)
         or caller.has_role(Role.AUDITOR)
@@ -37,13 +44,13 @@ async def require_read_access(store: EventStore, case: Case, caller: Caller, now
 
 
 def is_involved_official(case: Case, caller: Caller) -> bool:
-    """Whether they are an official of the case's provider, or of an office whose turn has come."""
+    """Return whether the caller is an official of the case's provider, or of an office that the case has reached."""
     providers = {case.registered.provider, *get_involved_offices(case)}
     return any(caller.has_role(role, provider=p) for role in OFFICIAL_ROLES for p in providers)
 
 
 def _is_examiner(case: Case, caller: Caller) -> bool:
-    """The institute's head from when the materials were sent, and the experts that are named."""
+    """Return whether the caller is an assigned expert, or the institute's head once the materials have been sent."""
     provider = case.registered.provider
     if caller.has_role(Role.INSTITUTE_HEAD, provider=provider) and case.get_latest_event(MaterialsSent):
         return True
@@ -51,7 +58,7 @@ def _is_examiner(case: Case, caller: Caller) -> bool:
 
 
 async def _load_invited_members(store: EventStore, case: Case) -> set[UUID]:
-    """The members called to the sittings whose agenda the application is or was on."""
+    """Return the members invited to the sittings that have or had the application on their agenda."""
     sittings = {str(f.body.sitting) for f in case.events.values() if isinstance(f.body, ApplicationScheduled)}
     rows = [r for r in await store.read_subjects(sittings) if r.type == SittingScheduled.name()]
     return {member for r in rows for member in SittingScheduled.model_validate_json(r.data).members}

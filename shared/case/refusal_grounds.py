@@ -1,4 +1,4 @@
-"""On which grounds a case can be refused now: some can be named only where an earlier step ended so."""
+"""The legal grounds on which a case can be refused now. Some apply only after a certain outcome of an earlier step."""
 
 from shared.case.case import Case
 from shared.case.refusals import UnknownGround
@@ -16,7 +16,7 @@ def get_ground_titles(case: Case, language: Language) -> dict[str, str]:
 
 
 def require_applicable_ground(case: Case, code: str) -> None:
-    """Raises UnknownGround."""
+    """Raise UnknownGround unless the case can be refused on this ground now."""
     if code not in [ground.code for ground in get_applicable_grounds(case)]:
         raise UnknownGround
 

@@ -1,10 +1,10 @@
-"""Why a step can't be done now: the same words in every service."""
+"""Errors that say why a step of a case cannot be done now. All services share them."""
 
 from shared.refusal import NotFound, Refused
 
 
 class UnknownApplication(NotFound):
-    """There is no application with this id here, or the facts about it are still on their way."""
+    """There is no application with this id, or its events have not reached this service yet."""
 
     default_retry_after = 1
 
@@ -22,33 +22,33 @@ class AlreadyDone(Refused):
 
 
 class NotInThisCase(Refused):
-    """By how earlier steps ended, this case goes on without the step."""
+    """This case skips the step because of the outcomes of earlier steps."""
 
     param_names = ("step",)
 
 
 class StepNotOpenYet(Refused):
-    """Something must be done before, or facts about it are still on their way."""
+    """An earlier step must be completed first, or its events have not reached this service yet."""
 
     param_names = ("step", "awaited", "expected")
     default_retry_after = 1
 
 
 class NotBegunYet(Refused):
-    """The step is open, but its time comes later."""
+    """The step is open, but its time limit starts later, so it cannot be done yet."""
 
     param_names = ("begins",)
     is_temporary = True
 
 
 class NotInCustody(Refused):
-    """Another service has the case now; it decides."""
+    """Another service has custody of the case, and only that service can decide this."""
 
     param_names = ("custodian",)
 
 
 class AssignedToAnother(Refused):
-    """The head named another executor for this application."""
+    """The head assigned this application to another executor."""
 
     status = 403
 
@@ -58,7 +58,7 @@ class NoSuchStep(Refused):
 
 
 class InTheFuture(Refused):
-    """A stated instant is later than now."""
+    """The stated time is in the future."""
 
     status = 422
     field = "/at"
@@ -66,14 +66,14 @@ class InTheFuture(Refused):
 
 
 class FarFromNow(Refused):
-    """A stated day lies more than half a year away: a slip in the year."""
+    """The stated date is more than half a year from now, which suggests a mistyped year."""
 
     status = 422
     param_names = ("stated", "now")
 
 
 class BeforeItsGround(Refused):
-    """A stated instant lies before what the act rests on, or before its term begins."""
+    """The stated time is before an event that this step depends on, or before the step's time limit starts."""
 
     status = 422
     field = "/at"
@@ -81,13 +81,13 @@ class BeforeItsGround(Refused):
 
 
 class NotProvidedFor(Refused):
-    """The procedure's data don't allow this."""
+    """The procedure does not allow this operation."""
 
     param_names = ("what",)
 
 
 class CorrectionsAwaited(Refused):
-    """The applicant was asked to correct the package and hasn't answered; the clock stands until then."""
+    """The applicant has not yet replied to a correction request. The time limits are paused meanwhile."""
 
     is_temporary = True
 
@@ -95,17 +95,17 @@ class CorrectionsAwaited(Refused):
 
 
 class StandsAlready(Refused):
-    """The case is suspended."""
+    """The case is already suspended."""
 
     param_names = ("until",)
 
 
 class NotSuspended(Refused):
-    """The case isn't suspended, so it can't be let go on."""
+    """The case is not suspended, so it cannot be resumed."""
 
 
 class EndsBeforeItBegins(Refused):
-    """A suspension ends after it begins."""
+    """The end of a suspension must be after its start."""
 
     status = 422
     field = "/until"
@@ -113,7 +113,7 @@ class EndsBeforeItBegins(Refused):
 
 
 class NotLonger(Refused):
-    """More time is longer than the term that there is, and no longer than the procedure allows; `most` says how long."""
+    """An extended time limit must be longer than the current one and at most `most`, the procedure's maximum."""
 
     status = 422
     field = "/term"
@@ -121,7 +121,7 @@ class NotLonger(Refused):
 
 
 class TermOver(Refused):
-    """The term is over; it can't be given more time any more."""
+    """The deadline has passed, so the time limit can no longer be extended."""
 
     param_names = ("due",)
 

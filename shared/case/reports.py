@@ -1,4 +1,4 @@
-"""What was reported on a case, as it stands after corrections."""
+"""The reports filed on a case, with their corrections applied."""
 
 from dataclasses import dataclass
 
@@ -8,7 +8,7 @@ from shared.contracts.expertise import ReportCorrected, ReportFiled
 
 @dataclass(frozen=True, slots=True)
 class ReportHistory:
-    """`versions`: as it was filed, then each correction."""
+    """A report's current outcome and all its versions: first as filed, then each correction."""
 
     outcome: str
     versions: tuple[ReportFiled | ReportCorrected, ...]
@@ -19,7 +19,7 @@ class ReportHistory:
 
 
 def collect_reports(case: Case) -> dict[str, ReportHistory]:
-    """By step, in the order in which they were filed."""
+    """Return the case's reports by step code, in the order in which they were filed."""
     reports: dict[str, ReportHistory] = {}
     report_events = (f for f in case.progress.effective_events if isinstance(f.body, ReportFiled | ReportCorrected))
     for report in (event.body for event in sorted(report_events, key=lambda f: f.version)):

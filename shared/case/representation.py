@@ -1,4 +1,4 @@
-"""Who speaks for the applicant: they themselves, and whom their power of attorney names, until its last day."""
+"""Decides who may act for an applicant: the applicant, and a representative until the power of attorney expires."""
 
 from datetime import datetime, time, timedelta
 from uuid import UUID
@@ -10,7 +10,7 @@ from shared.refusal import Forbidden
 
 
 class PowerOfAttorneyOver(Forbidden):
-    """Whoever it named speaks for the applicant no more."""
+    """The power of attorney has expired, so the representative can no longer act for the applicant."""
 
     param_names = ("until",)
 
@@ -20,7 +20,10 @@ class NotToBeSigned(Forbidden):
 
 
 def list_representatives(case: Case) -> list[Representative | None]:
-    """Who acted for the applicant, the last one last; None: nobody any more."""
+    """Return all representatives that the applicant has had, oldest first.
+
+    None marks a time without a representative.
+    """
     events = sorted(case.events.values(), key=lambda f: f.version)
     replacements = [f.body.representative for f in events if isinstance(f.body, RepresentativeNamed)]
     return [case.registered.representative, *replacements]
@@ -31,7 +34,7 @@ def get_representative(case: Case) -> Representative | None:
 
 
 def get_representative_name(case: Case, representative: Representative) -> str | None:
-    """By name; of the one who was registered as corrected since."""
+    """Return the representative's name. For the one named at registration, later corrections apply."""
     is_original = representative == case.registered.representative
     return (
         case.corrected_fields.get("representative.name", representative.name.text)
@@ -41,20 +44,25 @@ def get_representative_name(case: Case, representative: Representative) -> str |
 
 
 def is_filed_by_representative(case: Case) -> bool:
-    """Whether the receipt went to somebody who acts for the applicant here: its first code would open the applicant's account."""
+    """Return whether the receipt went to a representative who may act online.
+
+    The first-login code on such a receipt would open the applicant's account.
+    """
     representative = case.registered.representative
     return bool(representative and representative.until)
 
 
 def get_representation_end(case: Case, representative: Representative) -> datetime | None:
-    """The first instant at which they don't act any more; None: they act at the counter alone."""
+    """Return the instant at which the power of attorney expires, or None if the representative acts only at the
+    counter.
+    """
     if representative.until is None:
         return None
     return datetime.combine(representative.until + timedelta(days=1), time(), case.calendar.zone)
 
 
 def can_act_for_applicant(case: Case, account: UUID, now: datetime) -> bool:
-    """Whether this account may see what the applicant sees, and do what they do."""
+    """Return whether the account is the applicant's, or that of a representative with a valid power of attorney."""
     if account == case.registered.applicant.account:
         return True
     representative = get_representative(case)
@@ -63,7 +71,11 @@ def can_act_for_applicant(case: Case, account: UUID, now: datetime) -> bool:
 
 
 def require_can_act_for_applicant(case: Case, account: UUID, now: datetime, *, signing: bool = False) -> None:
-    """Raises PowerOfAttorneyOver, UnknownApplication, and for `signing` NotToBeSigned."""
+    """Check that the account may act for the applicant.
+
+    Raises PowerOfAttorneyOver or UnknownApplication. With `signing`, raises NotToBeSigned if the representative may not
+    sign.
+    """
     representative = get_representative(case)
     if not can_act_for_applicant(case, account, now):
         if representative and representative.account == account and representative.until:

@@ -1,4 +1,4 @@
-"""A case's way: each action of the act that was done, can be done now, or is still to come; and the papers that it goes with."""
+"""The timeline of a case (the act's actions that are done, open or still ahead) and its package of documents."""
 
 from collections.abc import Callable, Mapping
 from itertools import islice, zip_longest
@@ -22,7 +22,7 @@ ActionState = Literal["done", "now", "ahead"]
 
 @published_as("shared__case__way__Stop")
 class Stop(BaseModel):
-    """An action on the case's way. `at`: when it was done; `due`: until when it can be done now; `term`: the act's."""
+    """An action on the case's timeline. `at`: when it was done; `due`: its deadline; `term`: the act's time limit."""
 
     action: str
     title: str = Field(examples=["Checking the documents"])
@@ -35,7 +35,7 @@ class Stop(BaseModel):
 
 
 class Paper(BaseModel):
-    """A document of the package as it stands: scanned, or so many sheets on paper."""
+    """A document in the application's current package: either a scan or a number of paper sheets."""
 
     code: str = Field(examples=["business-plan"])
     title: str = Field(examples=["Business plan"])
@@ -47,7 +47,7 @@ class Paper(BaseModel):
 
 
 NameResolver = Callable[[str, str], Any]
-"""Puts a name where it is to stand, by the kind of what has it and its code."""
+"""A function that takes the kind and code of an item and returns the value to use as its name."""
 TITLE_LOOKUPS: Mapping[str, Callable[[Edition, str], Any]] = {
     "action": lambda edition, code: _get_action(edition, code).title.by_language,
     "term": lambda edition, code: (
@@ -58,12 +58,15 @@ TITLE_LOOKUPS: Mapping[str, Callable[[Edition, str], Any]] = {
         word.title.by_language if (word := get_display_names(edition).documents.get(code)) else code
     ),
 }
-"""What each kind is called, in the three languages."""
+"""For each kind of item, a function that returns the item's title in the three languages."""
 
 
 def build_action_timeline(case: Case, resolve_name: NameResolver | None = None) -> list[dict[str, Any]]:
-    """Each `Stop`, in the order of the act; names in the three languages, unless `name` puts something else there. What can't
-    come any more by how earlier steps ended is left out."""
+    """Return the case's timeline as `Stop` dicts, in the order of the act.
+
+    Names are given in the three languages, unless `resolve_name` supplies other values. Actions that earlier outcomes
+    have made unreachable are left out.
+    """
     action_states = ((action, _get_action_state(case, action)) for action in case.procedure.actions)
     return [
         _build_timeline_entry(case, action, state, resolve_name or _make_title_resolver(case))
@@ -73,8 +76,10 @@ def build_action_timeline(case: Case, resolve_name: NameResolver | None = None) 
 
 
 def list_package_documents(case: Case, resolve_name: NameResolver | None = None) -> list[dict[str, Any]]:
-    """Each `Paper` of the package, named as on the way. What came on paper has a scan once the materials were sent; later
-    documents stand behind those."""
+    """Return the package's documents as `Paper` dicts, with names resolved as in the timeline.
+
+    A document filed on paper gets a scan once the materials have been sent. Documents added later come last.
+    """
     sent, resolve_name = case.get_latest_event(MaterialsSent), resolve_name or _make_title_resolver(case)
     with_scans = zip_longest(documents := get_current_package(case), sent.digests if sent else ())
     return [
@@ -92,12 +97,12 @@ def _get_action(edition: Edition, code: str) -> Action:
 
 
 def localize_names(entry: dict[str, Any], language: Language) -> dict[str, Any]:
-    """The same with its names in one language."""
+    """Return a copy of a timeline or document entry with its names in one language."""
     return {name: value[language] if isinstance(value, dict) else value for name, value in entry.items()}
 
 
 def is_unreachable(procedure: Procedure, step: Step, progress: Progress) -> bool:
-    """Whether it can't come any more by how earlier steps ended."""
+    """Return whether the outcomes of earlier steps mean that this step can never open."""
     return any(_can_never_be_met(procedure, after, progress) for after in (*step.after, *step.only))
 
 
@@ -105,13 +110,13 @@ def _can_never_be_met(procedure: Procedure, after: After, progress: Progress) ->
     step = procedure.steps[after.step][1]
     if done := progress.get_completion_or_skip(after.step):
         return after.outcome not in (None, done.outcome)
-    if step.only and after.outcome is None:  # where it is passed over, the case goes on
+    if step.only and after.outcome is None:  # if that step is skipped, the case still continues
         return any(_can_never_be_met(procedure, before, progress) for before in step.after)
     return is_unreachable(procedure, step, progress)
 
 
 def _get_action_state(case: Case, action: Action) -> ActionState | None:
-    """By what people do; what is told by itself is no step of theirs."""
+    """Return the action's state on the timeline, judged only by the steps that people do, not by automatic ones."""
     progress, steps = case.progress, [s for s in action.steps if not s.automatic]
     incomplete = [s for s in steps if not progress.get_completion(s.code)]
     if any(progress.get_open_step(s.code) for s in incomplete):

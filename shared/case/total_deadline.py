@@ -1,4 +1,7 @@
-"""When the whole service is due: the act's total, which stands still with the clock and while it is the applicant's turn."""
+"""The deadline of the whole public service, from the act's total time limit.
+
+The total does not run during pauses or while the case waits for the applicant.
+"""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime
@@ -10,11 +13,11 @@ from shared.contracts.common import Because
 from shared.procedure.format import Moment
 
 APPLICANT_STEP_KIND = "bring"
-"""The kind of a step that is the applicant's own."""
+"""The kind of step in which the applicant has to bring documents."""
 
 
 def calculate_total_deadline(case: Case, receipt: datetime, pauses: Sequence[Pause] = ()) -> Due | None:
-    """None where the act states no total that runs from the receipt. `stops`: when it stood still."""
+    """Return the deadline of the whole service, or None if the act has no total time limit that runs from receipt."""
     total = case.procedure.total
     if total is None or total.runs_from != Moment(moment="receipt"):
         return None
@@ -22,8 +25,11 @@ def calculate_total_deadline(case: Case, receipt: datetime, pauses: Sequence[Pau
 
 
 def get_current_total_deadline(case: Case) -> tuple[datetime | None, tuple[Because, ...]]:
-    """When the service is due and why: as registered, or worked out anew, and said so, where the clock has stood still since or
-    the calendar is another one."""
+    """Return the deadline of the whole service and the reasons for it.
+
+    It is the deadline from the registration, unless the case has been paused or the calendar has changed since. Then it
+    is recalculated, and the reasons say so.
+    """
     registration = case.registered
     calendar_version = next(
         (b.params["version"] for b in registration.total_because if b.code == "calendar"), case.calendar.version
@@ -49,7 +55,9 @@ def _collect_pauses(case: Case) -> tuple[Pause, ...]:
 
 
 def _iter_applicant_pauses(case: Case) -> Iterator[Pause]:
-    """From when the applicant had to bring something until they did, at the longest until their own term was over."""
+    """Yield each period in which the case waited for the applicant, ending at the applicant's deadline at the
+    latest.
+    """
     for step in case.get_steps_of_kind(APPLICANT_STEP_KIND):
         if done := case.progress.get_completion(step.code):
             step_done = done.events[-1].step

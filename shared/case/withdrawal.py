@@ -1,4 +1,8 @@
-"""The custodian's answer to a request to withdraw: granted until the data shut it, declined after with both instants."""
+"""Answers an applicant's request to withdraw an application.
+
+The service that has custody accepts the request until a step named in the procedure closes withdrawal. After that it
+declines and states both times: that of the request and that of the closing step.
+"""
 
 from collections.abc import Awaitable, Callable
 from datetime import datetime
@@ -16,15 +20,21 @@ WithdrawalHook = Callable[[UnitOfWork, Case], Awaitable[None]]
 
 
 def get_trigger_event_names(service: str) -> set[str]:
-    """The events that may bring this service a case, or a request to withdraw it: which hand-over it is only the procedure
-    can say, so that each fact of another custodian is looked at."""
+    """Return the names of the events that may give this service custody of a case or bring a withdrawal request.
+
+    Only the procedure knows which event is a handover, so all case events of the other custodians are included.
+    """
     foreign_types = [t.fact for t in TOPICS if t.owner not in (service, NOTIFICATION)]
     return {event.name() for event in foreign_types if issubclass(event, CaseFact)}
 
 
 async def answer_withdrawal_requests(work: UnitOfWork, case: Case, on_withdrawal: WithdrawalHook | None = None) -> None:
-    """Only the custodian answers, also when the case has ended meanwhile in what shut withdrawal; a request that came
-    before custody is answered when custody comes. `leave`: what a withdrawal means to the service beside its answer."""
+    """Answer all unanswered withdrawal requests, if this service has custody.
+
+    A request is also answered if the case has since ended with the step that closed withdrawal. A request that arrives
+    before custody is answered when custody arrives. `on_withdrawal` does the service's own cleanup for an accepted
+    request.
+    """
     for request in list_unanswered_withdrawals(case):
         if case.has_custody and (find_withdrawal_cutoff(case) or not case.progress.ended):
             reply = decide_withdrawal(case, request, work.now)
@@ -34,7 +44,7 @@ async def answer_withdrawal_requests(work: UnitOfWork, case: Case, on_withdrawal
 
 
 def list_unanswered_withdrawals(case: Case) -> list[CaseEvent]:
-    """The requests that no answer names, oldest first."""
+    """Return the withdrawal requests that have no answer yet, oldest first."""
     answers = [f.body for f in case.events.values() if isinstance(f.body, ApplicationWithdrawn | WithdrawalDeclined)]
     answered = {a.request for a in answers if isinstance(a, ApplicationWithdrawn | WithdrawalDeclined)}
     requests = [f for f in case.events.values() if isinstance(f.body, WithdrawalRequested) and f.id not in answered]
@@ -42,7 +52,7 @@ def list_unanswered_withdrawals(case: Case) -> list[CaseEvent]:
 
 
 def find_withdrawal_cutoff(case: Case) -> CaseEvent | None:
-    """The first fact that counts and shut withdrawal, if any has."""
+    """Return the first effective event after which the application can no longer be withdrawn, if any."""
     cutoffs = [
         event
         for after in case.procedure.withdrawal.until
@@ -53,7 +63,10 @@ def find_withdrawal_cutoff(case: Case) -> CaseEvent | None:
 
 
 def decide_withdrawal(case: Case, request: CaseEvent, now: datetime) -> ApplicationWithdrawn | WithdrawalDeclined:
-    """What the custodian says to this request; the order in its own log counts, and it is asked at its turn."""
+    """Return the event that accepts or declines a withdrawal request.
+
+    The order of events in the custodian's own event store decides, not the time at which the request was made.
+    """
     cutoff = find_withdrawal_cutoff(case)
     if cutoff is None:
         return ApplicationWithdrawn(
@@ -74,6 +87,6 @@ def decide_withdrawal(case: Case, request: CaseEvent, now: datetime) -> Applicat
 
 
 def _leads_to_contract(case: Case, cutoff: CaseEvent) -> bool:
-    """Whether there is, or can be, a contract to decline after what shut withdrawal."""
+    """Return whether a contract, which the applicant could decline, exists or can still follow the cutoff event."""
     refused = cutoff.step is not None and cutoff.step.outcome == "refused"
     return not refused and not case.progress.ended and bool(case.get_steps_of_kind("sign-contract"))

@@ -1,4 +1,7 @@
-"""The AsyncAPI 3 document of all topics, for whoever subscribes. Made from the code, committed as `asyncapi.yaml`."""
+"""Builds the AsyncAPI 3 document that describes all Kafka topics to subscribers.
+
+The generated document is committed as `asyncapi.yaml`.
+"""
 
 from typing import Any
 
@@ -32,7 +35,7 @@ HEADERS = {
 
 
 def asyncapi() -> dict[str, Any]:
-    """One channel, message and operation per topic of a fact or of a watermark."""
+    """Build the AsyncAPI document, with one channel, message and operation per event topic or watermark topic."""
     messages = {t.name: _build_event_message(t) for t in TOPICS} | {
         name: _build_watermark_message() for name in WATERMARKS
     }

@@ -1,4 +1,4 @@
-"""The text of what is signed or published, and the digest that names it."""
+"""Canonical JSON and SHA-256 digests for content that is signed or published."""
 
 import hashlib
 import json
@@ -8,10 +8,10 @@ from shared.contracts.common import Digest
 
 
 def canonical(said: Mapping[str, object]) -> str:
-    """JSON that comes out the same wherever it is made: keys sorted, nothing between, letters as they are."""
+    """Serialise a mapping as canonical JSON: sorted keys, no whitespace, non-ASCII characters unescaped."""
     return json.dumps(said, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
 
 
 def digest_of(text: str) -> Digest:
-    """SHA-256 of a text in UTF-8."""
+    """Return the hexadecimal SHA-256 digest of the UTF-8 encoded text."""
     return hashlib.sha256(text.encode()).hexdigest()

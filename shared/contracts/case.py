@@ -1,4 +1,7 @@
-"""Public facts that whichever service has custody publishes: a topic per custodian, one schema."""
+"""Integration events published by the service that currently has custody of a case.
+
+Each event has one schema and a separate topic for each service that can have custody.
+"""
 
 from uuid import UUID
 
@@ -7,15 +10,22 @@ from shared.contracts.personal import Personal
 
 
 class ApplicationWithdrawn(Decision):
-    """The case ended because the applicant asked for it in time; `request` is the fact that asked."""
+    """The case ended because the applicant asked in time to withdraw the application.
+
+    `request` is the id of the WithdrawalRequested event.
+    """
 
     request: UUID
     asked_at: Instant
 
 
 class WithdrawalDeclined(CaseFact):
-    """The applicant asked too late: when it was asked, when withdrawal shut and by which step. `contract_can_be_declined`
-    tells one who asked before the vote closed what remains possible."""
+    """The applicant's request to withdraw the application was declined because it came too late.
+
+    `asked_at` is the time of the request. `shut_at` is when withdrawal stopped being possible, and `shut_by` is the
+    step that caused this. `contract_can_be_declined` tells an applicant who asked before the vote closed that they can
+    still decline the contract.
+    """
 
     request: UUID
     asked_at: Instant
@@ -25,18 +35,18 @@ class WithdrawalDeclined(CaseFact):
 
 
 class CaseSuspended(StopsClock):
-    """The custodian suspended the case, with the reason."""
+    """The service that has custody of the case suspended it, for the stated reason."""
 
     reason: Personal
 
 
 class CaseResumed(StartsClock):
-    """The custodian lets a suspended case go on before the instant that had been stated."""
+    """The service that has custody of a suspended case resumed it before the planned end of the suspension."""
 
     reason: Personal
 
 
 class TermExtended(ExtendsTerm):
-    """The custodian gave an action more time, with the reason."""
+    """The service that has custody of the case extended the time limit of an action, for the stated reason."""
 
     reason: Personal

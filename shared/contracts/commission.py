@@ -1,6 +1,6 @@
-"""Public facts of the commission: sittings, decisions, protocols, contracts.
+"""Integration events of the commission service: sittings, decisions, protocols and contracts.
 
-Members and signers are accounts; their names stay in the commission's own store.
+Members and signers are identified by account id. Their names stay in the commission's own event store.
 """
 
 from datetime import date
@@ -14,7 +14,7 @@ from shared.contracts.personal import PaperCodes, Personal
 
 
 class SittingScheduled(PublicFact):
-    """A sitting was fixed, or fixed anew; the subject is the sitting."""
+    """A sitting was scheduled or rescheduled. The event's subject is the sitting."""
 
     body: UUID
     starts_at: Instant
@@ -24,13 +24,16 @@ class SittingScheduled(PublicFact):
 
 
 class SittingCancelled(PublicFact):
-    """The sitting won't take place; the subject is the sitting."""
+    """A scheduled sitting was cancelled. The event's subject is the sitting."""
 
     reason: str
 
 
 class ApplicationScheduled(CaseFact):
-    """The application is on the agenda of a sitting (again, when it is postponed to a date or moved to another)."""
+    """The application was put on the agenda of a sitting.
+
+    The event is published again when the application is postponed to a new date or moved to another sitting.
+    """
 
     sitting: UUID
     body: UUID
@@ -39,7 +42,7 @@ class ApplicationScheduled(CaseFact):
 
 
 class ApplicationUnscheduled(CaseFact):
-    """The application is on no agenda any more: an undoing of convene."""
+    """The application was removed from the agenda of a sitting. This undoes the `convene` step."""
 
     sitting: UUID
     why: Literal["cancelled", "postponed", "no-quorum", "taken-off"]
@@ -55,7 +58,7 @@ class SittingHeld(CaseFact):
 
 
 class Tally(Contract):
-    """The open vote, counted."""
+    """The vote counts of an open (not secret) vote."""
 
     in_favour: int
     against: int
@@ -65,17 +68,26 @@ class Tally(Contract):
 
 
 class Proposed(Contract):
-    """What is to be given, by its code in the procedure, and how much of it: in MCI, or in tenge where the act counts so."""
+    """A proposed benefit and its amount.
+
+    `what` is the benefit's code in the procedure. `count` is the amount in monthly calculation indices (MCI), or in
+    tenge if the act states amounts in tenge.
+    """
 
     what: str
     count: str
 
 
 class Giving(Proposed):
-    """What a decision gives, and how it was worked out: `count` times the `figure` of the day, or a `sum` in tenge. It is paid
-    once, or so many `payments` from the month of `first` on, one `every` so often; `people`: to each of so many on a list. A
-    right has no payments, but a `last` day; from `renew` on one can apply for it again. `renews`: the number of the
-    application whose right it follows."""
+    """The benefit that a decision grants, and how its amount was calculated.
+
+    `sum` is the amount in tenge: either a fixed sum, or `count` times the reference `figure` valid on that day. It is
+    paid once, or in `payments` instalments that start in the month of `first` and repeat at the interval `every`. For a
+    list of beneficiaries, `people` is the number of people who each receive it.
+
+    A non-monetary right has no payments and is valid until the day `last`. The applicant can apply for it again from
+    the day `renew`. `renews` is the number of the earlier application whose right this one continues.
+    """
 
     figure: str | None = None
     source: str | None = None
@@ -91,8 +103,10 @@ class Giving(Proposed):
 
 
 class ApplicationDecided(CaseFact):
-    """The vote on this application was closed; `step.outcome` is granted or refused. `gives`: what the body
-    found to be needed."""
+    """The decision-making body closed its vote on this application.
+
+    `step.outcome` is `granted` or `refused`. `gives` is the benefit that the body found necessary.
+    """
 
     sitting: UUID
     tally: Tally
@@ -101,9 +115,12 @@ class ApplicationDecided(CaseFact):
 
 
 class ApplicationDetermined(CaseFact):
-    """An official decided on this application alone; `step.outcome` is granted or refused. `ground`: of a refusal; `gives`: what
-    was granted, where that is money; `in_kind`: the goods that are given for it. `correction`: why it stands in the place
-    of an earlier one."""
+    """A single official decided on this application.
+
+    `step.outcome` is `granted` or `refused`. `ground` is the refusal ground. `gives` is the monetary benefit that was
+    granted, and `in_kind` describes the goods provided for it. If this decision replaces an earlier one, `correction`
+    gives the reason.
+    """
 
     ground: str | None = None
     reasons: Personal | None = None
@@ -114,14 +131,17 @@ class ApplicationDetermined(CaseFact):
 
 
 class PaymentMade(CaseFact):
-    """What was granted was paid, for these months."""
+    """The granted benefit was paid for the listed months."""
 
     months: tuple[date, ...]
     sum: str
 
 
 class PaymentSentBack(CaseFact):
-    """The bank sent the payment for this month back: it is due again. `owed`: what was overpaid and isn't back yet."""
+    """The bank returned the payment for `month`, so the payment is due again.
+
+    `owed` is the overpaid amount that the recipient has not yet repaid.
+    """
 
     month: date
     sum: str
@@ -129,7 +149,10 @@ class PaymentSentBack(CaseFact):
 
 
 class GrantStopped(CaseFact):
-    """From this day on nothing is paid, and no right holds; `ground`: of the procedure's data. `owed`: what was overpaid."""
+    """A granted benefit was stopped: from the day `since`, nothing is paid and no right is valid.
+
+    `ground` is the code of a ground defined in the procedure. `owed` is the overpaid amount.
+    """
 
     ground: str
     since: date
@@ -137,14 +160,14 @@ class GrantStopped(CaseFact):
 
 
 class MoneyReturned(CaseFact):
-    """Part of what was overpaid came back; `owed`: the rest."""
+    """The recipient repaid part of an overpayment. `owed` is the amount that remains to be repaid."""
 
     sum: str
     owed: str
 
 
 class ProtocolDrawn(CaseFact):
-    """The protocol of the sitting was drawn; `step.parts` lists its signers."""
+    """The protocol (minutes) of the sitting was drawn up. `step.parts` lists the people who must sign it."""
 
     sitting: UUID
     number: str
@@ -153,7 +176,7 @@ class ProtocolDrawn(CaseFact):
 
 
 class ProtocolReopened(CaseFact):
-    """Something in the protocol was corrected before its approval: it has to be drawn and signed anew."""
+    """The protocol of the sitting was corrected before its approval, so it must be drawn up and signed again."""
 
     sitting: UUID
     corrected: Literal["roll-call", "note", "vote", "reasons"]
@@ -161,7 +184,10 @@ class ProtocolReopened(CaseFact):
 
 
 class ProtocolSigned(CaseFact):
-    """One signer's answer (`step.part`): signed over the digest, perhaps with a dissenting opinion, or not, with the reason."""
+    """One signer (`step.part`) signed the protocol of the sitting or declined to sign it.
+
+    A signature covers `digest` and may come with a dissenting opinion. A signer who declines gives a `reason`.
+    """
 
     sitting: UUID
     digest: Digest
@@ -170,7 +196,7 @@ class ProtocolSigned(CaseFact):
 
 
 class ProtocolApproved(CaseFact):
-    """The chair approved the protocol; a refusal comes with its reasons."""
+    """The chair approved the protocol of the sitting. If the application was refused, `reasons` says why."""
 
     sitting: UUID
     number: str
@@ -179,14 +205,14 @@ class ProtocolApproved(CaseFact):
 
 
 class ContractDrawn(CaseFact):
-    """The contract's text stands; each party signs over this digest."""
+    """The text of the grant contract was finalised. Each party signs its `digest`."""
 
     parties: tuple[str, ...]
     digest: Digest
 
 
 class ContractPartySigned(CaseFact):
-    """One party (`step.part`) signed; others haven't yet."""
+    """One party (`step.part`) signed the contract. At least one other party has not signed yet."""
 
     digest: Digest
     scan: Digest | None = None
@@ -208,6 +234,6 @@ class ContractDeclined(Decision):
 
 
 class CaseClosed(Decision):
-    """The head closed a case whose contract was unsigned at its term's end."""
+    """The provider's head closed the case because its contract was still unsigned at the deadline."""
 
     reason: Personal

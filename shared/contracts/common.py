@@ -1,7 +1,7 @@
-"""The part that public facts have in common.
+"""Base classes and field types shared by all integration events.
 
-A fact that completes or undoes a step of a procedure says so in `step`, always in the same form, so that every reader
-folds all of them the same way. Unknown fields are ignored: an owner may add.
+An event that completes or undoes a step of a procedure reports this in its `step` field. The field always has the same
+form, so consumers can process all such events the same way. Unknown fields are ignored, so a publisher may add fields.
 """
 
 from datetime import UTC, datetime
@@ -11,13 +11,13 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field, PlainSerializer
 
 Instant = Annotated[AwareDatetime, PlainSerializer(lambda at: instant(at), return_type=str)]
-"""RFC 3339 in UTC."""
+"""A timestamp, serialised as RFC 3339 in UTC."""
 Digest = Annotated[str, Field(pattern=r"^[0-9a-f]{64}$")]
-"""SHA-256, hex."""
+"""A SHA-256 digest in hexadecimal."""
 
 
 def instant(at: datetime) -> str:
-    """An instant as RFC 3339 in UTC with Z."""
+    """Format a datetime as an RFC 3339 timestamp in UTC, ending in `Z`."""
     return at.astimezone(UTC).isoformat().replace("+00:00", "Z")
 
 
@@ -26,17 +26,20 @@ class Contract(BaseModel):
 
 
 class Because(Contract):
-    """One reason of a due instant, rendered into a sentence where it is shown."""
+    """One step in the explanation of a deadline: a code with parameters, which is rendered as a sentence for
+    display.
+    """
 
     code: str
     params: dict[str, str] = {}
 
 
 class StepDone(Contract):
-    """A step (or one part of it) completed, or undone, with its deadline as it stood.
+    """Records that a step of the procedure (or one part of it) was completed or undone, with its deadline at that time.
 
-    `parts`: who has to answer in later steps, by step (the signers, when a protocol is drawn). `rests_on`: ids of the facts
-    that it counts with. `pins`: digests of what lay before those who acted. Instants are legal time.
+    `parts` lists, by step, the participants who must respond in later steps, such as the signers of a protocol.
+    `rests_on` lists the ids of the events that this completion depends on. `pins` lists the digests of the materials
+    that the actors saw. Timestamps are in legal time.
     """
 
     step: str
@@ -56,7 +59,10 @@ class StepDone(Contract):
 
 
 class PublicFact(Contract):
-    """A fact that other services may read. `happened_at` is legal time; `reasons` and other data are the subclass's."""
+    """Base class of integration events, which other services may consume.
+
+    `happened_at` is in legal time. Subclasses add all other data.
+    """
 
     version: ClassVar[int] = 1
 
@@ -68,10 +74,10 @@ class PublicFact(Contract):
 
 
 class CaseFact(PublicFact):
-    """A fact about one application: its subject is the application's id.
+    """Base class of integration events about one application. The event's subject is the application's id.
 
-    `moments`: instants that terms run from and that this fact states (receipt, call-close). `ends`: how the case ended, when
-    somebody chose to end it (withdrawn, declined, closed).
+    `moments` holds the timestamps that this event establishes and that time limits run from (`receipt`, `call-close`).
+    `ends` is set if a person chose to end the case, and says how (`withdrawn`, `declined`, `closed`).
     """
 
     step: StepDone | None = None
@@ -80,12 +86,15 @@ class CaseFact(PublicFact):
 
     @property
     def grounds(self) -> tuple[UUID, ...]:
-        """Ids of the facts that it counts with."""
+        """The ids of the events that this event depends on."""
         return self.step.rests_on if self.step else ()
 
 
 class Decision(CaseFact):
-    """What the custodian decides about the case beside its steps. `rests_on`: the hand-over that gave it the case, if one did."""
+    """Base class of decisions that the service with custody of a case makes outside the procedure's steps.
+
+    `rests_on` holds the id of the event that handed the case over to that service, if there was one.
+    """
 
     rests_on: tuple[UUID, ...] = ()
 
@@ -95,20 +104,28 @@ class Decision(CaseFact):
 
 
 class StopsClock(Decision):
-    """From then on no term of the case runs, until the instant stated or a fact that lets the clock run again before."""
+    """Base class of events that pause all time limits of a case.
+
+    The pause lasts until the time `until`, or until an earlier event restarts the clock.
+    """
 
     until: Instant
 
 
 class StartsClock(Decision):
-    """Terms run again; `stopped_by` is the fact that had stopped the clock."""
+    """Base class of events that restart the paused time limits of a case.
+
+    `stopped_by` is the id of the pausing event.
+    """
 
     stopped_by: UUID
 
 
 class ExtendsTerm(Decision):
-    """The action has this term from now on, counted from the same moment: its unit and number, as in regulations.
-    `was_due`: until when it was before."""
+    """Base class of events that give an action a longer time limit, counted from the same starting moment.
+
+    `term` is the new limit as a unit and a number, in the regulation format. `was_due` is the previous deadline.
+    """
 
     action: str
     term: dict[str, int]

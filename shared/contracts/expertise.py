@@ -1,6 +1,7 @@
-"""Public facts of the expertise: who examines an application, and what they concluded.
+"""Integration events of the expertise service: the appointment of experts, and their reports and conclusions.
 
-Experts are accounts; what they wrote of each other's conflicts of interest stays in the service's own store.
+Experts are identified by account id. Statements about their conflicts of interest stay in the service's own event
+store.
 """
 
 from typing import Literal
@@ -11,7 +12,7 @@ from shared.contracts.personal import Personal
 
 
 class ExpertsNamed(CaseFact):
-    """The institute's head named the experts, or another one in somebody's place; all of them as they are now."""
+    """The head of the institute appointed the experts or replaced one of them. `experts` is the full current list."""
 
     experts: tuple[UUID, ...]
     lead: UUID
@@ -19,13 +20,20 @@ class ExpertsNamed(CaseFact):
 
 
 class PapersPassedOn(CaseFact):
-    """The papers went on to whoever has to do something with them next; `asked`: whom for what was missing among them."""
+    """The case documents were forwarded to the official who must act on them next.
+
+    `asked` says who was asked to supply missing documents.
+    """
 
     asked: Personal | None = None
 
 
 class Income(Contract):
-    """The household's income: `per_head` in a month, and what it may be at most: so many per cent `of` a figure."""
+    """A household's income compared with the eligibility limit.
+
+    `per_head` is the monthly income per person. `at_most` is the limit: `percent` per cent of the reference figure
+    named by `of`.
+    """
 
     members: int
     months: int
@@ -38,15 +46,17 @@ class Income(Contract):
 
 
 class ReportFiled(CaseFact):
-    """An official looked into the case and reported: `step.outcome` is positive or negative. `income`: how it was worked out,
-    where that is what they looked at."""
+    """An official examined the case and filed a report.
+
+    `step.outcome` is `positive` or `negative`. If the report is about income, `income` shows the calculation.
+    """
 
     findings: Personal
     income: Income | None = None
 
 
 class ReportCorrected(CaseFact):
-    """A later version of what was filed in the step `report`, with the reason. It reopens nothing."""
+    """A report filed in the step `report` was corrected, for the stated reason. No step is reopened."""
 
     report: str
     outcome: Literal["positive", "negative"]
@@ -56,8 +66,11 @@ class ReportCorrected(CaseFact):
 
 
 class ExpertiseConcluded(CaseFact):
-    """The conclusion was filed and stands for ever: points by criterion, whether to support, and why. `digest` names its
-    text; `step.pins` the materials that were examined."""
+    """The experts filed their conclusion: points by criterion, whether they recommend support, and why.
+
+    A filed conclusion never changes. `digest` identifies its text, and `step.pins` identifies the materials that were
+    examined.
+    """
 
     digest: Digest
     recommended: bool
@@ -66,7 +79,10 @@ class ExpertiseConcluded(CaseFact):
 
 
 class ExpertiseCorrected(CaseFact):
-    """A later version of a filed conclusion, with the reason; what was decided on the earlier one stays so."""
+    """A corrected version of the experts' conclusion was filed, for the stated reason.
+
+    Decisions that were based on the earlier version remain valid.
+    """
 
     number: int
     digest: Digest

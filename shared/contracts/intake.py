@@ -1,4 +1,4 @@
-"""Public facts of intake: registration, check, hand-over, withdrawal at the counter, editions and erasure."""
+"""Integration events of the intake service: registration, checks, hand-over, withdrawal, editions and erasure."""
 
 from datetime import date
 from typing import ClassVar, Literal
@@ -23,8 +23,12 @@ Language = Literal["kk", "ru", "en"]
 
 
 class AnyApplicant(Contract):
-    """Who applies. `account` opens the cabinet; `person` names the key of the personal fields; `mark`: the same for the same
-    person in every application, where it matters who was given something before."""
+    """The applicant: a citizen, an entrepreneur or a legal entity.
+
+    `account` is the account that can open the personal cabinet. `person` identifies the key that encrypts the personal
+    fields. `mark` is a pseudonym that is the same for this person in every application. It is set where earlier
+    benefits must be checked.
+    """
 
     kind: Literal["citizen", "entrepreneur", "legal-entity"]
     account: UUID
@@ -38,15 +42,22 @@ class AnyApplicant(Contract):
 
 
 class Applicant(AnyApplicant):
-    """Who applies. `account` opens the cabinet; `person` names the key of the personal fields."""
+    """The applicant: an entrepreneur or a legal entity.
+
+    `account` is the account that can open the personal cabinet. `person` identifies the key that encrypts the personal
+    fields.
+    """
 
     kind: Literal["entrepreneur", "legal-entity"]
 
 
 class Representative(Contract):
-    """Who acts for the applicant, by which power of attorney (its document's code in the package). `account`: theirs, if they
-    had one here at the registration; `until`: its last day, after which they don't act here, nor where none is known; `signs`:
-    whether it lets them sign the contract, or decline it."""
+    """A person who acts for the applicant under a power of attorney.
+
+    `power_of_attorney` is that document's code in the application package. `account` is set if the representative had
+    an account at registration. `until` is the last valid day: the representative cannot act in the system after it, or
+    if it is missing. `signs` says whether they may sign or decline the contract.
+    """
 
     name: Personal
     number: Personal
@@ -57,8 +68,11 @@ class Representative(Contract):
 
 
 class AnyProject(Contract):
-    """What the application is about; `amount` in tenge, two decimals, where money is asked for. `other`: what else the form of
-    the procedure asks."""
+    """The subject matter of an application.
+
+    `amount` is the requested sum in tenge with two decimals, if money is requested. `other` holds the remaining fields
+    of the procedure's form.
+    """
 
     title: str
     kind_of_activity: str | None = None
@@ -67,13 +81,19 @@ class AnyProject(Contract):
 
 
 class Project(AnyProject):
-    """What the application is about; `amount` in tenge, two decimals. `other`: what else the procedure's form asks."""
+    """The project that an application requests money for.
+
+    `amount` is in tenge with two decimals. `other` holds the remaining fields of the procedure's form.
+    """
 
     amount: str
 
 
 class Relative(Contract):
-    """Somebody who lives with the applicant; `mark` as the applicant's."""
+    """A member of the applicant's household.
+
+    `mark` is a pseudonym that is the same for this person in every application.
+    """
 
     number: Personal
     name: Personal
@@ -82,8 +102,10 @@ class Relative(Contract):
 
 @published_as("shared__contracts__intake__Document")
 class Document(Contract):
-    """A document of the package: a scan by its digest, or a count of paper sheets; `compared`: with the original, which was
-    given back."""
+    """A document in the application package: either a scan, identified by its digest, or a number of paper sheets.
+
+    `compared` is true if the copy was compared with the original, which was then returned.
+    """
 
     code: str
     digest: Digest | None = None
@@ -94,16 +116,20 @@ class Document(Contract):
 
 
 class EditionPublished(PublicFact):
-    """A procedure as it will be run; the subject is the digest of `edition`, its canonical JSON."""
+    """An edition of a procedure was published.
+
+    `edition` is its canonical JSON text. The event's subject is the digest of that text.
+    """
 
     procedure: str
     edition: str
 
 
 class ActPapersPublished(PublicFact):
-    """By what the papers of an act are set from now on, in place of what there was; the subject is `act:` and the act's code.
+    """New document templates and provider details were published for an act. They replace the previous ones.
 
-    `templates`: its own, by their place in its archive; `requisites`: by provider, who signs and which account it has, as JSON.
+    The event's subject is `act:` followed by the act's code. `templates` holds the act's own templates by their path in
+    its archive. `requisites` holds each provider's signatory and bank account as JSON.
     """
 
     templates: dict[str, str]
@@ -111,8 +137,11 @@ class ActPapersPublished(PublicFact):
 
 
 class FigureSet(PublicFact):
-    """How much a figure is by which an act counts, from a day on; the subject is `figures:` and the act's code. Of two for one
-    day the later holds. `source`: what says so."""
+    """The value of a reference figure used by an act, such as the monthly calculation index, was set from a given day.
+
+    The event's subject is `figures:` followed by the act's code. If two events set a value for the same day, the later
+    one applies. `source` cites the legal source of the value.
+    """
 
     figure: str
     since: date
@@ -121,10 +150,11 @@ class FigureSet(PublicFact):
 
 
 class CalendarPublished(PublicFact):
-    """The calendar data by which due instants are worked out from now on; the subject is the calendar's name.
+    """New working-day calendar data was published. Deadlines are calculated with it from now on.
 
-    `release` names data and library, `replaces` what was used before: what is open is worked out anew. Why: `confirmed`
-    since, by year, and `corrected` since, by day, each with what says so. `rules`: the whole data as JSON.
+    The event's subject is the calendar's name. `release` identifies the data and library versions, and `replaces`
+    identifies the previous release. Open deadlines are recalculated. `confirmed` (by year) and `corrected` (by day)
+    list the changes since that release, each with its source. `rules` is the complete data as JSON.
     """
 
     release: str
@@ -135,10 +165,13 @@ class CalendarPublished(PublicFact):
 
 
 class AnyRegistered(CaseFact):
-    """The package was received and registered; states the moment of receipt and the total due instant. In this form
-    citizens apply too, and nobody need ask for money. `received_by`: the office that took it, if not the provider; `unit`: the
-    settlement whose offices act; `household`: who lives with the applicant; `what`: everybody on the
-    list is to be given."""
+    """An application was received and registered. The event states the time of receipt and the overall deadline.
+
+    This is version 2 of the event: the applicant may be a citizen, and need not request money. `received_by` is the
+    office that accepted the application, if it was not the provider. `unit` is the settlement whose offices handle the
+    case. `household` lists the people who live with the applicant. For a list of beneficiaries, `what` is the benefit
+    requested for each of them.
+    """
 
     version: ClassVar[int] = 2
 
@@ -164,7 +197,7 @@ class AnyRegistered(CaseFact):
 
 
 class ApplicationRegistered(AnyRegistered):
-    """The package was received and registered; states the moment of receipt and the total due instant."""
+    """An application was received and registered. The event states the time of receipt and the overall deadline."""
 
     version: ClassVar[int] = 1
 
@@ -173,7 +206,10 @@ class ApplicationRegistered(AnyRegistered):
 
 
 class RegistrationCorrected(CaseFact):
-    """A clerk's slip put right; the old value stays in the facts. Personal fields are sealed in `was` and `now`."""
+    """A clerk's data-entry error in the registration was corrected.
+
+    The old value stays in the event history. `was` and `now` are encrypted, because they may be personal data.
+    """
 
     field: str
     was: Personal
@@ -182,33 +218,42 @@ class RegistrationCorrected(CaseFact):
 
 
 class CorrectionsAsked(StopsClock):
-    """The applicant is asked to put documents of the package right, with the reasons; `until`: the applicant's own term."""
+    """The applicant was asked to correct documents of the application, for the stated reasons.
+
+    `until` is the applicant's deadline for the corrections.
+    """
 
     documents: tuple[str, ...]
     reasons: Personal
 
 
 class PackageCorrected(StartsClock):
-    """The applicant's answer: documents that stand in the place of those of the same code."""
+    """The applicant submitted corrected documents. Each replaces the earlier document with the same code."""
 
     documents: tuple[Document, ...]
     handed_in_through: Literal["cabinet", "chancellery"]
 
 
 class PapersBrought(CaseFact):
-    """What the procedure asks of the applicant on the way; `step.outcome` is done, or missed: nothing came in time."""
+    """The applicant brought documents that the procedure requires during the case, or failed to bring them in time.
+
+    `step.outcome` is `done` or `missed`.
+    """
 
     documents: tuple[Document, ...] = ()
 
 
 class ExecutorAssigned(CaseFact):
-    """The head named the executor."""
+    """The provider's head assigned the executor, the official responsible for the case."""
 
     executor: UUID
 
 
 class Absence(Contract):
-    """From the first day away until the first day back, days of the provider; the deputy acts meanwhile."""
+    """An executor's absence, during which the deputy acts for them.
+
+    `since` is the first day away and `until` is the first day back, as local dates of the provider.
+    """
 
     deputy: UUID
     since: date
@@ -216,21 +261,26 @@ class Absence(Contract):
 
 
 class AbsencesRecorded(PublicFact):
-    """When an executor of this provider is away and who acts for them, all of it as it is now; the subject is the
-    executor."""
+    """The absences and deputies of one of the provider's executors changed.
+
+    `absences` is the full current list. The event's subject is the executor.
+    """
 
     provider: str
     absences: tuple[Absence, ...]
 
 
 class ApplicationAdmitted(CaseFact):
-    """The check ended well: the case goes on to its next custodian. `people`: for how many, where it is for a list."""
+    """The application passed the initial check, and the case moves on to the next service.
+
+    For a list of beneficiaries, `people` is the number of people admitted.
+    """
 
     people: int | None = None
 
 
 class ApplicationRefused(CaseFact):
-    """The executor refused on a ground of the procedure's data."""
+    """The executor refused the application. `ground` is the code of a refusal ground defined in the procedure."""
 
     ground: str
     reasons: Personal
@@ -238,54 +288,66 @@ class ApplicationRefused(CaseFact):
 
 
 class MaterialsSent(CaseFact):
-    """The materials went to the national institute; `digests` say which."""
+    """The application materials were sent to the national institute. `digests` identifies them."""
 
     digests: tuple[Digest, ...]
 
 
 class WithdrawalRequested(CaseFact):
-    """The applicant asked to withdraw, at the counter or in the cabinet; the custodian answers."""
+    """The applicant asked to withdraw the application, at the counter or in the personal cabinet.
+
+    The service that has custody of the case accepts or declines the request.
+    """
 
     asked_through: Literal["cabinet", "chancellery"]
 
 
 class RepresentativeNamed(CaseFact):
-    """From now on this one acts for the applicant, or nobody else but they themselves; `documents`: the power of attorney."""
+    """The applicant's representative was appointed, replaced or removed.
+
+    If `representative` is null, only the applicant can act from now on. `documents` holds the power of attorney.
+    """
 
     representative: Representative | None
     documents: tuple[Document, ...] = ()
 
 
 class PasswordCodeGiven(CaseFact):
-    """At the counter the applicant, or who acts for them, was given a one-time code with which to choose a password: `holder`, by
-    `clerk`."""
+    """A clerk gave the applicant or their representative (`holder`) a one-time code for choosing a password."""
 
     clerk: Personal
     holder: Personal
 
 
 class ContactGiven(PublicFact):
-    """Where and in which language an account's holder is written to, in place of what was given before; the subject is
-    the account."""
+    """An account holder gave a new e-mail address and language, which replace the previous ones.
+
+    The event's subject is the account.
+    """
 
     email: Personal
     language: Language
 
 
 class Office(Contract):
-    """A role that somebody holds for a provider, or for an office beside it."""
+    """A role that an official holds at a provider, or at another office that takes part in its cases."""
 
     role: str
     provider: str
 
 
 class OfficialNamed(PublicFact):
-    """What somebody is called who acts for a provider or sits in a body, as papers name them; the subject is the account.
-    `offices`: all that they hold now, where that was told."""
+    """The name of an official or of a member of a body was recorded, as it is printed in documents.
+
+    The event's subject is the account. `offices`, if present, lists all roles that the person now holds.
+    """
 
     called: Personal
     offices: tuple[Office, ...] | None = None
 
 
 class ApplicantErased(PublicFact):
-    """A person's key was deleted; the subject is the person. Views delete that person's rows."""
+    """A person's data was erased by deleting their encryption key.
+
+    The event's subject is the person. Read models delete that person's rows.
+    """

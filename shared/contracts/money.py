@@ -1,4 +1,4 @@
-"""Public facts about what becomes of a grant, beside those of the commission's own file."""
+"""Integration events about a benefit after it was granted. Further ones are in `shared.contracts.commission`."""
 
 from datetime import date
 from uuid import UUID
@@ -9,8 +9,11 @@ from shared.contracts.common import CaseFact, Contract, PublicFact
 
 
 class Standing(Contract):
-    """How a grant stands. `due`: the months that are still to be paid, those to come too; `owed`: what was overpaid and isn't
-    back yet; `ground`, `since`: why it is stopped, and from when on."""
+    """The payment status of a granted benefit.
+
+    `due` lists the unpaid months, including future ones. `owed` is the overpaid amount that has not been repaid yet. If
+    the benefit is stopped, `ground` says why and `since` says from which day.
+    """
 
     due: tuple[date, ...]
     owed: str
@@ -19,12 +22,16 @@ class Standing(Contract):
 
 
 class GrantResumed(CaseFact):
-    """It was stopped by mistake: all that was granted holds, and nothing is owed."""
+    """A benefit that had been stopped by mistake was resumed. The whole grant is valid again, and nothing is owed."""
 
 
 class ShareChanged(PublicFact):
-    """What one person has by a list goes another way than the list: stopped, or sent back by the bank. The subject is their
-    part of the list; of a person the newest counts. `entitlement`: by which it is paid, stopped and given back from now on."""
+    """One person's benefit now differs from the rest of their beneficiary list: it was stopped, or the bank returned
+    it.
+
+    The event's subject is the part of the list that contains the person. Only the newest event for a person applies.
+    `entitlement` is the id under which this person's benefit is paid, stopped and repaid from now on.
+    """
 
     application: UUID
     part: int

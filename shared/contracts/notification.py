@@ -1,4 +1,4 @@
-"""Public facts of notification: what the applicant was told, what was escalated, what was mailed."""
+"""Integration events of the notification service: notices to applicants, escalations and e-mail delivery."""
 
 from typing import Literal
 from uuid import UUID
@@ -7,7 +7,7 @@ from shared.contracts.common import CaseFact, Instant, PublicFact
 
 
 class ApplicantNotified(CaseFact):
-    """The applicant was told, by this template; what it says is rendered from the case's facts."""
+    """The applicant was formally notified. The text is rendered from `template` and the events of the case."""
 
     notice: UUID
     template: str
@@ -15,7 +15,10 @@ class ApplicantNotified(CaseFact):
 
 
 class ActionEscalated(CaseFact):
-    """An action is overdue and the head was told, once. `outcome`: where only the term for that outcome is over."""
+    """An overdue action was escalated to the provider's head. Each overdue action is escalated once.
+
+    `outcome` is set if only the time limit for that outcome has expired.
+    """
 
     action: str
     escalated_step: str
@@ -25,8 +28,11 @@ class ActionEscalated(CaseFact):
 
 
 class EscalationWithdrawn(CaseFact):
-    """The escalation was mistaken: the action had been done in time and the record of it came late, or its term turned
-    out to end later than had been known (`why` is term-moved)."""
+    """An escalation was withdrawn because it turned out to be wrong.
+
+    `why` is `done-in-time` if the action was done on time but its event arrived late. It is `term-moved` if the
+    deadline turned out to be later.
+    """
 
     action: str
     escalated_step: str
@@ -36,7 +42,7 @@ class EscalationWithdrawn(CaseFact):
 
 
 class ActionDueSoon(CaseFact):
-    """The term of an action that is still open ends soon; `to`: the role that is reminded."""
+    """The deadline of an open action is near. `to` is the role that receives the reminder."""
 
     action: str
     open_step: str
@@ -45,14 +51,20 @@ class ActionDueSoon(CaseFact):
 
 
 class NoticeDelivered(CaseFact):
-    """The mail server took a message of the cabinet (the fact that it tells of); `attempts`: how often it was sent."""
+    """The mail server accepted the e-mail copy of a personal cabinet message.
+
+    `message` is the id of the event that the message reports. `attempts` is the number of delivery attempts.
+    """
 
     message: UUID
     attempts: int
 
 
 class NoticeNotDelivered(CaseFact):
-    """A message couldn't be mailed and isn't tried again; it stays in the cabinet. `reason`: a code."""
+    """A personal cabinet message could not be e-mailed and will not be retried.
+
+    The message stays in the cabinet. `reason` is an error code.
+    """
 
     message: UUID
     attempts: int
@@ -60,8 +72,10 @@ class NoticeNotDelivered(CaseFact):
 
 
 class ConvocationDelivered(PublicFact):
-    """The mail server took a letter about a sitting to one of its members; the subject is the sitting. Such a letter
-    convenes, moves, reminds, or takes the convocation back."""
+    """The mail server accepted an e-mail to a member about a sitting.
+
+    The e-mail is an invitation, a change of schedule, a reminder or a cancellation. The event's subject is the sitting.
+    """
 
     letter: UUID
     member: UUID
@@ -69,8 +83,10 @@ class ConvocationDelivered(PublicFact):
 
 
 class ConvocationNotDelivered(PublicFact):
-    """A letter about a sitting couldn't be mailed to a member and isn't tried again; it stays among the member's messages.
-    The subject is the sitting. `reason`: a code."""
+    """An e-mail to a member about a sitting could not be delivered and will not be retried.
+
+    The letter stays in the member's messages. The event's subject is the sitting. `reason` is an error code.
+    """
 
     letter: UUID
     member: UUID
@@ -79,8 +95,10 @@ class ConvocationNotDelivered(PublicFact):
 
 
 class NewWorkDelivered(PublicFact):
-    """The mail server took a letter to an official about what newly waits for them, as of the instant `written` (system time);
-    the subject is the account."""
+    """The mail server accepted an e-mail that tells an official about new tasks in their work queue.
+
+    `written` is when the e-mail was composed, in system time. The event's subject is the official's account.
+    """
 
     letter: UUID
     attempts: int
@@ -88,8 +106,10 @@ class NewWorkDelivered(PublicFact):
 
 
 class NewWorkNotDelivered(PublicFact):
-    """Such a letter couldn't be mailed and isn't tried again; the work is in the official's queue. The subject is the account.
-    `reason`: a code."""
+    """An e-mail about an official's new tasks could not be delivered and will not be retried.
+
+    The tasks stay in the official's work queue. The event's subject is the account. `reason` is an error code.
+    """
 
     letter: UUID
     attempts: int

@@ -1,5 +1,7 @@
-"""Public facts about the people on a list that an organisation proposes. Their subject is the application, or a part of its
-list: `part_of`."""
+"""Integration events about the people on a beneficiary list that an organisation submits.
+
+The subject of these events is the application, or one part of its list (see `part_of`).
+"""
 
 from datetime import date
 from uuid import UUID
@@ -10,27 +12,35 @@ from shared.contracts.personal import Personal
 
 
 def part_of(application: UUID, part: int) -> str:
-    """The subject of what is said about the people in this part of the application's list, from 1 on."""
+    """Return the event subject for one part of an application's beneficiary list. Parts are numbered from 1."""
     return f"{application}:{part}"
 
 
 class PeopleProposed(CaseFact):
-    """The application is for so many people, who are told in so many parts."""
+    """The application comes with a list of `people` beneficiaries, which is published in `parts` PeopleListed
+    events.
+    """
 
     people: int
     parts: int
 
 
 class PersonStruck(CaseFact):
-    """Somebody on the list gets nothing; `ground`: of the procedure's data."""
+    """A person was removed from the beneficiary list and receives nothing.
+
+    `ground` is the code of a ground defined in the procedure.
+    """
 
     person: UUID
     ground: str
 
 
 class ListedPerson(Contract):
-    """Each sealed under their own key, so that one can be erased and the others stay; `mark`: stands for them in any list.
-    `account`: of their bank."""
+    """One person on a beneficiary list.
+
+    Each person's data is encrypted with their own key, so one person can be erased without affecting the others. `mark`
+    is a pseudonym that is the same for this person in every list. `account` is their bank account.
+    """
 
     person: UUID
     mark: str
@@ -41,7 +51,7 @@ class ListedPerson(Contract):
 
 
 class PeopleListed(PublicFact):
-    """The people in one part of a list, in the order of its table."""
+    """The people in one part of a beneficiary list, in the order of the uploaded table."""
 
     application: UUID
     part: int
@@ -49,8 +59,11 @@ class PeopleListed(PublicFact):
 
 
 class PeopleGranted(PublicFact):
-    """Who in this part is given what the list was approved for; `doubled`: who has it from another list already, by person the
-    number of that. `so_far`: how many of the list were given it, this part included."""
+    """The approved benefit was granted to the people in one part of a beneficiary list.
+
+    `doubled` maps each person who already has this benefit from another list to that list's application number.
+    `so_far` is the number of people granted the benefit so far, including this part.
+    """
 
     application: UUID
     part: int
@@ -63,7 +76,11 @@ class PeopleGranted(PublicFact):
 
 
 class ListPaid(CaseFact):
-    """So many people on the list were paid: all who were granted it, but those who have a share of their own."""
+    """The benefit was paid to the people on a beneficiary list.
+
+    The payment covers everyone who was granted it, except people whose benefit is tracked separately (see
+    ShareChanged).
+    """
 
     people: int
     sum: str

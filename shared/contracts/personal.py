@@ -1,4 +1,4 @@
-"""Personal data in facts: sealed under one key per person wherever it is written, readable only with that key."""
+"""Personal data in events. It is always stored encrypted, with one key per person."""
 
 from collections.abc import Mapping
 from typing import Annotated, Any, Protocol
@@ -20,7 +20,7 @@ from pydantic_core import CoreSchema
 
 
 class Keys(Protocol):
-    """What a reader or writer of personal fields passes as pydantic context."""
+    """Encrypts and decrypts personal fields. Pass it as the pydantic context when reading or writing events."""
 
     def seal(self, person: UUID, text: str) -> str: ...
 
@@ -28,11 +28,16 @@ class Keys(Protocol):
 
 
 class NoKeys(Exception):
-    """A personal field was to be written without the vault."""
+    """A personal field cannot be serialised, because no encryption keys were given or the value could not be
+    decrypted.
+    """
 
 
 class Personal(BaseModel):
-    """A value about a person (name, IIN, contact). `text` is None for a reader without the key: not allowed, or erased."""
+    """A personal value, such as a name, an IIN or a contact.
+
+    `text` is None if the reader has no key, either because access is not allowed or because the person was erased.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -75,5 +80,5 @@ PaperCodes = Annotated[
 
 
 def known_codes(codes: Mapping[str, Personal | None]) -> dict[str, Personal]:
-    """Those of papers that are kept, of somebody who wasn't erased."""
+    """Return only the document codes that exist and can be decrypted (their owner has not been erased)."""
     return {kind: code for kind, code in codes.items() if code and code.text}

@@ -1,6 +1,7 @@
-"""Public facts about the papers in which a service's result is given: published by the commission.
+"""Integration events about the documents that form the result of a public service. The commission service publishes
+them.
 
-Papers are named by code: contract, extract, refusal, cover-letter.
+Documents are identified by code: `contract`, `extract`, `refusal`, `cover-letter`.
 """
 
 from typing import Literal
@@ -12,25 +13,28 @@ from shared.contracts.personal import PaperCodes
 
 
 class ResultPrepared(CaseFact):
-    """The papers stand; `papers`: the digest of each one's text. `step.outcome` says what was decided."""
+    """The result documents were prepared.
+
+    `papers` holds the digest of each document's text. `step.outcome` is the decision.
+    """
 
     papers: dict[str, Digest]
 
 
 class ResultSigned(CaseFact):
-    """The papers were signed over these digests."""
+    """The result documents were signed. `papers` holds the digest that was signed for each document."""
 
     papers: dict[str, Digest]
 
 
 class ResultRegistered(CaseFact):
-    """The papers were entered in the register; `numbers`: each one's number there."""
+    """The result documents were entered in the register. `numbers` holds each document's registration number."""
 
     numbers: dict[str, str]
 
 
 class ResultIssued(CaseFact):
-    """The applicant was given the result: on paper at the counter or by post, or in the cabinet."""
+    """The result was issued to the applicant: on paper (at the counter or by post), or in the personal cabinet."""
 
     channel: Literal["paper", "cabinet"]
     papers: dict[str, Digest]

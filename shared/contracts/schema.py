@@ -1,4 +1,7 @@
-"""The JSON Schema of each public fact, as committed in `schemas/`; a golden example of each lies in `examples/`."""
+"""Generates the JSON Schema of each integration event.
+
+The schemas are committed in `schemas/`, and a golden example of each event in `examples/`.
+"""
 
 from pathlib import Path
 from typing import Any
@@ -14,10 +17,13 @@ FACTS: tuple[type[PublicFact], ...] = tuple(dict.fromkeys(topic.fact for topic i
 
 
 def file_name(fact: type[PublicFact]) -> str:
-    """One file per event version: `ContractSigned.v1.json`."""
+    """Return the file name for this version of the event, such as `ContractSigned.v1.json`."""
     return f"{fact.name()}.v{fact.version}.json"
 
 
 def schema(fact: type[PublicFact]) -> dict[str, Any]:
-    """What a reader may rely on: fields with a default may be absent, and fields that it doesn't know may be there."""
+    """Return the JSON Schema that consumers can rely on.
+
+    Fields with a default may be absent, and unknown fields may be present.
+    """
     return {"$schema": DIALECT, **fact.model_json_schema(mode="validation")}

@@ -1,4 +1,4 @@
-"""Public facts of scoring: how a state body managed state property in a period, by criterion, as it was approved."""
+"""Integration events of the scoring service, which rates how state bodies managed state property in a period."""
 
 from uuid import UUID
 
@@ -6,7 +6,7 @@ from shared.contracts.common import Contract, Digest, Instant, PublicFact
 
 
 class Named(Contract):
-    """A name or a reason in the three languages; kk is official."""
+    """A text in Kazakh, Russian and English. The Kazakh version is the official one."""
 
     kk: str
     ru: str
@@ -14,8 +14,12 @@ class Named(Contract):
 
 
 class CriterionScored(Contract):
-    """A row of the sheet (order 47 of 2022-06-20, annex 2). `paragraph`: of the scale, annex 1. `organisations`: how many
-    decided the outcome; `assumed`: how many stand by a fact that was assumed, with a reason, for want of another."""
+    """One row of the evaluation sheet (order 47 of 2022-06-20, annex 2).
+
+    `paragraph` refers to the scoring scale in annex 1. `organisations` is the number of organisations that determined
+    the outcome. `assumed` is the number of organisations for which a value was assumed, with a reason, because none was
+    available.
+    """
 
     number: str
     criterion: Named
@@ -29,14 +33,14 @@ class CriterionScored(Contract):
 
 
 class Ground(Contract):
-    """A ground for an objection, by its code."""
+    """A ground on which a state body may object to its evaluation sheet."""
 
     code: str
     title: Named
 
 
 class OfSheet(PublicFact):
-    """What every fact about a sheet names: whose it is, for when, in which version under which scale."""
+    """Base class of events about an evaluation sheet: the state body, the period, the version and the scoring scale."""
 
     number: int
     body: UUID
@@ -48,10 +52,11 @@ class OfSheet(PublicFact):
 
 
 class SheetSent(OfSheet):
-    """The evaluating authority sent a body its sheet. The figures aren't told: nobody has approved them.
+    """The evaluating authority sent a state body its evaluation sheet.
 
-    The body may object until `due`, on one of the `grounds`; no text states either, both are assumed. `digest` is of the
-    sheet as it is to be signed, `number` of the version that it would be.
+    The event carries no scores, because they are not approved yet. The body may object until `due`, on one of the
+    `grounds`. The act states neither, so both are assumptions. `digest` identifies the sheet that is to be signed, and
+    `number` is the version that it would become.
     """
 
     digest: Digest
@@ -60,11 +65,11 @@ class SheetSent(OfSheet):
 
 
 class EvaluationApproved(OfSheet):
-    """The evaluating authority approved a sheet: of a body, for a period (a calendar year), in one part.
+    """The evaluating authority approved a state body's evaluation sheet for one calendar year and one part.
 
-    `digest` is what was signed: over the sheet, and over `facts`, itself a digest of what was reported of the organisations.
-    It stands for ever; a later version has the next `number`, names the digest that it `corrects`, and says the reason.
-    `edition` names the scale.
+    `digest` is the signed value. It covers the sheet and `facts`, which is the digest of the data reported about the
+    organisations. An approved sheet never changes: a correction has the next `number`, names the digest that it
+    `corrects`, and gives a `reason`. `edition` identifies the scoring scale.
     """
 
     organisations: int

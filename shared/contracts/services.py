@@ -1,4 +1,4 @@
-"""The services that own public facts, by the names that topics, databases, users and processes carry."""
+"""The names of the services that publish integration events. Topics, databases, users and processes use these names."""
 
 from typing import Literal, get_args
 

@@ -1,4 +1,4 @@
-"""Every public fact: its owner or owners, its topic, and who reads it."""
+"""The registry of integration events: each event's Kafka topic, publishers and consumers."""
 
 from dataclasses import dataclass
 
@@ -102,13 +102,17 @@ READERS: dict[str, tuple[str, ...]] = {
     "notification": ("intake", "expertise", "commission"),
     "scoring": ("intake",),
 }
-"""Who reads each service's facts: all of them, so that a version that stays missing is a loss. Scoring reads nobody's; of its
-own, which are for agencies, intake keeps a copy, by which a scoring restored from an older backup is noticed."""
+"""The services that consume each service's events.
+
+A consumer reads all topics of a publisher, so a lasting gap in the versions means that an event was lost. Scoring
+consumes nothing. Its events are meant for outside agencies, but intake keeps a copy, to detect that scoring was
+restored from an older backup.
+"""
 
 
 @dataclass(frozen=True, slots=True)
 class Topic:
-    """A topic carries one event of one owner, keyed by subject."""
+    """A Kafka topic. It carries one event type from one publisher, keyed by the event's subject."""
 
     name: str
     fact: type[PublicFact]
@@ -130,13 +134,18 @@ TOPICS: tuple[Topic, ...] = tuple(
 )
 BY_NAME = {topic.name: topic for topic in TOPICS}
 BY_TYPE = {(topic.owner, topic.fact.name()): topic for topic in reversed(TOPICS)}
-"""The first form, where there are several."""
+"""Topics by publisher and event name. If an event has several versions, this holds the topic of the first one."""
 LATER = {(t.owner, t.fact.name(), t.fact.version): t for t in TOPICS if t.fact.version > 1}
+"""The topics of event versions above 1, by publisher, event name and version."""
 OF_SEVERAL_FORMS = {(owner, name) for owner, name, _ in LATER}
+"""The (publisher, event name) pairs that have more than one version."""
 
 
 def topic_of(owner: str, name: str, meta: str) -> Topic:
-    """Of a fact in a log, by its type and what is written beside it. KeyError where there is none."""
+    """Return the topic of a stored event, given its publisher, type name and metadata.
+
+    Raise KeyError if it has none.
+    """
     first = BY_TYPE[owner, name]
     if (owner, name) not in OF_SEVERAL_FORMS:
         return first
@@ -144,9 +153,10 @@ def topic_of(owner: str, name: str, meta: str) -> Topic:
 
 
 def topics_of(owner: str) -> tuple[Topic, ...]:
+    """Return all event topics that this service publishes."""
     return tuple(t for t in TOPICS if t.owner == owner)
 
 
 def topics_read_by(service: str) -> tuple[Topic, ...]:
-    """All topics of every source that this service reads."""
+    """Return all event topics that this service consumes."""
     return tuple(t for t in TOPICS if service in READERS[t.owner])

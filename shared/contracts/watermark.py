@@ -1,11 +1,17 @@
-"""How far a service's facts have been sent: no fact itself, but absence can be judged no further than that."""
+"""Watermarks: messages that say up to what time a service has published all its events.
+
+A watermark is not an event. A consumer can conclude that an event did not happen only up to the publisher's watermark.
+"""
 
 from shared.contracts.common import Contract, Instant
 from shared.contracts.topics import SERVICES, topics_of, topics_read_by
 
 
 class Watermark(Contract):
-    """Every second, on a topic of the service's own: all its public facts recorded until then have been sent."""
+    """States that the service has published all integration events that it recorded up to the time `until`.
+
+    Each service sends a watermark every second, on a topic of its own.
+    """
 
     until: Instant
 
@@ -15,20 +21,20 @@ def watermark_topic(service: str) -> str:
 
 
 WATERMARKS = {watermark_topic(service): service for service in SERVICES}
-"""Their topics, and whose they are."""
+"""Maps each watermark topic to the service that publishes it."""
 
 
 def written_by(service: str) -> list[str]:
-    """Every topic to which the service sends."""
+    """Return the names of all topics that the service publishes to, including its watermark topic."""
     return [*(topic.name for topic in topics_of(service)), watermark_topic(service)]
 
 
 def read_by(service: str) -> list[str]:
-    """Every topic from which it receives."""
+    """Return the names of all topics that the service consumes, including watermark topics."""
     return [*(topic.name for topic in topics_read_by(service)), *watermarks_read_by(service)]
 
 
 def watermarks_read_by(service: str) -> dict[str, str]:
-    """Those of every source that this service reads."""
+    """Return the watermark topics that this service consumes, each with its publisher."""
     sources = {topic.owner for topic in topics_read_by(service)}
     return {name: owner for name, owner in WATERMARKS.items() if owner in sources}

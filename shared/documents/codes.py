@@ -1,9 +1,9 @@
-"""The code on a paper, with which whoever holds it finds it for as long as it exists.
+"""Lookup codes printed on documents. Anyone who has the code can retrieve the document for as long as it exists.
 
-It is made of the installation's secret and of where the paper belongs. The log leads from a code to its paper, and
-nobody from the log to a code.
+A code is derived from the installation's secret and the document's location. The event store maps a code to its
+document, but a code cannot be recovered from the event store.
 
-Why: docs/decisions/0030-verify-documents-by-a-printed-code.md
+See docs/decisions/0030-verify-documents-by-a-printed-code.md.
 """
 
 from uuid import UUID, uuid5
@@ -18,8 +18,11 @@ LOCATION_NAMESPACE = UUID("596e61dd-48ff-4bd7-82bb-c077d95893a9")
 
 
 class IssuedDocument(Aggregate):
-    """A paper that was given out. `place`: of which kind and of what, as its service finds it again: `contract/<application>`;
-    `file`: its digest, where it is kept as it was drawn then; `owner`: under whose key."""
+    """A document that was issued with a lookup code.
+
+    `place` is the location by which its service finds it, such as `contract/<application>`. `file` is the digest of the
+    PDF, if the PDF was stored. `owner` is the person whose key encrypts that PDF.
+    """
 
     class Issued(Aggregate.Created):
         digest: str
@@ -37,15 +40,18 @@ class IssuedDocument(Aggregate):
 
 
 STORED: dict[str, type[DomainEvent]] = {"paper.issued": IssuedDocument.Issued, **proofs.STORED}
-"""What every service stores that gives out papers."""
+"""The event types that every service that issues documents must register."""
 
 
 def derive_document_code(secret: bytes, location: str) -> str:
-    """In other groups than a code that opens an account, which may stand on the same paper: `7K3Q-DM0X-RT9AB`."""
+    """Derive the lookup code of the document at this location, such as `7K3Q-DM0X-RT9AB`.
+
+    Its characters are grouped differently from an account activation code, which may be printed on the same document.
+    """
     letters = normalize_code(derive_one_time_code(secret, uuid5(LOCATION_NAMESPACE, location)))
     return f"{letters[:4]}-{letters[4:8]}-{letters[8:]}"
 
 
 def hash_document_code(secret: bytes, code: str) -> str:
-    """What stands in the log for a code, however it is typed."""
+    """Return the keyed digest under which a lookup code is stored. The code is normalised first."""
     return keyed_digest(secret, "paper", normalize_code(code))

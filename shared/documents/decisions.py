@@ -1,4 +1,4 @@
-"""The papers by which one official tells the applicant what was decided: a reasoned refusal, or the decision to grant."""
+"""Builds the documents that state a single official's decision: a reasoned refusal, or a decision to grant."""
 
 from datetime import datetime
 from typing import Any
@@ -21,7 +21,7 @@ from shared.texts.amounts import format_money
 def build_refusal(
     case: Case, kind: str, ground: str, reasons: str | None, official: str | None, at: datetime, specimen: bool
 ) -> PdfDocument:
-    """`kind`: of the step in which it is refused; `official`: who refuses, `at` this instant."""
+    """Build a reasoned refusal. `kind` is the kind of the refusing step, and `official` refuses at the time `at`."""
     grounds = {ground.code: ground.title for ground in case.procedure.refusal_grounds}
     values = {**_common_values(case, kind, reasons, official, at), "ground": bilingual(grounds[ground])}
     return PdfDocument("refusal", case.edition, _local_date(case, at), values, specimen)
@@ -36,7 +36,7 @@ def build_decision(
     at: datetime,
     specimen: bool,
 ) -> PdfDocument:
-    """`in_kind`: the goods that are given for the money."""
+    """Build a decision to grant. `in_kind` describes the goods that are provided instead of the money."""
     values = {
         **_common_values(case, "determine", reasons, official, at),
         "project": case.corrected_fields.get("project.title") or case.registered.project.title,
@@ -55,7 +55,7 @@ def build_decision(
 
 
 def _list_values(case: Case, gives: Giving) -> dict[str, Any]:
-    """What the approval of a list comes to."""
+    """Return the template values for an approved beneficiary list: the day, the number of people and the total."""
     return {
         "for_day": format_case_date(case, case.registered.moments["day"]),
         "people": gives.people,

@@ -1,4 +1,4 @@
-"""The signatures by certificate that a paper encloses, each judged as of its day and without a network."""
+"""Verifies the certificate signatures embedded in a PDF document, offline and as of the day of signing."""
 
 import hashlib
 from base64 import b64encode
@@ -18,15 +18,21 @@ PDF_END_MARKER = b"%%EOF"
 
 
 class EmbeddedSignatures(NamedTuple):
-    """Who signed, and when the authority vouched for them. `names_pages`: whether what they signed names the pages before the
-    sheet; texts from before papers were kept don't."""
+    """The signatures in a PDF, each with the time at which the certificate authority confirmed the certificate.
+
+    `covers_pages` is true if the signed text contains the digest of the pages before the signature sheet. Texts signed
+    before PDFs were stored do not.
+    """
 
     signatures: list[tuple[VerifiedSignature, datetime]]
     covers_pages: bool
 
 
 def verify_embedded_signatures(file: bytes) -> EmbeddedSignatures:
-    """Raises what `Evidence.as_of_its_day` refuses with."""
+    """Extract and verify the signatures embedded in a PDF.
+
+    Raise SignatureBroken if they cannot be read, or the verification's own error if one is invalid.
+    """
     try:
         attachments = {name: contents[0] for name, contents in PdfReader(BytesIO(file)).attachments.items()}
         text = attachments.get("text.json", b"").decode()

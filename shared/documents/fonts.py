@@ -1,7 +1,7 @@
-"""What people write, in letters that can be set: a paper with a letter that no font has can't be drawn at all.
+"""The fonts of documents, and replacement of characters that they lack. One missing glyph would make rendering fail.
 
-PT Serif sets the papers, Noto Sans evaluation sheets and what PT Serif lacks (₸, for one). What that lacks too, as emoji,
-stands as �.
+Documents use PT Serif. Noto Sans is used for evaluation sheets and for characters that PT Serif lacks, such as ₸.
+Characters that both lack, such as emoji, become �.
 """
 
 import unicodedata
@@ -16,18 +16,18 @@ SERIF_FONT = "PT Serif"
 SANS_FONT = "Noto Sans"
 REPLACEMENT_CHARACTER = "\N{REPLACEMENT CHARACTER}"
 INVISIBLE_CATEGORIES = ("Cc", "Cf")
-"""Unicode's categories of what has no shape, as NUL and the byte order mark, which PDF/A forbids."""
+"""The Unicode categories of invisible characters, such as NUL and the byte order mark, which PDF/A forbids."""
 
 
 @cache
 def load_fonts() -> Fonts:
-    """These and no others, so that every machine sets the same."""
+    """Load only the bundled fonts, so that every machine renders the same PDF."""
     folders = [str(fontpkg.path(family).parent) for family in (SERIF_FONT, SANS_FONT)]
     return Fonts(include_system_fonts=False, include_embedded_fonts=False, font_paths=folders)
 
 
 def replace_unprintable(data: Any) -> Any:
-    """The same values, however deep, with texts that can be set."""
+    """Return a copy of nested template values in which every string has only characters that the fonts can render."""
     match data:
         case str():
             return "".join(map(_printable_character, unicodedata.normalize("NFC", data)))
@@ -54,4 +54,4 @@ def _printable_character(character: str) -> str:
         return ""
     if ord(character) in _supported_code_points():
         return character
-    return "" if category == "Mn" else REPLACEMENT_CHARACTER  # A mark on the letter before it.
+    return "" if category == "Mn" else REPLACEMENT_CHARACTER  # Category Mn is a combining mark on the previous letter.

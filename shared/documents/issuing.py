@@ -1,4 +1,4 @@
-"""Papers that are kept as they were drawn to be signed, each with the code by which it is found."""
+"""Issues documents: renders them, stores the exact PDF that is signed, and gives each one a lookup code."""
 
 import asyncio
 import hashlib
@@ -28,25 +28,25 @@ from shared.texts.texts import display_name
 
 
 class Replaced(Refused):
-    """The paper was drawn anew after a correction, and that one stands."""
+    """The document was replaced by a corrected version."""
 
     status = 410
     param_names = ("day",)
 
 
 def document_location(*parts: object, version: int = 1) -> str:
-    """Where a code leads. A paper that is drawn anew is another one, with a code of its own."""
+    """Build the location that a document's lookup code points to. Each new version has its own location and code."""
     return "/".join(map(str, parts)) + (f"#{version}" if version > 1 else "")
 
 
 def require_latest_version(version: int | None, issue_dates: Sequence[date]) -> None:
-    """`days`: on which the paper was drawn. Raises Replaced."""
+    """Raise Replaced if a later version of the document exists. `issue_dates` holds the date of each version."""
     if version and version < len(issue_dates):
         raise Replaced(day=issue_dates[version])
 
 
 class StoredDocument(NamedTuple):
-    """The paper's digest, and the code by which it is found: its owner's to know."""
+    """The digest of a stored PDF and its lookup code. The code is encrypted, because only its owner may know it."""
 
     digest: str
     code: Personal
@@ -54,14 +54,16 @@ class StoredDocument(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class DocumentIssuer:
-    """Draws what a command has people sign, before the command writes anything. `pen`: takes the command's signature;
-    `specimens`: whether it is a demonstration."""
+    """Renders, stores and signs the documents of a command, before the command writes anything.
+
+    `pen` verifies and records the command's signature. `specimens` is true in a demonstration.
+    """
 
     pen: CommandSigner
     specimens: bool = False
 
     async def render(self, work: UnitOfWork, document: PdfDocument, location: str) -> bytes:
-        """As it would be kept now."""
+        """Render the PDF exactly as `store` would store it now."""
         published, code = (
             await load_document_settings(work, document.edition.act.code),
             derive_document_code(self.pen.secret, location),
@@ -71,12 +73,15 @@ class DocumentIssuer:
     async def store(
         self, work: UnitOfWork, owner: UUID, document: PdfDocument | bytes, location: str
     ) -> StoredDocument:
-        """`owner`: under whose key it is kept. `paper`: its bytes, where it was drawn before."""
+        """Store a document encrypted with the key of `owner`, and register its lookup code.
+
+        Pass `document` as bytes if it is already rendered. A dry run renders and stores nothing.
+        """
         code = derive_document_code(self.pen.secret, location)
         if self.pen.use == "trial":
             return StoredDocument("0" * 64, Personal(person=owner, text=code))
         await work.load_person_keys([owner])
-        if not work.keys.has_key(owner):  # intake makes a provider's when it starts
+        if not work.keys.has_key(owner):  # Intake creates a provider's key at startup.
             raise Unavailable
         content = document if isinstance(document, bytes) else await self.render(work, document, location)
         file_digest = hashlib.sha256(content).hexdigest()
@@ -87,8 +92,11 @@ class DocumentIssuer:
     async def store_and_sign(
         self, work: UnitOfWork, case: Case, document: PdfDocument, location: str, signature: str | None
     ) -> StoredDocument:
-        """The applicant's paper that one official draws and signs at once. By certificate it is kept without the hour of signing,
-        so that it is the same file when its text is asked for and when the signature comes."""
+        """Store and sign a document for the applicant that one official issues in a single command.
+
+        With a certificate signature, the PDF omits the signing time. It is then the same file when the text to sign is
+        requested and when the signature arrives.
+        """
         if self.pen.uses_certificate(signature):
             document = replace(document, values={**document.values, "signed": ()})
         stored = await self.store(work, case.person, document, location)
@@ -96,8 +104,12 @@ class DocumentIssuer:
         return stored
 
     async def sign(self, work: UnitOfWork, case: Case, signature: str | None, *texts: str) -> None:
-        """As whoever acts in this unit of work: the applicant, or an official, whose signature outlasts their own erasure. The
-        head and the financial agency sign for the organisation that the requisites name. Raises what `Pen.sign` does."""
+        """Verify and record the current actor's certificate signature over `texts`. Raise an error if it is not
+        acceptable.
+
+        An official's signature is stored under the provider's key, so it survives the official's erasure. The head and
+        the financial agency must sign for the organisation named in the requisites.
+        """
         if not self.pen.uses_certificate(signature):
             return
         provider, organisation = case.registered.provider, None
@@ -110,12 +122,12 @@ class DocumentIssuer:
 
 
 def _text_to_sign(location: str, file_digest: str) -> str:
-    """What is signed of a paper that has no text of its own."""
+    """Return the text to sign for a document that has no signed text of its own: its location and file digest."""
     return canonical({"paper": location, "file": file_digest})
 
 
 async def add_signature_proofs(work: UnitOfWork, document: PdfDocument, issued: IssuedDocument | None) -> PdfDocument:
-    """With the signatures by certificate that it has."""
+    """Return the document with its stored certificate signatures added to the template values."""
     text = document.signed_text or (_text_to_sign(issued.place, issued.file) if issued and issued.file else None)
     if text and (proofs := await load_proofs(work, digest_of_text(text))):
         signed = merge_signature_proofs(document.edition, document.values.get("signed", ()), proofs)
@@ -124,13 +136,15 @@ async def add_signature_proofs(work: UnitOfWork, document: PdfDocument, issued: 
 
 
 def without_signatures(document: PdfDocument) -> PdfDocument:
-    """As it is to be signed, where people sign a text that tells the same."""
+    """Return the document as it looks before signing, if people sign a separate text with the same content."""
     return replace(document, values={**document.values, "signed": ()}) if document.signed_text else document
 
 
 def append_signature_sheet(file: bytes, document: PdfDocument) -> bytes:
-    """Once anybody has signed, behind the paper a sheet that tells who, and encloses the signed text. Older texts don't name
-    the paper's file."""
+    """Append a sheet that lists the signers and embeds the signed text, if anyone has signed.
+
+    Older signed texts do not contain the PDF's digest.
+    """
     if not (document.signed_text and document.values["signed"]):
         return file
     values = {

@@ -1,6 +1,6 @@
-"""A signed paper as people get it: the very file that was signed, and behind it the sheet that tells who signed.
+"""Appends a signature sheet to a signed PDF without changing the bytes that were signed.
 
-Screen readers read both, so the sheet's structure is joined to the paper's (ISO 32000-1, 14.7).
+The sheet's structure tree is merged into the document's (ISO 32000-1, 14.7), so that screen readers read both.
 """
 
 import re
@@ -13,11 +13,14 @@ from pypdf.generic import NameObject, NumberObject
 from shared.documents.revisions import build_revision
 
 TABLE_HEADER_ID_PATTERN = re.compile(rb"\(U(\d+x\d+y\d+)\)")
-"""By which the cells of a table name their captions; both files count their tables from the first on."""
+"""Matches the ids that link table cells to their headers.
+
+Both PDFs number them from the start, so the sheet's are renamed.
+"""
 
 
 def append_sheet(document: bytes, sheet: bytes) -> bytes:
-    """The file begins with the bytes of `paper`, and encloses what `sheet` does."""
+    """Return a PDF that starts with the exact bytes of `document`, followed by the pages and attachments of `sheet`."""
     writer = PdfWriter(_NamedBytesIO(document), incremental=True)
     root: Any = writer.root_object
     added: Any = PdfReader(BytesIO(TABLE_HEADER_ID_PATTERN.sub(rb"(V\1)", sheet))).root_object.clone(writer)
@@ -32,7 +35,7 @@ def append_sheet(document: bytes, sheet: bytes) -> bytes:
 
 
 def _join_pages(root: Any, added: Any, first: int) -> None:
-    """`first`: the number from which on the sheet's pages are found in the joined structure."""
+    """Append the sheet's pages. `first` is the first free key in the merged structure's parent tree."""
     pages = root["/Pages"]
     for page in added["/Pages"]["/Kids"]:
         page.get_object()[NameObject("/Parent")] = root.raw_get("/Pages")
@@ -65,6 +68,6 @@ def _serialise_object(part: Any) -> bytes:
 
 
 class _NamedBytesIO(BytesIO):
-    """The writer asks its source for a name."""
+    """A BytesIO with a `name` attribute, which PdfWriter expects its source to have."""
 
     name = ""

@@ -1,4 +1,4 @@
-"""What an act was published with for its papers, as every service is told it."""
+"""Reads the document templates and requisites that were published with an act."""
 
 from collections.abc import Mapping
 from typing import NamedTuple
@@ -14,19 +14,19 @@ REQUISITES_ADAPTER = TypeAdapter(dict[Code, Requisites])
 
 
 class ActDocumentSettings(NamedTuple):
-    """Templates by their place in the act's archive, requisites by provider."""
+    """An act's templates by their path in its archive, and its requisites by provider."""
 
     templates: Mapping[str, str] = {}
     requisites: Mapping[str, RequisitesByParty] = {}
 
 
 def act_subject(act: str) -> str:
-    """The subject of the facts that tell it."""
+    """Return the subject of the events that publish this act's templates and requisites."""
     return f"act:{act}"
 
 
 async def load_document_settings(work: UnitOfWork, act: str) -> ActDocumentSettings:
-    """As they came last; nothing for an act that was published without."""
+    """Return the act's latest published templates and requisites. Both are empty if none were published."""
     rows = [row for row in await work.load_events(act_subject(act)) if row.type == ActPapersPublished.name()]
     if not rows:
         return ActDocumentSettings()
@@ -38,5 +38,5 @@ async def load_document_settings(work: UnitOfWork, act: str) -> ActDocumentSetti
 
 
 def parse_requisites(json_by_provider: Mapping[str, str]) -> dict[str, RequisitesByParty]:
-    """`said`: by provider, as JSON."""
+    """Parse each provider's requisites from JSON."""
     return {provider: REQUISITES_ADAPTER.validate_json(text) for provider, text in json_by_provider.items()}

@@ -1,8 +1,8 @@
-"""Papers as PDF: a template of text, set in the house's look, from values that are never taken for markup.
+"""Renders documents as PDF with Typst. Template values are never interpreted as markup.
 
-PDF/A, so that it can be kept; the same paper is the same bytes on every machine.
+The output is PDF/A, for archiving. The same document gives the same bytes on every machine.
 
-Why: docs/decisions/0021-render-with-typst-and-leather.md
+See docs/decisions/0021-render-with-typst-and-leather.md.
 """
 
 import json
@@ -25,15 +25,18 @@ from shared.procedure.editions import FileFault, InvalidRegulation
 from shared.texts.sentences import translate
 
 PACKAGE_IMPORT_PATTERN = re.compile(r"""["']@""")
-"""typst would ask the internet for it, and has no switch against that."""
+"""Matches a Typst package import. Typst would download the package, and has no option to forbid that."""
 ERROR_POSITION_PATTERN = re.compile(r"┌─ \S+\.typ:(\d+):(\d+)")
 
 
 @dataclass(frozen=True, slots=True)
 class PdfDocument:
-    """A paper of one case. `kind` names its template; `said`: the values that the template tells; `drawn`: the legal day;
-    `specimen`: of a demonstration, which says so on each page; `code`: by which whoever holds it finds it; `signed_text`:
-    what people sign, where that names this paper; `templates`: those that were published with the act, by their place there."""
+    """The data needed to render one document of a case.
+
+    `kind` selects the template, and `values` fills it. `issued_on` is the legal date. `specimen` marks every page as a
+    demonstration. `code` is the lookup code. `signed_text` is the text that people sign, if it refers to this document.
+    `templates` holds the templates published with the act, by path.
+    """
 
     kind: str
     edition: Edition
@@ -46,14 +49,17 @@ class PdfDocument:
 
     @property
     def number(self) -> str | None:
-        """Its own; of a protocol's annex that of the protocol."""
+        """The document's number. An annex of a protocol has the protocol's number."""
         number: str | None = self.values["number"]
         return number
 
 
 def render_pdf(document: PdfDocument, template: Template | None = None) -> bytes:
-    """The PDF. Takes tens of milliseconds of CPU: not for the event loop. Raises InvalidRegulation, with file and line, where
-    the template can't be set. `template`: the one that holds on that day, where none is given."""
+    """Render a document as PDF. This takes tens of milliseconds of CPU, so do not call it on the event loop.
+
+    Without `template`, use the template that is valid on the document's date. Raise InvalidRegulation, with file and
+    line, if the template does not compile.
+    """
     path, text = template or find_template(document.edition, document.kind, document.issued_on, document.templates)
     if PACKAGE_IMPORT_PATTERN.search(text):
         message = translate("a template may import only house.typ: remove the package")
@@ -69,7 +75,7 @@ def render_pdf(document: PdfDocument, template: Template | None = None) -> bytes
 
 
 def _to_file_fault(path: Path, error: TypstError) -> FileFault:
-    """typst says in English what it stumbled over."""
+    """Convert a Typst error to a FileFault. Typst's messages are in English only."""
     position = ERROR_POSITION_PATTERN.search(error.diagnostic)
     return FileFault(
         path,
@@ -80,7 +86,7 @@ def _to_file_fault(path: Path, error: TypstError) -> FileFault:
 
 
 def _create_compiler(template: str, inputs_json: str) -> Compiler:
-    """It reads the house's words and no other file, and has no network."""
+    """Create a Typst compiler that can read only the built-in templates folder and has no network access."""
     return Compiler(
         template.encode(),
         root=BUILT_IN_TEMPLATES_DIR,
@@ -103,7 +109,9 @@ def _template_inputs_json(document: PdfDocument) -> str:
 
 
 def _lookup_values(code: str | None) -> dict[str, str | None]:
-    """Where the paper is found, also as a drawing for phones."""
+    """Return the template values for looking the document up online: the address, the code, the link and its QR
+    code.
+    """
     base_url = get_public_address()
     link = base_url and (f"{base_url}/papers/{code}" if code else f"{base_url}/papers")
     return {"address": base_url, "code": code, "link": link, "qr": _render_qr_svg(link) if link and code else None}

@@ -1,8 +1,8 @@
-"""What papers say of those who sign for a provider and beside it.
+"""Requisites: the official details (name, BIN, address, bank account, signatory) of the parties that sign documents.
 
-By the code of the provider, then that of the party: `providers: {karaganda-region: {provider: {bin: …}, financial-agency: …}}`.
-So it stands in `papers/requisites.yaml` of an act, or for all acts in a file that REGLAMENT_REQUISITES names. What isn't there
-is a line on the paper to fill in.
+They are keyed by provider and then by party: `providers: {karaganda-region: {provider: {bin: …}, financial-agency:
+…}}`. They come from `papers/requisites.yaml` of an act, or from a file for all acts named by REGLAMENT_REQUISITES. A
+missing detail is printed as a blank line to fill in.
 """
 
 import os
@@ -23,7 +23,10 @@ TextLine = Annotated[str, StringConstraints(min_length=1, max_length=200)]
 
 
 class Requisites(RegulationModel):
-    """`signatory`: who signs, by name; `account`: at which bank, and its number."""
+    """The official details of one party.
+
+    `signatory` is the signer's name. `account` is the bank and the account number.
+    """
 
     name: Names | None = None
     bin: Annotated[str, StringConstraints(pattern=r"^\d{12}$")] | None = None
@@ -36,14 +39,17 @@ RequisitesByParty = Mapping[Code, Requisites]
 
 
 class RequisitesFile(RegulationModel):
-    """By provider, then by party."""
+    """The content of a requisites file, keyed by provider and then by party."""
 
     providers: dict[Code, dict[Code, Requisites]] = Field(default_factory=dict)
 
 
 def find_requisites(edition: Edition, party: str, published: Mapping[str, RequisitesByParty]) -> Requisites:
-    """Of a party beside or for this procedure's provider: as they were published with the act, else as its folder has them, else
-    as the operator's file does. Raises InvalidRegulation where a file is wrong."""
+    """Return the requisites of one party for this procedure's provider.
+
+    Look first in those published with the act, then in the act's folder, then in the operator's file. Raise
+    InvalidRegulation if a file is invalid.
+    """
     provider = edition.procedure.provider.code
     return next(
         (
@@ -65,13 +71,13 @@ def _requisite_sources(
 
 
 def read_act_requisites(folder: Path) -> RequisitesFile:
-    """Those of the act in this folder, if it has any. Raises InvalidRegulation."""
+    """Read the requisites in an act's folder, if it has any. Raise InvalidRegulation if the file is invalid."""
     path = folder / ACT_REQUISITES_FILE
     return read_file(path, RequisitesFile) if path.is_file() else RequisitesFile()
 
 
 def read_operator_requisites() -> RequisitesFile:
-    """The operator's. Raises InvalidRegulation."""
+    """Read the requisites file named by REGLAMENT_REQUISITES. Raise InvalidRegulation if it is invalid."""
     return _read_requisites_file(os.environ.get("REGLAMENT_REQUISITES", ""))
 
 

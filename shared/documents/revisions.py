@@ -1,4 +1,4 @@
-"""What is added behind a finished PDF, which stays to the byte as it was (ISO 32000-1, 7.5.6)."""
+"""Incremental PDF updates: append objects to a finished PDF without changing its bytes (ISO 32000-1, 7.5.6)."""
 
 import re
 from collections.abc import Mapping
@@ -7,20 +7,23 @@ TRAILER_PATTERN = re.compile(
     rb"trailer\s*<<\s*/Size (\d+)(.*?)(/Prev \d+)?>>\s*startxref\s+(\d+)\s+%%EOF\s*$", re.DOTALL
 )
 TRAILER_SEARCH_BYTES = 2_000
-"""Bytes from the end of a file in which its last revision says where its objects are."""
+"""How many bytes at the end of a PDF are searched for the trailer of its last revision."""
 
 
 class UnrecognisedTrailer(Exception):
-    """The file doesn't end as those that we write."""
+    """The PDF does not end with the kind of trailer that this system writes."""
 
 
 def next_object_number(pdf: bytes) -> int:
-    """The number that no object of the file has yet. Raises NotOurs."""
+    """Return the first unused object number of the PDF. Raise UnrecognisedTrailer for a foreign file."""
     return int(_find_trailer(pdf)[1])
 
 
 def build_revision(pdf: bytes, objects: Mapping[int, bytes]) -> bytes:
-    """What one more revision adds: these objects by number, new ones or in the place of earlier ones. Raises NotOurs."""
+    """Return the bytes of an incremental update that adds or replaces these objects, given by number.
+
+    Raise UnrecognisedTrailer for a foreign file.
+    """
     trailer = _find_trailer(pdf)
     body, table = b"\n", b"xref\n0 1\n0000000000 65535 f\r\n"
     for number, content in sorted(objects.items()):

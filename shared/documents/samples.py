@@ -1,4 +1,4 @@
-"""A sample of each paper, by which templates are tried before anybody needs them."""
+"""Sample data for each kind of document, used to test templates before a real case needs them."""
 
 from collections.abc import Iterable, Iterator
 from datetime import date
@@ -24,13 +24,13 @@ from shared.texts.sentences import translate
 
 SAMPLE_DATE = date(2019, 12, 19)
 SAMPLE_NUMBER_PREFIX = "KRG"
-"""Begins the samples' numbers."""
+"""The prefix of the numbers in the sample data. It is replaced with the provider's own prefix."""
 STEP_KIND_BY_REPORT = {"report": "report", "income": "compute-income"}
-"""By the kind of a paper, that of the step in which it is drawn."""
+"""Maps each kind of report document to the kind of step that produces it."""
 
 
 def build_sample(edition: Edition, kind: str) -> PdfDocument:
-    """As this procedure gives it."""
+    """Build a sample document of this kind, adapted to the edition's procedure."""
     values, overrides = _load_sample_values()[kind], _procedure_values(edition, kind)
     prefix = edition.procedure.provider.number_prefix
     numbers = {
@@ -48,7 +48,9 @@ def build_sample(edition: Edition, kind: str) -> PdfDocument:
 
 
 def _procedure_values(edition: Edition, kind: str) -> dict[str, Any]:
-    """What the procedure's data say in the place of the sample's values, so that a template is tried with what it will get."""
+    """Return the procedure's own values that replace sample values, so that a template is tested with realistic
+    data.
+    """
     procedure, words = edition.procedure, get_display_names(edition)
     documents = [bilingual(word.title) for word in words.documents.values()]
     received = [{"title": title, "sheets": 2, "compared": bool(procedure.originals)} for title in documents]
@@ -75,7 +77,7 @@ def _procedure_values(edition: Edition, kind: str) -> dict[str, Any]:
 
 
 def _sample_grant(benefit: What) -> Giving:
-    """All of it; of a right any days."""
+    """Build a sample grant of the benefit's maximum amount. A right gets arbitrary dates."""
     mci_value = get_figure(MCI, SAMPLE_DATE).tenge if benefit.mci else None
     payment, payments = benefit.max_amount * (mci_value or 1), benefit.times or 1
     return Giving(
@@ -93,7 +95,10 @@ def _sample_grant(benefit: What) -> Giving:
 
 
 def check_templates_render(editions: Iterable[Edition]) -> None:
-    """Before anybody needs them. Raises InvalidRegulation for templates that can't be set, and for requisites."""
+    """Render a sample with every custom template.
+
+    Raise InvalidRegulation if a template or a requisites file is invalid.
+    """
     all_editions = list(editions)
     read_operator_requisites()
     faults = [
@@ -106,7 +111,10 @@ def check_templates_render(editions: Iterable[Edition]) -> None:
 
 
 def check_act_documents(act: Path, editions: Iterable[Edition]) -> Iterator[FileFault]:
-    """What is wrong with the requisites and templates in an act's folder; of each template a sample is drawn."""
+    """Yield the errors in the requisites and templates of an act's folder.
+
+    Each template is rendered with sample data.
+    """
     all_editions = list(editions)
     yield from _check_requisites(act, {edition.procedure.provider.code for edition in all_editions})
     for edition in all_editions:

@@ -1,9 +1,9 @@
-"""The installation's seal on a paper: what was issued can be told from what somebody changed or made, without a network.
+"""The installation's seal: an Ed25519 signature on a PDF, by which forged or changed documents can be detected offline.
 
-The seal is one more revision at the end of the file, made of the key and a signature over all that stands before. It must be
-there to the byte as we would write it, so nothing can be added, and what an added revision would draw anew can't be.
+The seal is a final PDF revision with the public key and a signature over all preceding bytes. Verification requires
+that revision to match byte for byte, so nothing can be appended and no later revision can change the pages.
 
-Why: docs/decisions/0029-sign-issued-pdfs-with-the-installation-key.md
+See docs/decisions/0029-sign-issued-pdfs-with-the-installation-key.md.
 """
 
 import re
@@ -20,25 +20,30 @@ SEAL_PATTERN = re.compile(
 
 
 class SealMissing(Exception):
-    """The file carries none: no installation issued it, or a program wrote it anew."""
+    """The PDF has no seal: no installation issued it, or another program rewrote it."""
 
 
 class SealBroken(Exception):
-    """The file isn't as it was issued."""
+    """The PDF was changed after it was issued."""
 
 
 def public_key(secret: bytes) -> str:
-    """By which anybody tells this installation's papers, in hexadecimal digits."""
+    """Return the installation's public key in hexadecimal.
+
+    Anyone can use it to recognise this installation's documents.
+    """
     return _derive_private_key(secret).public_key().public_bytes_raw().hex()
 
 
 def add_seal(pdf: bytes, secret: bytes) -> bytes:
-    """`pdf`: as it was drawn; the same one gets the same seal."""
+    """Append the installation's seal to a rendered PDF. The same PDF always gets the same seal."""
     return pdf + _build_seal_revision(pdf, public_key(secret), _derive_private_key(secret).sign(pdf).hex())
 
 
 def verify_seal(file: bytes) -> str:
-    """The public key of the installation that issued this very file. Raises NoSeal, Changed."""
+    """Verify the seal and return the public key of the installation that issued the PDF. Raise SealMissing or
+    SealBroken.
+    """
     match = next(iter(SEAL_PATTERN.finditer(file, max(len(file) - TRAILER_SEARCH_BYTES, 0))), None)
     if match is None:
         raise SealMissing if b"/ReglamentSeal" not in file else SealBroken
@@ -57,7 +62,7 @@ def _derive_private_key(secret: bytes) -> Ed25519PrivateKey:
 
 
 def _build_seal_revision(pdf: bytes, key: str, signature: str) -> bytes:
-    """A revision that adds an object to which nothing refers."""
+    """Build the PDF revision that holds the seal, as an object to which nothing refers."""
     seal_object = f"<</Type/ReglamentSeal/Key<{key}>/Signature<{signature}>>>"
     try:
         return build_revision(pdf, {next_object_number(pdf): seal_object.encode()})

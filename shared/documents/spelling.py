@@ -1,4 +1,4 @@
-"""Days and sums as officials write them, in Kazakh and in Russian."""
+"""Spells out dates and amounts in the official style, in Kazakh and Russian."""
 
 from datetime import date
 from decimal import Decimal
@@ -8,7 +8,7 @@ from typing import Any, Literal
 import yaml
 
 DocumentLanguage = Literal["kk", "ru"]
-"""The languages of papers."""
+"""The languages in which documents are written."""
 
 WORDS: dict[str, dict[str, Any]] = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8"))
 KAZAKH_WORDS = WORDS["kk"]
@@ -17,20 +17,22 @@ MAX_SPELLED_NUMBER = 10**12 - 1
 
 
 def spell_date(at: date, language: DocumentLanguage) -> str:
-    """«2019 жылғы 25 желтоқсан», «25 декабря 2019 года»."""
+    """Format a date in the official style, such as «2019 жылғы 25 желтоқсан» or «25 декабря 2019 года»."""
     month = WORDS[language]["months"][at.month - 1]
     return f"{at.year} жылғы {at.day} {month}" if language == "kk" else f"{at.day} {month} {at.year} года"
 
 
 def spell_document_date(at: date, language: DocumentLanguage) -> str:
-    """Beside the number of a paper: «2019 жылғы 25 желтоқсандағы», «от 25 декабря 2019 года»."""
+    """Format a date as it follows a document's number ("dated ..."), such as «от 25 декабря 2019 года»."""
     if language == "kk":
         return f"{at.year} жылғы {at.day} {KAZAKH_WORDS['of_months'][at.month - 1]}"
     return f"от {spell_date(at, language)}"
 
 
 def spell_amount(amount: str, language: DocumentLanguage) -> str:
-    """«3 000 000 (үш миллион) теңге 00 тиын». ValueError beyond what is written in words."""
+    """Format an amount in digits and words, such as «3 000 000 (үш миллион) теңге 00 тиын». Raise ValueError if it is
+    too large.
+    """
     whole, _, part = f"{Decimal(amount):.2f}".partition(".")
     digits = f"{int(whole):,}".replace(",", "\N{NO-BREAK SPACE}")
     unit = "теңге" if language == "kk" else "тенге"
@@ -38,7 +40,10 @@ def spell_amount(amount: str, language: DocumentLanguage) -> str:
 
 
 def spell_number(number: int, language: DocumentLanguage) -> str:
-    """A whole number. In Kazakh a hundred is «бір жүз», which leaves no room before it for another figure."""
+    """Spell out a whole number.
+
+    In Kazakh, 100 is «бір жүз» (one hundred), so that no word can be inserted before it.
+    """
     if not 0 <= number <= MAX_SPELLED_NUMBER:
         raise ValueError(f"{number} isn't written in words")
     if number == 0:

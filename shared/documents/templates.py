@@ -1,7 +1,7 @@
-"""The text of each paper: the house's, or a region's own, which lies in its act's folder or was published with the act.
+"""Finds a document's Typst template: published with the act, in the act's folder, or built in.
 
-`papers/contract.typ` there is for all procedures of the act, `papers/<procedure>/contract.typ` for one, and
-`contract.2020-02-12.typ` holds from that day on.
+In an act, `papers/contract.typ` applies to all procedures, `papers/<procedure>/contract.typ` to one procedure, and
+`contract.2020-02-12.typ` from that day on.
 """
 
 import os
@@ -28,7 +28,11 @@ class Template(NamedTuple):
 
 
 def find_template(edition: Edition, kind: str, day: date, published: Mapping[str, str]) -> Template:
-    """The one that holds on this day, the narrowest first; what was published with the act goes before its folder."""
+    """Return the template that is valid on this day.
+
+    Templates published with the act come first, then the act's folder, then the built-in ones. A procedure's own
+    template wins over the act's general one.
+    """
     subfolders, act_folder = (
         (ACT_TEMPLATES_DIR / edition.procedure.code, ACT_TEMPLATES_DIR),
         find_act_folder(edition.act.code),
@@ -48,7 +52,9 @@ def find_template(edition: Edition, kind: str, day: date, published: Mapping[str
 
 
 def list_act_templates(act: Path, procedure: str) -> list[tuple[str, Template]]:
-    """Those of this act's folder that are for this procedure, by the kind of paper, of every day."""
+    """Return the templates in an act's folder that apply to this procedure on any date, each with its kind of
+    document.
+    """
     paths = sorted([*act.glob("papers/*.typ"), *act.glob(f"papers/{procedure}/*.typ")])
     kinds = [
         (path, match["kind"] if (match := TEMPLATE_NAME_PATTERN.fullmatch(path.stem)) else path.stem) for path in paths
@@ -57,7 +63,7 @@ def list_act_templates(act: Path, procedure: str) -> list[tuple[str, Template]]:
 
 
 def _read_template(path: Path) -> Template:
-    """Raises InvalidRegulation."""
+    """Read a template file. Raise InvalidRegulation if it is not UTF-8."""
     try:
         return Template(path, path.read_text(encoding="utf-8"))
     except UnicodeDecodeError:
@@ -67,12 +73,12 @@ def _read_template(path: Path) -> Template:
 
 
 def find_act_folder(act: str) -> Path | None:
-    """Where the act of this code lies, if it does."""
+    """Return the folder of the act with this code, or None if the act has no folder."""
     return _act_folders_by_code(os.environ.get("REGLAMENT_REGULATIONS", "")).get(act)
 
 
 def _newest_valid_template(paths: Iterable[Path], kind: str, day: date) -> Path | None:
-    """Of this kind, the one that began last."""
+    """Return the path of the newest template of this kind that is already valid on `day`."""
     candidates = [
         (match["since"] or "", path)
         for path in paths
@@ -83,5 +89,5 @@ def _newest_valid_template(paths: Iterable[Path], kind: str, day: date) -> Path 
 
 @cache
 def _act_folders_by_code(_regulations_setting: str) -> dict[str, Path]:
-    """`_own`: the folders named beside the product's, which make another answer."""
+    """Return each act's folder by its code. The argument is only a cache key: the value of `REGLAMENT_REGULATIONS`."""
     return {read_act_code(folder): folder for folder in find_all_act_folders()}

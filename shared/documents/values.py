@@ -1,4 +1,4 @@
-"""What papers tell, as templates take it: each value in Kazakh and in Russian, ready to be set."""
+"""Formats values for document templates. Each value is prepared in both Kazakh and Russian."""
 
 from collections.abc import Sequence
 from datetime import date, datetime
@@ -16,7 +16,9 @@ from shared.procedure.display_names import participant_title
 
 BilingualText = dict[str, str]
 SigningMethod = Literal["account", "dissent", "scan", "refused"]
-"""How somebody signed: in the system, there with a dissenting opinion, on paper, or not at all, for a recorded reason."""
+"""How a person signed: in the system, in the system with a dissenting opinion, on paper, or not at all (with a
+reason).
+"""
 ID_NUMBER_LABELS = {"legal-entity": {"kk": "БСН", "ru": "БИН"}, "entrepreneur": {"kk": "ЖСН", "ru": "ИИН"}}
 ID_NUMBER_LABELS["citizen"] = ID_NUMBER_LABELS["entrepreneur"]
 
@@ -42,7 +44,7 @@ def _format_local_datetime(local: datetime) -> BilingualText:
 
 
 def format_document_date(case: Case, at: datetime) -> BilingualText:
-    """Before or after the number of a paper of that day."""
+    """Format a date in the form that stands next to a document's number ("dated ...")."""
     local = at.astimezone(case.calendar.zone).date()
     return {"kk": spell_document_date(local, "kk"), "ru": spell_document_date(local, "ru")}
 
@@ -60,7 +62,10 @@ def build_signature_line(
     dissent: str | None = None,
     account: UUID | None = None,
 ) -> dict[str, Any]:
-    """`role`: in which somebody signed; the code of a seat in a body. `by`: their account, where several sign."""
+    """Return the template values of one signature.
+
+    `role` is the signer's role, or the code of their seat in a body. Pass `account` if several people sign.
+    """
     values = {"name": name or UNKNOWN_NAME, "role": role, "at": format_case_datetime(case, at), "dissent": dissent}
     return {**values, "way": method, "by": account and str(account)}
 
@@ -68,7 +73,10 @@ def build_signature_line(
 def merge_signature_proofs(
     edition: Edition, signed: Sequence[dict[str, Any]], proofs: Sequence[SignatureProof]
 ) -> list[dict[str, Any]]:
-    """Those who signed, each with the proof where it was by certificate. Where a paper names nobody, the certificate does."""
+    """Return the signature lines, with certificate details added to those signed by certificate.
+
+    A signer without a line gets a new one, with the name from the certificate.
+    """
     lines = [dict(line) for line in signed]
     for proof in proofs:
         evidence = proof.evidence
@@ -99,7 +107,7 @@ def merge_signature_proofs(
 
 
 def _certificate_values(evidence: Evidence) -> dict[str, Any]:
-    """What tells the certificate from others, and the files by which anybody can check the signature."""
+    """Return the details that identify the certificate, and the files with which anyone can verify the signature."""
     certificate, issuer = evidence.certificates
     return {
         "holder": certificate.holder.name,
@@ -110,7 +118,7 @@ def _certificate_values(evidence: Evidence) -> dict[str, Any]:
 
 
 def applicant_values(case: Case) -> dict[str, Any]:
-    """As corrected since the registration."""
+    """Return the template values for the applicant, including corrections made after registration."""
     applicant, corrected = case.registered.applicant, case.corrected_fields
     kind, number = ID_NUMBER_LABELS[applicant.kind], applicant.number.text or UNKNOWN_NAME
     return {

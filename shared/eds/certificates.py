@@ -1,4 +1,6 @@
-"""Certificates of the National Certification Centre's form: whose one is, what its key signed, and who issued it."""
+"""X.509 certificates of Kazakhstan's National Certification Centre: read the holder, verify signatures, check the
+issuer.
+"""
 
 import re
 from base64 import b64decode
@@ -17,22 +19,25 @@ from cryptography.hazmat.primitives.serialization import load_der_public_key
 from shared.eds import gost
 
 DER_FIRST_BYTE = b"\x30"
-"""How its bytes begin; in base 64 that is an M."""
+"""The first byte of DER data. In base64 such data starts with "M"."""
 GOST_KEY_OID = "1.2.398.3.10.1.1.2.2"
-"""The kind of key, 34.10-2015 with 512 bits; also as the beginning of longer names."""
+"""The OID of 512-bit GOST 34.10-2015 keys. It is also matched as the prefix of longer OIDs."""
 ORGANISATION_SIGNER_OIDS = ("1.2.398.3.3.4.1.2.1", "1.2.398.3.3.4.1.2.2")
-"""The organisation's first head, and whoever has the right to sign for it."""
+"""The key usages of an organisation's chief executive and of a person authorised to sign for it."""
 HASHES: dict[str, type[hashes.HashAlgorithm]] = {
     "sha256": hashes.SHA256,
     "sha384": hashes.SHA384,
     "sha512": hashes.SHA512,
 }
 PARSE_ERRORS = (ValueError, TypeError, KeyError, IndexError, AttributeError, OverflowError, UnsupportedAlgorithm)
-"""What reading raises where bytes aren't of the kind that is expected."""
+"""The exceptions that parsing malformed ASN.1 data can raise."""
 
 
 class CertificateHolder(NamedTuple):
-    """Whose a certificate is. `bin`: of the organisation for which it was given; `decides`: whether they sign for all of it."""
+    """The person to whom a certificate was issued.
+
+    `bin` identifies their organisation, if the certificate names one.
+    """
 
     name: str
     iin: str | None
@@ -43,13 +48,13 @@ class CertificateHolder(NamedTuple):
 
 @dataclass(frozen=True)
 class Certificate:
-    """`der`: its bytes. Whatever reads them may raise what is UNREADABLE."""
+    """An X.509 certificate in DER form. It is parsed lazily, so any member may raise one of `PARSE_ERRORS`."""
 
     der: bytes
 
     @classmethod
     def parse_all(cls, content: bytes) -> list["Certificate"]:
-        """All that it has. Raises ValueError."""
+        """Return all certificates in a file's content. Raise ValueError if it is not a certificate file."""
         try:
             certificates = [cls(der) for der in decode_to_der(content)]
             _ = [(certificate.holder, certificate.validity_period) for certificate in certificates]
@@ -58,7 +63,7 @@ class Certificate:
         return certificates
 
     def __reduce__(self) -> tuple[type["Certificate"], tuple[bytes]]:
-        """What was read of it stays in the process that read it."""
+        """Pickle only the DER bytes, not the cached parsed objects."""
         return Certificate, (self.der,)
 
     @cached_property
@@ -75,7 +80,7 @@ class Certificate:
 
     @property
     def public_key_bytes(self) -> bytes:
-        """The public one, as its kind writes it."""
+        """The raw public key, in the encoding of its algorithm."""
         return bytes(self._key_info[1].contents[1:])
 
     @property
@@ -84,7 +89,7 @@ class Certificate:
 
     @property
     def allows_signing(self) -> bool:
-        """Whether its key is for signatures that can't be denied later, and not for log-in alone."""
+        """Whether the key may make non-repudiable signatures, as opposed to being for login only."""
         usage = self.asn1.key_usage_value
         return usage is not None and "non_repudiation" in usage.native
 
@@ -93,7 +98,7 @@ class Certificate:
 
     @property
     def is_ocsp_responder(self) -> bool:
-        """Whether it was given to answer whether others were revoked."""
+        """Whether the certificate may sign OCSP responses about the revocation of other certificates."""
         return "ocsp_signing" in self._purposes
 
     @cached_property
@@ -110,7 +115,10 @@ class Certificate:
         )
 
     def verify_signature(self, content: bytes, signature: bytes, hash_name: str) -> bool:
-        """Whether its key signed this. `digest`: by which hash, where the key itself doesn't say it."""
+        """Return whether this certificate's key signed the content.
+
+        `hash_name` is used for RSA; a GOST key implies its hash.
+        """
         if self.is_gost:
             return gost.verify(core.OctetString.load(self.public_key_bytes).native, content, signature)
         key = load_der_public_key(self._key_info.dump())
@@ -123,7 +131,7 @@ class Certificate:
         return True
 
     def is_issuer_of(self, other: "Certificate") -> bool:
-        """Whether its holder vouches for the other."""
+        """Return whether this certificate is named as the other's issuer and has signed it."""
         body, algorithm = other.asn1["tbs_certificate"], other.asn1["signature_algorithm"]
         names_match = self.asn1.subject == other.asn1.issuer
         return names_match and self.verify_signature(
@@ -136,7 +144,9 @@ class Certificate:
 
     @cached_property
     def _key_info(self) -> Any:
-        """The key with its kind, not opened further: the library does that for the kinds alone that it knows."""
+        """The key and its algorithm as a plain ASN.1 sequence, because asn1crypto parses only key types that it
+        knows.
+        """
         return core.Sequence.load(self.asn1["tbs_certificate"]["subject_public_key_info"].dump())
 
     @property
@@ -146,7 +156,10 @@ class Certificate:
 
 
 def decode_to_der(content: bytes) -> list[bytes]:
-    """From DER, PEM or base 64 alone, also as Notepad saves them; never none. Raises ValueError."""
+    """Return the DER objects in DER, PEM or bare base64 content, with or without a byte order mark.
+
+    The result is never empty. Raise ValueError if the content cannot be decoded.
+    """
     if content.startswith(DER_FIRST_BYTE):
         return [content]
     text = content.removeprefix(BOM_UTF8)
@@ -156,7 +169,7 @@ def decode_to_der(content: bytes) -> list[bytes]:
 
 
 def hash_name_of(algorithm: Any, default: str = "") -> str:
-    """The hash that the algorithm of a signature names."""
+    """Return the name of the hash in a signature algorithm, or `default` if it names none."""
     try:
         return str(algorithm.hash_algo)
     except ValueError:

@@ -1,4 +1,4 @@
-"""What a command's signature goes through: whose it has to be, whether it holds, and what is kept of it."""
+"""Handle the signature on a command: check who signed, verify it, and store the evidence."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -21,8 +21,11 @@ SigningMode = Literal["earnest", "trial", "text"]
 
 @dataclass(frozen=True, slots=True)
 class CommandSigner:
-    """`holder`: what stands for the number of who signs. `use`: in earnest; for a command that is only tried, which needs no
-    signature; or to learn what would be signed."""
+    """Verifies and records the signature on one command.
+
+    `holder` is the keyed digest of the signer's IIN or BIN. `use` is "earnest" for a real command, "trial" for a dry
+    run, which needs no signature, or "text" to find out what would be signed.
+    """
 
     notary: SignatureVerifier
     secret: bytes
@@ -30,7 +33,7 @@ class CommandSigner:
     use: SigningMode = "earnest"
 
     def uses_certificate(self, signature: str | None) -> bool:
-        """Whether a command that brings this signature, or none, is to be signed so."""
+        """Return whether a command with this signature, or without one, must be signed with a certificate."""
         required = self.use == "text" or self.notary.trust.signatures == "eds"
         return self.use != "trial" and (required or signature is not None)
 
@@ -44,9 +47,13 @@ class CommandSigner:
         dissent: str | None = None,
         received_at: datetime | None = None,
     ) -> None:
-        """Keep what proves that they signed these texts, sealed under the owner's key, unless they sign by their account alone.
-        It tells the text, so it is asked after every rule. `organisation`: the BIN for which they sign, where that is known;
-        `came`: when, if not now. Raises SignatureNeeded, and whatever is wrong with the signature."""
+        """Verify the signature of these texts and store the evidence, encrypted with the owner's key.
+
+        Do nothing if the user signs with their account alone. Call this after all other rules, because its refusal
+        reveals the text to sign. `organisation` is the BIN they must sign for, if known. `received_at` defaults to now.
+
+        Raise SignatureNeeded or a refusal about the signature.
+        """
         if not self.uses_certificate(signature):
             return
         cover, at = build_cover_text(texts, dissent), received_at or work.now
@@ -56,7 +63,7 @@ class CommandSigner:
         self._require_expected_signer(signed.holder, organisation)
         evidence = (await self.notary.collect_evidence(signed, work.now)).model_copy(update={"text": cover})
         await work.load_person_keys([owner])
-        if not work.keys.has_key(owner):  # intake makes a provider's when it starts
+        if not work.keys.has_key(owner):  # intake creates a provider's key at startup
             raise Unavailable
         personal_evidence = Personal(person=owner, text=evidence.model_dump_json(exclude_none=True))
         for text in texts:
@@ -75,7 +82,10 @@ class CommandSigner:
 
 
 def require_certificate_matches_account(holder: CertificateHolder, secret: bytes, account_digest: str | None) -> None:
-    """`account`: what stands for the IIN or BIN of an account. Raises OtherIin, CertificateNotForSigning."""
+    """Check that the certificate's holder is the account's person, or may sign for the account's organisation.
+
+    `account_digest` is the keyed digest of the account's IIN or BIN. Raise OtherIin or CertificateNotForSigning.
+    """
     if holder.iin and compute_holder_digest(secret, holder.iin) == account_digest:
         return
     if not holder.bin or compute_holder_digest(secret, holder.bin) != account_digest:

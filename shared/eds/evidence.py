@@ -1,4 +1,4 @@
-"""What is kept of a signature: enough to judge it as of its day, years later and offline."""
+"""The stored evidence of a signature: enough to verify it offline, years later, as of the day it was made."""
 
 from base64 import b64decode
 from collections.abc import Iterator, Sequence
@@ -19,19 +19,24 @@ from shared.eds.verification import (
 )
 
 MAX_OCSP_WAIT = timedelta(days=1)
-"""So long a signature that came may wait for the authority's answer; assumed."""
+"""How long a received signature may wait for the certification authority's response. The value is an assumption."""
 
 
 def build_cover_text(texts: Sequence[str], dissent: str | None) -> str | None:
-    """What one signature is of that stands for several texts, or for a dissent as well: it names each by its digest."""
+    """Return one text to sign that lists the digests of several texts and of a dissenting opinion.
+
+    Return None for a single text without a dissent, which is signed directly.
+    """
     if len(texts) == 1 and not dissent:
         return None
     return canonical({"signs": sorted(map(digest_of, texts)), **({"dissent": digest_of(dissent)} if dissent else {})})
 
 
 class Evidence(BaseModel):
-    """The signature itself, who issued its certificate, and what the authority answered; DER in base 64. `text`: what is signed,
-    where that is `covering`."""
+    """A signature, its issuer's certificate and the OCSP response (`answer`), each as base64 DER.
+
+    `text` is the signed cover text, if one signature covers several texts.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -41,7 +46,7 @@ class Evidence(BaseModel):
     text: str | None = None
 
     def as_files(self) -> Iterator[tuple[str, bytes]]:
-        """By the endings under which other programs know them."""
+        """Yield each part of the evidence with the file extension that other programs expect."""
         yield "p7s", b64decode(self.signature)
         yield "cer", b64decode(self.issuer)
         yield "ocsp", b64decode(self.answer)
@@ -50,11 +55,14 @@ class Evidence(BaseModel):
 
     @property
     def certificates(self) -> tuple[Certificate, Certificate]:
-        """The signer's, and that of who issued it."""
+        """The signer's certificate and the issuer's certificate."""
         return extract_signer_certificate(b64decode(self.signature)), Certificate(b64decode(self.issuer))
 
     def verify_as_of_signing(self, text: str) -> tuple[VerifiedSignature, datetime]:
-        """Who signed this text, and when, however long ago. Raises what `read` and `must_stand` refuse with."""
+        """Verify the signature of this text as of the day it was made. Return it with the time of the OCSP response.
+
+        Raise the refusals of `verify_cms_signature` and `require_not_revoked`.
+        """
         signature, issuer, answer = (b64decode(part) for part in (self.signature, self.issuer, self.answer))
         if self.text and digest_of(text) not in self.text:
             raise SignatureBroken

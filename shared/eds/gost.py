@@ -1,6 +1,7 @@
-"""GOST 34.10-2015 with 512 bits, as Kazakh certificates have it: the curve id-tc26-gost-3410-12-512-paramSetA, the hash Streebog.
+"""Verification of 512-bit GOST 34.10-2015 signatures, as used by Kazakh certificates.
 
-Numbers are written little-endian, and the digest is read so. Points are kept as x/z² and y/z³: that spares many divisions.
+The curve is id-tc26-gost-3410-12-512-paramSetA and the hash is Streebog. Numbers and the digest are little-endian.
+Points use Jacobian coordinates (x/z², y/z³), which avoids most divisions.
 """
 
 from typing import NamedTuple
@@ -10,11 +11,10 @@ from shared.eds.streebog import streebog
 FIELD_PRIME = 2**512 - 569
 GROUP_ORDER = int("F" * 62 + "FF27E69532F48D89116FF22B8D4E0560609B4B38ABFAD2B85DCACDB1411F10B275", 16)
 NUMBER_BYTES = 64
-"""Bytes of a number."""
 
 
 class Point(NamedTuple):
-    """`z` 0: the point at infinity."""
+    """A curve point in Jacobian coordinates. `z` is 0 for the point at infinity."""
 
     x: int
     y: int
@@ -22,7 +22,7 @@ class Point(NamedTuple):
 
     @property
     def affine(self) -> "Point":
-        """The same with `z` 1."""
+        """The same point in affine coordinates, that is, with `z` equal to 1."""
         inverse = pow(self.z, -1, FIELD_PRIME)
         return Point(self.x * inverse**2 % FIELD_PRIME, self.y * inverse**3 % FIELD_PRIME)
 
@@ -37,11 +37,11 @@ BASE_POINT = Point(
     ),
 )
 CURVE_B = (BASE_POINT.y**2 - BASE_POINT.x**3 + 3 * BASE_POINT.x) % FIELD_PRIME
-"""The curve's b; its a is -3."""
+"""The coefficient b of the curve equation. The coefficient a is -3."""
 
 
 def verify(key: bytes, content: bytes, signature: bytes) -> bool:
-    """Whether the holder of the public key, two numbers, signed this."""
+    """Return whether the signature of this content is valid for the public key, given as two coordinates."""
     if not len(key) == len(signature) == 2 * NUMBER_BYTES:
         return False
     (x, y), (r, s) = decode_number_pair(key), decode_number_pair(signature)
@@ -58,12 +58,12 @@ def decode_number_pair(pair: bytes) -> tuple[int, int]:
 
 
 def digest_to_scalar(content: bytes) -> int:
-    """The number that is signed."""
+    """Return the content's Streebog digest as the non-zero integer that is signed."""
     return int.from_bytes(streebog(content), "little") % GROUP_ORDER or 1
 
 
 def multiply_and_add(scalar: int, point: Point, other_scalar: int = 0, other_point: Point = POINT_AT_INFINITY) -> Point:
-    """Of so many times the one point and so many times the other, both counted at once from the highest bit on."""
+    """Return `scalar * point + other_scalar * other_point`, computed in one pass from the highest bit."""
     addends, result = (POINT_AT_INFINITY, point, other_point, _add_points(point, other_point)), POINT_AT_INFINITY
     for bit in reversed(range(max(scalar.bit_length(), other_scalar.bit_length()))):
         result = _add_points(_double_point(result), addends[(scalar >> bit & 1) + 2 * (other_scalar >> bit & 1)])

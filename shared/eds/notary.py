@@ -1,6 +1,6 @@
-"""A signature checked once, when it comes.
+"""Verify a signature when it is received, including the online revocation check.
 
-The reckoning takes more than a tenth of a second, so it is done by a process of its own.
+The arithmetic takes more than 0.1 seconds, so it runs in a worker process.
 """
 
 import asyncio
@@ -23,21 +23,26 @@ from shared.refusal import Refused
 
 T = TypeVar("T")
 MAX_VERIFY_CPU_SECONDS = 5
-"""Seconds of CPU for a check: no signature that somebody made takes so long."""
+"""The CPU time limit for one check. No genuine signature takes this long."""
 
 
 @cache
 def _shared_pool() -> ProcessPoolExecutor:
-    """One for all of this process, started by the first signature."""
+    """Return the worker pool shared by this process. It is started for the first signature."""
     return start_fold_workers(1)
 
 
 @dataclass(frozen=True)
 class SignatureVerifier:
+    """Verifies signatures in a worker process, against the installation's trusted certification authorities."""
+
     trust: TrustConfig
 
     async def verify(self, text: str | bytes, signature: str | bytes, at: datetime) -> VerifiedSignature:
-        """Whose signature of this text it is, as of this instant. Raises SignatureNotTaken, and what `read` refuses with."""
+        """Verify a signature of this text as of the time `at`, without checking revocation.
+
+        Raise SignatureNotTaken or a refusal of `verify_cms_signature`.
+        """
         self.require_trusted_issuers()
         content = text.encode() if isinstance(text, str) else text
         return await _run_in_worker(
@@ -45,12 +50,15 @@ class SignatureVerifier:
         )
 
     def require_trusted_issuers(self) -> None:
-        """Raises SignatureNotTaken."""
+        """Raise SignatureNotTaken if this installation trusts no certification authority."""
         if not self.trust.issuers:
             raise SignatureNotTaken
 
     async def collect_evidence(self, signed: VerifiedSignature, now: datetime) -> Evidence:
-        """What is kept of it, once the authority says that the certificate stands. Raises what `must_stand` refuses with."""
+        """Check with the authority that the certificate is not revoked, and return the evidence to store.
+
+        Raise CertificateRevoked or RevocationUnknown.
+        """
         ocsp_response = await self.trust.query_ocsp(signed.ocsp_request)
         await _run_in_worker(
             RevocationUnknown, require_not_revoked, signed.certificate, signed.issuer, ocsp_response, now
@@ -62,8 +70,11 @@ class SignatureVerifier:
 
 
 async def _run_in_worker(crash_refusal: type[Refused], check: Callable[..., T], *args: object) -> T:
-    """In the process that helps. That may have been killed, or ended by somebody else's check, so it is tried once more in one
-    of its own. Raises `endless` where that ends too."""
+    """Run a check in the shared worker process.
+
+    That process may have been killed, possibly by another request's check. The check is then retried once in a new
+    process. Raise `crash_refusal` if that process dies too.
+    """
     loop = asyncio.get_running_loop()
     try:
         return await loop.run_in_executor(_shared_pool(), _run_with_cpu_limit, MAX_VERIFY_CPU_SECONDS, check, *args)
@@ -79,7 +90,7 @@ async def _run_in_worker(crash_refusal: type[Refused], check: Callable[..., T], 
 
 
 def _run_with_cpu_limit(seconds: float, check: Callable[..., T], *args: object) -> T:
-    """The timer ends the process; waiting for a busy machine doesn't count."""
+    """Run a check under a CPU timer that kills the process. Time spent waiting for a busy machine does not count."""
     signal.setitimer(signal.ITIMER_PROF, seconds)
     try:
         return check(*args)

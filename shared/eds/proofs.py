@@ -1,5 +1,8 @@
-"""The signatures by certificate that a text has, whatever it is the text of. They stand in a stream of their own, written
-together with the step that was signed: no rule has to read their kilobytes."""
+"""Store the certificate signatures of any text.
+
+They are written to their own stream, in the same commit as the signed step, so that business rules never have to load
+their kilobytes.
+"""
 
 from datetime import datetime
 from uuid import UUID
@@ -15,7 +18,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 class SignatureProof(BaseModel):
-    """Who signed, in which role, and when it came. `by`: nobody, where the system took it from the applicant."""
+    """The record of one signature: the signer, their role, the time of receipt and the encrypted evidence (`kept`).
+
+    `by` is None if the system received the signature from the applicant.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -26,12 +32,12 @@ class SignatureProof(BaseModel):
 
     @property
     def evidence(self) -> Evidence | None:
-        """None once its owner is erased."""
+        """The signature's evidence, or None if its owner was erased."""
         return Evidence.model_validate_json(self.kept.text) if self.kept.text else None
 
 
 class SignedText(Aggregate):
-    """Known by its digest."""
+    """The signatures of one text, which is identified by its digest."""
 
     class FirstSigned(Aggregate.Created):
         digest: str

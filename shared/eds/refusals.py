@@ -1,4 +1,4 @@
-"""Why a signature doesn't count: one class for each way in which a check fails."""
+"""Errors raised when a signature is not accepted, one class for each kind of failure."""
 
 from typing import Self
 
@@ -6,7 +6,7 @@ from shared.refusal import Refused
 
 
 class SignatureBroken(Refused):
-    """The signature isn't one of this text: one of them was changed on the way, or it signs another."""
+    """The signature does not match the text. One of them was altered, or the signature is for a different text."""
 
     status = 422
     field = "/signature"
@@ -20,7 +20,7 @@ class ChainUntrusted(Refused):
 
 
 class CertificateExpired(Refused):
-    """The certificate's term is over."""
+    """The certificate has expired."""
 
     status = 422
     field = "/signature"
@@ -28,7 +28,7 @@ class CertificateExpired(Refused):
 
 
 class CertificateNotYetValid(Refused):
-    """The certificate's term hasn't begun."""
+    """The certificate is not valid yet."""
 
     status = 422
     field = "/signature"
@@ -43,28 +43,31 @@ class CertificateRevoked(Refused):
 
 
 class RevocationUnknown(Refused):
-    """The authority doesn't say whether the certificate was revoked; nobody is refused for that, it is asked again."""
+    """The certification authority did not say whether the certificate is revoked.
+
+    This is transient: retry the request.
+    """
 
     status = 503
     default_retry_after = 10
 
 
 class CertificateNotForSigning(Refused):
-    """The certificate is for log-in alone, or doesn't let its holder sign for the organisation."""
+    """The certificate is for login only, or does not let its holder sign for the organisation."""
 
     status = 422
     field = "/signature"
 
 
 class OtherIin(Refused):
-    """The certificate is somebody else's."""
+    """The certificate belongs to another person."""
 
     status = 422
     field = "/signature"
 
 
 class OtherBin(Refused):
-    """The certificate isn't that of the organisation for which is signed."""
+    """The certificate does not belong to the organisation on whose behalf the text is signed."""
 
     status = 422
     field = "/signature"
@@ -72,18 +75,18 @@ class OtherBin(Refused):
 
 
 class SignatureNeeded(Refused):
-    """This installation takes such a step with an electronic signature alone, or somebody asked what would be signed."""
+    """This step requires a digital signature, or the client asked for the text that would be signed."""
 
     field = "/signature"
 
     def with_text(self, text: str, organisation: str | None) -> Self:
-        """The text may name people, so it is no parameter."""
+        """Attach the text to sign. It is not a message parameter, because it may contain personal data."""
         self.text_to_sign, self.signer_bin = text, organisation
         return self
 
 
 class SignatureNotTaken(Refused):
-    """This installation takes no electronic signatures: it accepts no authority."""
+    """This installation accepts no digital signatures, because it trusts no certification authority."""
 
     status = 422
     field = "/signature"

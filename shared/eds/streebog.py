@@ -1,7 +1,7 @@
-"""Streebog with 512 bits (GOST R 34.11-2012, RFC 6986): the hash that goes with Kazakh signatures.
+"""The 512-bit Streebog hash (GOST R 34.11-2012, RFC 6986), which Kazakh signatures use.
 
-No kept-up library has it in Python. A block is one number here, and what the standard does with each of its 64 bytes, put in its
-place by substitution, transposition and matrix, is looked up.
+No maintained Python library implements it. A block is held as one integer. The substitution, transposition and matrix
+steps are precomputed in a lookup table for each of its 64 bytes.
 """
 
 from functools import cache, lru_cache, reduce
@@ -44,12 +44,12 @@ ROUND_CONSTANTS = tuple(
         "378ee767f11631bad21380b00449b17acda43c32bcdf1d77f82012d430219f9b5d80ef9d1891cc86e71da4aa88e12852faf417d5d9b21b9948bc924af11bd720",
     )
 )
-"""The keys' constants, one for each of twelve rounds."""
+"""The key schedule's constants, one for each of the twelve rounds."""
 
 
 @lru_cache(maxsize=64)
 def streebog(content: bytes) -> bytes:
-    """Its digest. Takes milliseconds for each kilobyte: for texts, not for files."""
+    """Return the Streebog-512 digest. It takes milliseconds per kilobyte, so use it for texts and not for files."""
     state = length = total = 0
     blocks = [
         int.from_bytes(content[offset : offset + BLOCK_BYTES], "little")
@@ -82,7 +82,7 @@ def _lps_transform(number: int) -> int:
 
 @cache
 def _lps_table() -> tuple[tuple[int, ...], ...]:
-    """What each byte becomes at each place of a block."""
+    """Return the lookup table that gives the transformed value of each byte at each position of a block."""
     rows = [int.from_bytes(MATRIX[offset : offset + 8], "big") for offset in range(0, len(MATRIX), 8)]
     by_row = [[_multiply_by_matrix(rows[8 * row : 8 * row + 8], byte) for byte in SUBSTITUTION] for row in range(8)]
     return tuple(

@@ -1,11 +1,12 @@
-"""Whose certificates count, and whether signatures are asked for: the operator's data, in a file that REGLAMENT_EDS names.
+"""The trusted certification authorities and the signature policy, read from the file that REGLAMENT_EDS names.
 
     signatures: either
     roots: [root_gost_2022.cer]
     issuers: [nca_gost_2022.cer]
     ocsp: http://ocsp.pki.gov.kz/
 
-The certificates lie beside it, as PEM or DER. Without the file signatures are the acts of accounts, recorded as such.
+The certificates are in the same folder, as PEM or DER. Without this file, a signature is only a recorded action of the
+logged-in account.
 """
 
 import asyncio
@@ -27,16 +28,18 @@ from shared.procedure.editions import FileFault, InvalidRegulation, read_file
 from shared.tls import allow_home_made_ca
 
 SignaturePolicy = Literal["recorded", "either", "eds"]
-"""How steps are signed: by whoever is logged in, as the log records; with a certificate; or as they like."""
+"""How steps are signed: "recorded" by the logged-in account, "eds" with a certificate, or "either" as the user
+prefers.
+"""
 OcspClient = Callable[[bytes], Awaitable[bytes]]
-"""Asks an authority whether a certificate was revoked. Raises RevocationUnknown."""
+"""Sends an OCSP request to a certification authority and returns the response. Raises RevocationUnknown on failure."""
 DEMO_EXTENSION_OID = "2.25.166314705202637987793591768852030435089"
-"""An extension of the certificates that demonstrations issue, by which a real installation knows them."""
+"""The extension that marks demonstration certificates, so that a real installation can reject them."""
 OCSP_TIMEOUT_SECONDS = 10.0
 
 
 def _validate_url(text: str) -> str:
-    """Raises ValueError."""
+    """Return the text, or raise ValueError if it is not an HTTP URL."""
     try:
         HttpUrl(text)
     except ValueError:
@@ -58,7 +61,10 @@ class EdsFile(RegulationModel):
 
 @dataclass(frozen=True)
 class TrustConfig:
-    """`issuers`: whose certificates count; `roots`: who vouches for those."""
+    """The signature policy and the trusted authorities.
+
+    Users' certificates must come from `issuers`, whom `roots` certify.
+    """
 
     signatures: SignaturePolicy
     issuers: tuple[Certificate, ...]
@@ -74,13 +80,16 @@ NO_TRUST = TrustConfig("recorded", (), ocsp_unavailable)
 
 
 def load_trust_config() -> TrustConfig:
-    """By the operator's file. Raises InvalidRegulation, with what is wrong there."""
+    """Load the file that REGLAMENT_EDS names, or trust no authority if it is unset.
+
+    Raise InvalidRegulation if it is invalid.
+    """
     path = os.environ.get("REGLAMENT_EDS", "")
     return read_trust(Path(path)) if path else NO_TRUST
 
 
 def read_trust(path: Path) -> TrustConfig:
-    """Raises InvalidRegulation."""
+    """Read and validate a trust file and its certificates. Raise InvalidRegulation if they are invalid."""
     config = read_file(path, EdsFile)
     roots, issuers = (
         tuple(certificate for name in names for certificate in _read_certificates(path.parent / name))
@@ -92,7 +101,7 @@ def read_trust(path: Path) -> TrustConfig:
 
 
 def _read_certificates(path: Path) -> list[Certificate]:
-    """Raises InvalidRegulation."""
+    """Return the certificates in a file. Raise InvalidRegulation if it cannot be read or parsed."""
     try:
         return Certificate.parse_all(path.read_bytes())
     except OSError as error:
@@ -121,10 +130,10 @@ def _is_issued_by_root(root: Certificate, issuer: Certificate) -> bool:
 
 
 async def _post_ocsp_request(address: str, ocsp_request: bytes) -> bytes:
-    """Raises RevocationUnknown."""
+    """Send an OCSP request and return the response's body. Raise RevocationUnknown on an HTTP error or a timeout."""
     headers = {"Content-Type": "application/ocsp-request"}
     try:
-        # By the office's proxy where there is one: what comes back is signed, and the question names nobody.
+        # Using the office's proxy is safe: the response is signed and the request contains no personal data.
         async with (
             asyncio.timeout(OCSP_TIMEOUT_SECONDS),
             httpx.AsyncClient(verify=_ssl_context(), timeout=OCSP_TIMEOUT_SECONDS, trust_env=True) as http,
@@ -137,5 +146,5 @@ async def _post_ocsp_request(address: str, ocsp_request: bytes) -> bytes:
 
 @cache
 def _ssl_context() -> SSLContext:
-    """Made once: it takes longer than what is asked."""
+    """Return a shared SSL context, because creating one takes longer than the request itself."""
     return allow_home_made_ca(httpx.create_ssl_context())

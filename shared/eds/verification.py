@@ -1,6 +1,7 @@
-"""Whether a signature holds: one way for RSA and GOST. Nothing is fetched here: what the authority says is given.
+"""Verify RSA and GOST signatures. This module does no I/O: the caller supplies the OCSP response.
 
-First the signature itself, its certificate and who issued that; then, with the authority's answer, whether it was revoked.
+First the signature, its certificate and the issuer are verified. Then the OCSP response shows whether the certificate
+was revoked.
 """
 
 import hashlib
@@ -23,11 +24,13 @@ from shared.eds.refusals import (
 from shared.eds.streebog import streebog
 
 MAX_OCSP_RESPONSE_AGE = timedelta(minutes=10)
-"""How old an answer of the authority may be."""
 
 
 class VerifiedSignature(NamedTuple):
-    """A signature that holds but for what the authority says. `question`: what it is asked."""
+    """A signature that is valid, except that revocation is not checked yet.
+
+    `ocsp_request` is the request for that check.
+    """
 
     signature: bytes
     certificate: Certificate
@@ -40,7 +43,9 @@ class VerifiedSignature(NamedTuple):
 
 
 def decode_signature(signature: str | bytes) -> bytes:
-    """From PEM, as NCALayer gives it, or base 64 alone; from a file as it is. Raises SignatureBroken."""
+    """Return a signature as DER, from PEM (as NCALayer returns it), bare base64 or DER. Raise SignatureBroken
+    otherwise.
+    """
     try:
         return decode_to_der(signature.encode("ascii") if isinstance(signature, str) else signature)[0]
     except ValueError as error:
@@ -50,8 +55,10 @@ def decode_signature(signature: str | bytes) -> bytes:
 def verify_cms_signature(
     text: bytes, signature: bytes, issuers: Iterable[Certificate], at: datetime
 ) -> VerifiedSignature:
-    """What this signature (CMS) says of this text, as of this instant. Raises SignatureBroken, ChainUntrusted,
-    CertificateNotYetValid, CertificateExpired, CertificateNotForSigning."""
+    """Verify a CMS signature of this text, and its certificate as of the time `at`.
+
+    Raise SignatureBroken, ChainUntrusted, CertificateNotYetValid, CertificateExpired or CertificateNotForSigning.
+    """
     try:
         certificate = _verify_signer(text, signature)
         issuer = next((issuer for issuer in issuers if issuer.is_issuer_of(certificate)), None)
@@ -72,11 +79,13 @@ def verify_cms_signature(
 
 
 def require_not_revoked(certificate: Certificate, issuer: Certificate, ocsp_response: bytes, at: datetime) -> None:
-    """The answer is about this certificate, of that moment, and the issuer's or its responder's. Raises CertificateRevoked,
-    RevocationUnknown."""
+    """Require a fresh OCSP response, signed by the issuer or its responder, that says the certificate is good.
+
+    Raise CertificateRevoked or RevocationUnknown otherwise.
+    """
     try:
         status = _ocsp_status(certificate, issuer, ocsp_response, at)
-    except PARSE_ERRORS as error:  # it is the answer that is broken, not the signature
+    except PARSE_ERRORS as error:  # the OCSP response is malformed, not the signature
         raise RevocationUnknown from error
     if status == "revoked":
         raise CertificateRevoked
@@ -85,7 +94,7 @@ def require_not_revoked(certificate: Certificate, issuer: Certificate, ocsp_resp
 
 
 def is_ocsp_response(content: bytes) -> bool:
-    """Whether an authority said this, be it that it doesn't know, and not some web server."""
+    """Return whether the bytes are an OCSP response of any status, and not, for example, a web page."""
     try:
         return bool(ocsp.OCSPResponse.load(content, strict=True)["response_status"].native)
     except PARSE_ERRORS:
@@ -93,19 +102,22 @@ def is_ocsp_response(content: bytes) -> bool:
 
 
 def ocsp_produced_at(ocsp_response: bytes) -> datetime:
-    """When the authority gave it."""
+    """Return the time at which the certification authority produced an OCSP response."""
     at: datetime = ocsp.OCSPResponse.load(ocsp_response).response_data["produced_at"].native
     return at
 
 
 def extract_signer_certificate(signature: bytes) -> Certificate:
-    """The certificate by which it claims to be made."""
+    """Return the signer's certificate that is embedded in a CMS signature, without verifying it."""
     content = cms.ContentInfo.load(signature, strict=True)["content"]
     return _find_certificate(content["certificates"], content["signer_infos"][0]["sid"])
 
 
 def _verify_signer(text: bytes, signature: bytes) -> Certificate:
-    """Whose signature of this text it is. Raises SignatureBroken."""
+    """Verify that the signature covers this text and return the signer's certificate.
+
+    Raise SignatureBroken otherwise.
+    """
     certificate = extract_signer_certificate(signature)
     [info] = cms.ContentInfo.load(signature, strict=True)["content"]["signer_infos"]
     attributes = {entry["type"].native: entry["values"] for entry in info["signed_attrs"]}
@@ -136,10 +148,10 @@ def _find_certificate(embedded: Any, sid: Any) -> Certificate:
 
 
 def build_ocsp_request(certificate: Certificate, issuer: Certificate) -> bytes:
-    """As the authority's protocol names a certificate (RFC 6960, 4.1.1)."""
+    """Return an OCSP request for the certificate, identified as in RFC 6960, section 4.1.1."""
     cert_id = {
         "hash_algorithm": {"algorithm": "sha1"},
-        "issuer_name_hash": hashlib.sha1(issuer.asn1.subject.dump()).digest(),  # noqa: S324 - a name, no proof
+        "issuer_name_hash": hashlib.sha1(issuer.asn1.subject.dump()).digest(),  # noqa: S324 - SHA-1 is only an identifier here
         "issuer_key_hash": hashlib.sha1(issuer.public_key_bytes).digest(),  # noqa: S324
         "serial_number": certificate.serial,
     }
@@ -147,7 +159,7 @@ def build_ocsp_request(certificate: Certificate, issuer: Certificate) -> bytes:
 
 
 def _ocsp_status(certificate: Certificate, issuer: Certificate, ocsp_response: bytes, at: datetime) -> str:
-    """good, revoked or unknown."""
+    """Return the certificate's status from an OCSP response: "good", "revoked" or "unknown"."""
     response = ocsp.OCSPResponse.load(ocsp_response, strict=True)
     basic, data = response.basic_ocsp_response, response.response_data
     embedded = [Certificate(entry.dump()) for entry in basic["certs"] or ()]

@@ -1,15 +1,15 @@
-"""Phone numbers and addresses as people write them, brought into the one form that is kept."""
+"""Normalise phone numbers and addresses from the way people type them to the form that is stored."""
 
 import re
 import unicodedata
 
 _SEPARATORS_PATTERN = re.compile(r"[\s().\u2010-\u2015-]+")
 _KAZAKHSTAN_NUMBER_PATTERN = re.compile(r"(?:8|7|\+7)?(7[0-9]{9})")
-"""Kazakhstan's numbers begin with 7, and are dialled with 8 before them within the country."""
+"""Kazakhstan's phone numbers begin with 7. Inside the country they are dialled with the prefix 8."""
 
 
 def normalize_phone(value: object) -> object:
-    """`8 701 555 01 23` as `+77015550123`; what is no text stays for the field to refuse."""
+    """Normalise `8 701 555 01 23` to `+77015550123`. A non-string is returned unchanged, for the field to reject."""
     if not isinstance(value, str):
         return value
     digits = re.sub(r"^00", "+", _SEPARATORS_PATTERN.sub("", value))
@@ -18,7 +18,7 @@ def normalize_phone(value: object) -> object:
 
 
 def strip_invisible(value: object) -> object:
-    """Without blanks at its ends, and without those that have no width."""
+    """Strip whitespace, control characters and zero-width characters from both ends of a string."""
     if not isinstance(value, str):
         return value
     is_visible = [unicodedata.category(letter) not in ("Cc", "Cf", "Zs", "Zl", "Zp") for letter in value]

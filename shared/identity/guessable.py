@@ -1,4 +1,4 @@
-"""Passwords that are long enough, and still among the first that anybody tries."""
+"""Detect passwords that are long enough but still easy to guess."""
 
 import re
 from itertools import pairwise
@@ -15,7 +15,7 @@ CHARACTER_SEQUENCES = (
     "абвгдежзийклмнопрстуфхцчшщ",
     "йцукенгшщзхъфывапролджэячсмитьбю",
 )
-"""Alphabets, and the ways of a finger over a keyboard."""
+"""Alphabets and common paths across a keyboard."""
 ADJACENT_PAIRS = {pair for run in CHARACTER_SEQUENCES for way in (run, run[::-1]) for pair in pairwise(way)}
 COMMON_WORD_PATTERN = re.compile(
     r"p[a@]ssw[o0]rd|пароль|құпиясөз|reglament|регламент|admin(istrator)?|operator|оператор|welcome|iloveyou"
@@ -23,13 +23,13 @@ COMMON_WORD_PATTERN = re.compile(
 )
 REPETITION_PATTERN = re.compile(r"(.+?)\1+")
 NUMBER_ONLY_PATTERN = re.compile(r"[\d\s+().-]+")
-"""An IIN, a phone or a birthday, which others know."""
+"""Matches an IIN, a phone number or a date of birth, which other people may know."""
 MIN_INDEPENDENT_PARTS = 5
-"""Things to guess: a run, a known word, a year, and whatever is repeated count as one each."""
+"""A password needs this many parts. A character sequence, a common word, a year and a repetition each count as one."""
 
 
 class PasswordGuessable(Refused):
-    """A number, a run of keys, a repetition or a word that everybody tries."""
+    """The password is easy to guess: it is a number, a key sequence, a repetition or a common word."""
 
     status = 422
     field = "/password"
@@ -44,6 +44,6 @@ def is_guessable(password: str) -> bool:
 
 
 def reject_guessable_password(password: str, field: str = "/password") -> None:
-    """Raises PasswordGuessable."""
+    """Raise PasswordGuessable for the given field if the password is easy to guess."""
     if is_guessable(password):
         raise PasswordGuessable().for_field(field)

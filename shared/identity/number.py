@@ -1,4 +1,4 @@
-"""IIN of a person and BIN of a legal entity: twelve digits, the last of which checks the others."""
+"""Validate a person's IIN and a legal entity's BIN. Both have twelve digits, and the last is a check digit."""
 
 import re
 from datetime import date
@@ -14,31 +14,31 @@ TWELVE_DIGITS_PATTERN = "^[0-9]{12}$"
 _FIRST_WEIGHTS = (1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)
 _SECOND_WEIGHTS = (3, 4, 5, 6, 7, 8, 9, 10, 11, 1, 2)
 _FIFTH_DIGITS_BY_KIND = {"citizen": "0123", "entrepreneur": "01236", "legal-entity": "456"}
-"""In an IIN it begins the day of birth; in a BIN it tells a legal entity (4, 5) or an entrepreneurs' partnership (6)."""
+"""In an IIN, the fifth digit starts the day of birth. In a BIN, it marks a legal entity (4, 5) or a partnership (6)."""
 _CENTURY_BY_SEVENTH_DIGIT = {"1": 1800, "2": 1800, "3": 1900, "4": 1900, "5": 2000, "6": 2000}
-"""Of the day of birth, by an IIN's seventh digit, which is odd for men."""
+"""An IIN's seventh digit gives the century of birth. It is odd for men."""
 
 
 class InvalidNumber(Refused, ValueError):
-    """No IIN or BIN; a ValueError too, so that a pydantic field that parses one tells its place."""
+    """The text is not a valid IIN or BIN. It is also a ValueError, so that pydantic reports which field is wrong."""
 
     status = 422
 
 
 class NotTwelveDigits(InvalidNumber):
-    """An IIN or BIN is exactly twelve digits."""
+    """The IIN or BIN does not have exactly twelve digits."""
 
 
 class WrongCheckDigit(InvalidNumber):
-    """The last digit doesn't follow from the eleven before it: at least one digit is mistyped."""
+    """The check digit does not match the first eleven digits, so at least one digit is mistyped."""
 
 
 class NeverIssued(InvalidNumber):
-    """Both weighted sums of the first eleven digits leave 10, so no number with them exists."""
+    """No IIN or BIN starts with these eleven digits, because both weighted sums leave a remainder of 10."""
 
 
 class NumberWarning(StrEnum):
-    """What looks odd in a number without being wrong: its fifth digit is that of another kind of holder."""
+    """A warning about a valid IIN or BIN whose fifth digit suggests another kind of holder."""
 
     NOT_OF_A_CITIZEN = "not-of-a-citizen"
     NOT_OF_AN_ENTREPRENEUR = "not-of-an-entrepreneur"
@@ -46,17 +46,17 @@ class NumberWarning(StrEnum):
 
 
 def parse_iin(text: str) -> Iin:
-    """The IIN in `text`, blanks around it dropped; raises NotTwelveDigits, NeverIssued or WrongCheckDigit."""
+    """Return the IIN in `text` without surrounding spaces. Raises NotTwelveDigits, NeverIssued or WrongCheckDigit."""
     return Iin(_validate_number(text))
 
 
 def parse_bin(text: str) -> Bin:
-    """The BIN in `text`, blanks around it dropped; raises NotTwelveDigits, NeverIssued or WrongCheckDigit."""
+    """Return the BIN in `text` without surrounding spaces. Raises NotTwelveDigits, NeverIssued or WrongCheckDigit."""
     return Bin(_validate_number(text))
 
 
 def compute_check_digit(first_eleven: str) -> int | None:
-    """The twelfth digit that belongs to eleven digits; None when no number with them is ever issued."""
+    """Return the check digit for the first eleven digits, or None if no number with them is ever issued."""
     for weights in (_FIRST_WEIGHTS, _SECOND_WEIGHTS):
         remainder = sum(weight * int(digit) for weight, digit in zip(weights, first_eleven, strict=True)) % 11
         if remainder != 10:
@@ -65,14 +65,14 @@ def compute_check_digit(first_eleven: str) -> int | None:
 
 
 def find_number_warning(number: str, kind: Literal["citizen", "entrepreneur", "legal-entity"]) -> NumberWarning | None:
-    """Whether the number looks like somebody else's than this applicant's; never a reason to refuse."""
+    """Return a warning if the number seems to belong to another kind of applicant. It is never a ground for refusal."""
     if number[4] in _FIFTH_DIGITS_BY_KIND[kind]:
         return None
     return NumberWarning(f"not-of-{'an' if kind == 'entrepreneur' else 'a'}-{kind}")
 
 
 def parse_birth_date(iin: str) -> date | None:
-    """The day of birth that an IIN begins with; None where there is no such day, as in a BIN."""
+    """Return the date of birth encoded in an IIN, or None if it is not a valid date, as in a BIN."""
     century = _CENTURY_BY_SEVENTH_DIGIT.get(iin[6])
     try:
         return date(century + int(iin[:2]), int(iin[2:4]), int(iin[4:6])) if century else None

@@ -1,4 +1,4 @@
-"""Who acts: the roles of the regulations, each held for a provider or a body."""
+"""The roles that regulations assign, and grants of a role for a provider or a body."""
 
 from enum import StrEnum
 from uuid import UUID
@@ -7,7 +7,7 @@ from pydantic import BaseModel, ConfigDict
 
 
 class Role(StrEnum):
-    """The actors of the regulations, those who run the installation, and the system itself."""
+    """The roles of the regulations' actors, of the people who run the installation, and of the system itself."""
 
     APPLICANT = "applicant"
     REPRESENTATIVE = "representative"
@@ -32,13 +32,14 @@ class Role(StrEnum):
 
 
 OFFICIAL_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
-"""Whoever acts in a case for its provider; the procedure's step says which of them."""
+"""The roles that act in a case for its provider. Each step of a procedure names one of them."""
 
 
 class Grant(BaseModel):
-    """One role of an account, for a provider (its code), for a body (its id), for both or for neither.
+    """One role of an account, optionally limited to a provider (by code), a body (by id) or both.
 
-    A reporter's is for the state body that is evaluated and, as provider, the organisation that reports (its BIN)."""
+    For a reporter, `body` is the evaluated state body and `provider` is the BIN of the reporting organisation.
+    """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 

@@ -1,4 +1,7 @@
-"""Short-lived signed tokens: the issuer holds the private key, every service checks with the public one, alone."""
+"""Short-lived signed access tokens (JWT).
+
+The issuer has the private key; each service verifies locally with the public key.
+"""
 
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
@@ -23,7 +26,8 @@ from shared.texts.languages import Language
 
 _ALGORITHM = "EdDSA"
 _ISSUER = "reglament"
-# The moment of issue isn't checked: the clocks of two machines differ by more than nothing. That of expiry is, each time.
+# The issue time is not verified, because machines' clocks differ. The expiry is checked on every use, outside the
+# cache.
 _DECODE_OPTIONS: Options = {
     "require": ["iss", "sub", "exp", "lang", "grants"],
     "verify_iat": False,
@@ -32,17 +36,17 @@ _DECODE_OPTIONS: Options = {
 
 
 INVALID_TOKEN_HEADERS = {"WWW-Authenticate": 'Bearer error="invalid_token"'}
-"""RFC 6750, 3.1."""
+"""The response header for a rejected token, as in RFC 6750, section 3.1."""
 
 
 class TokenExpired(Unauthenticated):
-    """The token's time is over; log in again."""
+    """The access token has expired, so the caller must log in again."""
 
     headers = INVALID_TOKEN_HEADERS
 
 
 class TokenInvalid(Unauthenticated):
-    """This is no token of this installation."""
+    """The access token is malformed or was not issued by this installation."""
 
     headers = INVALID_TOKEN_HEADERS
 
@@ -54,14 +58,17 @@ class NotYourProvider(Forbidden):
 
 
 class NotYourBody(Forbidden):
-    """The caller doesn't hold this role in the body that the case is before."""
+    """The caller does not have this role in the body that is considering the case."""
 
     param_names = ("role",)
 
 
 class Caller(BaseModel):
-    """Who makes a request, as the token says it; `expires_at` is system time. `session`: in which it was given; `holder`: what
-    stands for their IIN or BIN, by which their certificates are told."""
+    """The authenticated caller of a request, as the token describes them.
+
+    `expires_at` is system time. `session` is the login session that issued the token. `holder` is the digest of the
+    caller's IIN or BIN, used to recognise their certificates.
+    """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -73,19 +80,21 @@ class Caller(BaseModel):
     holder: str | None = None
 
     def has_role(self, role: Role, provider: str | None = None, body: UUID | None = None) -> bool:
-        """Whether one grant gives this role, for this provider and in this body where they are named."""
+        """Return True if one of the caller's grants gives this role, for the provider and the body if they are
+        specified.
+        """
         return any(
             grant.role == role and provider in (None, grant.provider) and body in (None, grant.body)
             for grant in self.grants
         )
 
     def require_provider_role(self, role: Role, *, provider: str) -> None:
-        """Refuses with NotYourProvider unless the caller holds the role for this provider."""
+        """Raise NotYourProvider unless the caller has the role for this provider."""
         if not self.has_role(role, provider=provider):
             raise NotYourProvider(role=role)
 
     def require_body_role(self, role: Role, *, body: UUID) -> None:
-        """Refuses with NotYourBody unless the caller holds the role in this body."""
+        """Raise NotYourBody unless the caller has the role in this body."""
         if not self.has_role(role, body=body):
             raise NotYourBody(role=role)
 
@@ -100,7 +109,7 @@ def issue_token(
     session: UUID | None = None,
     holder: str | None = None,
 ) -> str:
-    """A token that says who the account is for `lifetime` from now (system time)."""
+    """Return a signed access token for the account, valid for `lifetime` from now (system time)."""
     now = datetime.now(UTC)
     claims = {
         "iss": _ISSUER,
@@ -116,7 +125,7 @@ def issue_token(
 
 
 def verify_token(public_key: Ed25519PublicKey, token: str) -> Caller:
-    """The caller that a token names; raises TokenExpired, or TokenInvalid for anything else that is wrong with it."""
+    """Return the caller that a token names. Raises TokenExpired, or TokenInvalid for any other defect."""
     caller = _decode_signed_token(public_key.public_bytes_raw(), token)
     if caller.expires_at <= datetime.now(UTC):
         raise TokenExpired
@@ -125,7 +134,7 @@ def verify_token(public_key: Ed25519PublicKey, token: str) -> Caller:
 
 @lru_cache(maxsize=10_000)
 def _decode_signed_token(public_key: bytes, token: str) -> Caller:
-    """Whom the owner of the key signed this for, until whenever: the same for the same text, so it is checked once."""
+    """Verify a token's signature and return its caller, ignoring expiry. The result never changes, so it is cached."""
     try:
         claims = jwt.decode(
             token,
@@ -149,14 +158,14 @@ def _decode_signed_token(public_key: bytes, token: str) -> Caller:
 
 
 def create_key_pair() -> tuple[bytes, bytes]:
-    """A new pair (private, public), both PEM."""
+    """Generate an Ed25519 key pair and return (private, public) in PEM format."""
     key = Ed25519PrivateKey.generate()
     private = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
     return private, key.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo)
 
 
 def load_private_key(pem: bytes) -> Ed25519PrivateKey:
-    """The signing key of a PEM; ValueError when it is another kind of key."""
+    """Load the signing key from PEM. Raises ValueError if it is not an Ed25519 key."""
     key = load_pem_private_key(pem, password=None)
     if not isinstance(key, Ed25519PrivateKey):
         raise ValueError("the signing key isn't Ed25519")
@@ -164,7 +173,7 @@ def load_private_key(pem: bytes) -> Ed25519PrivateKey:
 
 
 def load_public_key(pem: bytes) -> Ed25519PublicKey:
-    """The verifying key of a PEM; ValueError when it is another kind of key."""
+    """Load the verification key from PEM. Raises ValueError if it is not an Ed25519 key."""
     key = load_pem_public_key(pem)
     if not isinstance(key, Ed25519PublicKey):
         raise ValueError("the verifying key isn't Ed25519")

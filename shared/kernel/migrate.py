@@ -1,7 +1,8 @@
-"""Forward-only migrations: numbered SQL files, the kernel's first, then the service's, under one lock.
+"""Forward-only migrations: numbered SQL files, first the kernel's and then the service's, applied under one lock.
 
-A file is one transaction. One that begins with the comment `-- statement by statement` is none, as `create index concurrently`
-and `vacuum` want it: it may be run again, so each of its statements must bear that.
+Each file runs in one transaction. A file that starts with `-- statement by statement` runs without a transaction, as
+`create index concurrently` and `vacuum` require. Such a file may run again, so each of its statements must be
+idempotent.
 """
 
 import asyncio
@@ -26,19 +27,22 @@ ROLE_PLACEHOLDER_PATTERN = re.compile(r"(?<!:):service\b")
 RECORD_MIGRATION_SQL = "insert into migrations(name, digest) values($1, $2)"
 NO_TRANSACTION_MARKER = "-- statement by statement\n"
 INVALIDATE_READ_MODELS_SQL = "delete from views"
-"""Read models that were built, and perhaps missed something, while texts were sorted otherwise."""
+"""Forces a rebuild of all read models. One that was built under another collation may have missed events."""
 
 
 class MigrationChanged(Exception):
-    """A migration that has run was edited afterwards: write a new one instead."""
+    """A migration file was edited after it had been applied. Write a new migration instead."""
 
 
 async def migrate(dsn: str, service: str, *folders: Path) -> list[str]:
-    """Apply what hasn't run yet, as the database's owner; returns the names applied. Two at once: one waits."""
+    """Apply the pending migrations and return their names.
+
+    Connect as the database owner. Concurrent calls take turns.
+    """
     connection = await asyncpg.connect(dsn)
     try:
         await connection.execute(DISABLE_TIMEOUTS_SQL)
-        while not await connection.fetchval(TRY_LOCK_SQL):  # noqa: ASYNC110 - a waiting statement would hold up an index that is being made
+        while not await connection.fetchval(TRY_LOCK_SQL):  # noqa: ASYNC110 - a blocking statement would stall a concurrent index build
             await asyncio.sleep(0.05)
         await connection.execute(CREATE_MIGRATIONS_TABLE_SQL)
         applied_digests = {r["name"]: r["digest"] for r in await connection.fetch(SELECT_APPLIED_SQL)}

@@ -1,4 +1,4 @@
-"""The legal act that a procedure stands in, and the edition: one procedure with its act, as it was published."""
+"""Models of a legal act and of an edition (one published procedure together with its act)."""
 
 from datetime import date, datetime
 from functools import cached_property
@@ -16,12 +16,18 @@ from shared.texts.sentences import translate
 
 
 class Registered(RegulationModel):
+    """The date and number of the act's official registration."""
+
     day: date
     number: str
 
 
 class InForce(RegulationModel):
-    """First day in force, and the first day on which it is not any more; assumed where the text prints neither."""
+    """The period in which an act is in force.
+
+    `since` is the first day in force, and `until` is the first day no longer in force. Set `assumed` if the act's text
+    states neither date.
+    """
 
     since: date
     until: date | None = None
@@ -40,14 +46,16 @@ class InForce(RegulationModel):
 
 
 class ProviderHours(WorkingTime, Sourced):
-    """The working time of one provider or office, as a paragraph states it, or assumed."""
+    """The working hours of one provider or office, either stated in a paragraph of the act or assumed."""
 
     paragraph: Paragraph | None = None
 
 
 class Office(Sourced):
-    """A body beside the providers whose officials act in their cases; `per_unit`: one in each unit of the territory, of which
-    the application names its own."""
+    """An organisation other than the provider whose officials take part in the provider's cases.
+
+    With `per_unit`, every settlement has its own office, and the application names the settlement.
+    """
 
     title: Names
     per_unit: bool = False
@@ -64,10 +72,14 @@ def _validate_calendar_name(name: str) -> str:
 
 
 class Act(RegulationModel):
-    """The legal act that holds the procedures. `working_time`: of providers and offices whose hours aren't the calendar's;
-    `offices`: who else acts in their cases, by code; `units`: the settlements of its territory, where some have one each;
-    `paragraphs`: how many each part of it has; `sections`: those that list sub-items, as counted in the text;
-    `unnamed_part`: the part whose paragraphs are written without it."""
+    """The legal act that defines one or more procedures.
+
+    `working_time` gives the hours of providers and offices that differ from the calendar's. `offices` lists, by code,
+    other organisations that take part in cases. `units` lists the settlements, if some offices exist once per
+    settlement. `paragraphs` gives the number of paragraphs in each part of the act. `sections` lists the paragraphs
+    that have sub-items, as counted in the text. `unnamed_part` is the part whose paragraphs are cited without a part
+    name.
+    """
 
     code: Code
     title: Names
@@ -86,16 +98,18 @@ class Act(RegulationModel):
     sections: tuple[Section, ...] = ()
 
     def has_expired(self, now: datetime) -> bool:
-        """Whether the last day on which it was in force has passed there."""
+        """Return True if the act's last day in force has passed in the act's time zone."""
         until = self.in_force.until
         return until is not None and until <= now.astimezone(get_zone(self.zone)).date()
 
     def office_scope(self, code: str, unit: str | None) -> str:
-        """For whom the roles of this office are held: itself, or that of the unit."""
+        """Return the scope in which roles of this office are held: its code, or `code/unit` for a per-settlement
+        office.
+        """
         return f"{code}/{unit}" if self.offices[code].per_unit else code
 
     def office_scopes(self, *, office_code: str | None = None) -> list[str]:
-        """For whom roles can be held beside the providers; `of`: one office alone."""
+        """Return the role scopes of all offices of the act, or only those of the office `office_code`."""
         units_by_office = {code: self.units if office.per_unit else [None] for code, office in self.offices.items()}
         return [
             self.office_scope(code, unit)
@@ -106,8 +120,11 @@ class Act(RegulationModel):
 
 
 class Edition(RegulationModel):
-    """What a case runs on: one procedure with its act, as it was published. `words`: what people call its things, where it came
-    in an archive; of an act in a folder these lie there."""
+    """A published version of one procedure together with its act. Every case runs on one edition.
+
+    `words` holds the act's display names if the act was uploaded as an archive. An act in a folder keeps them in that
+    folder.
+    """
 
     act: Act
     procedure: Procedure
@@ -119,10 +136,12 @@ class Edition(RegulationModel):
 
     @cached_property
     def provider_calendar(self) -> Calendar:
-        """The calendar that the terms of this procedure's provider run by."""
+        """The working-day calendar in which the provider's time limits are counted."""
         return get_calendar(self.act.zone, self.act.calendar, self.act.working_time.get(self.procedure.provider.code))
 
     def calendar_for_office(self, office_scope: str) -> Calendar:
-        """The same for what is done there (`fire`, `akim/taukent`): an office may have hours of its own."""
+        """Return the working-day calendar of an office (such as `fire` or `akim/taukent`), which may have its own
+        hours.
+        """
         office_hours = self.act.working_time.get(office_scope.partition("/")[0])
         return get_calendar(self.act.zone, self.act.calendar, office_hours) if office_hours else self.provider_calendar

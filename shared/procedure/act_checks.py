@@ -1,4 +1,4 @@
-"""What an act and its procedures must agree in: each names only what the other has."""
+"""Checks that an act and its procedures are consistent: each refers only to things that the other defines."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date, datetime, time
@@ -15,11 +15,11 @@ from shared.texts.sentences import TranslatedMessage, translate
 from shared.texts.strict_yaml import KeyPath
 
 OFFICE_STEP_KINDS = ("register", "pass-on", "report", "determine", "notify")
-"""Kinds of steps that officials of an office beside the provider can do."""
+"""The kinds of steps that an office other than the provider can perform."""
 
 
 def check_providers(act: Act, procedures: Sequence[Procedure]) -> Iterator[Fault]:
-    """What the act says of a provider that there isn't."""
+    """Report working hours of an unknown provider, and offices that use a provider's code."""
     providers = sorted({p.provider.code for p in procedures})
     for code in act.working_time.keys() - {*providers, *act.offices}:
         message = "no procedure of the act has this provider; there are: {known}"
@@ -29,7 +29,7 @@ def check_providers(act: Act, procedures: Sequence[Procedure]) -> Iterator[Fault
 
 
 def check_actors(act: Act, procedure: Procedure) -> Iterator[Fault]:
-    """Whoever is said to act is a role, a body as a whole, or an office of the act."""
+    """Report actors that are neither a role, a collective body nor an office of the act."""
     other_actors = (*get_args(CollectiveActor), *act.offices)
     for loc, actor in _iter_actors(procedure):
         if actor and actor not in {*Role, *other_actors}:
@@ -45,7 +45,7 @@ def _iter_actors(procedure: Procedure) -> Iterator[tuple[KeyPath, str | None]]:
 
 
 def check_offices(act: Act, procedure: Procedure) -> Iterator[Fault]:
-    """Steps of an office that the act doesn't have, or of a kind that only the provider does."""
+    """Report steps assigned to an unknown office, and office steps of a kind that only the provider can perform."""
     has_several_counters = any(isinstance(step.office, tuple) for _, _, step in procedure.located_steps)
     for loc, _, step in procedure.located_steps:
         lists_counters = isinstance(step.office, tuple)
@@ -70,7 +70,7 @@ def check_offices(act: Act, procedure: Procedure) -> Iterator[Fault]:
 
 
 def check_units(act: Act) -> Iterator[Fault]:
-    """Offices in each unit need units, and the other way round."""
+    """Report per-settlement offices in an act without settlements, and settlements without any such office."""
     if act.units and not any(office.per_unit for office in act.offices.values()):
         yield Fault(("units",), translate("no office is marked as one per unit; mark one, or leave the units out"))
     for code, office in act.offices.items():
@@ -79,7 +79,7 @@ def check_units(act: Act) -> Iterator[Fault]:
 
 
 def check_bring_steps(procedure: Procedure) -> Iterator[Fault]:
-    """What the applicant is to bring is among the documents, and there is a term after which it counts as missed."""
+    """Check that each `bring` step names known documents and has a time limit after which it counts as missed."""
     document_codes = [d.code for d in procedure.documents]
     for loc, action, step in procedure.located_steps:
         if unknown := [code for code in step.documents if code not in document_codes]:
@@ -95,7 +95,10 @@ def check_bring_steps(procedure: Procedure) -> Iterator[Fault]:
 
 
 def check_sections(act: Act, procedures: Sequence[Procedure]) -> Iterator[Fault]:
-    """What the act counts for a procedure that there isn't. Nothing runs by it, so it is for lint to say."""
+    """Report sections of the act that refer to an unknown procedure.
+
+    Sections do not affect running cases, so only the linter runs this check.
+    """
     codes = sorted(p.code for p in procedures)
     for i, section in enumerate(act.sections):
         if section.procedure not in codes:
@@ -104,8 +107,11 @@ def check_sections(act: Act, procedures: Sequence[Procedure]) -> Iterator[Fault]
 
 
 def check_demo_start(edition: Edition) -> Iterator[Fault]:
-    """It begins on a day on which an application can be filed. For lint to say too: a correction of the calendar may take
-    that day away from data that run."""
+    """Check that the procedure's demonstration starts on a day when an application can be filed.
+
+    Only the linter runs this check, because a calendar correction can turn that day into a holiday for an edition that
+    is already in use.
+    """
     if message := _explain_closed_day(edition, edition.procedure.demonstration.starts_on):
         yield Fault(("demonstration", "starts_on"), message)
 

@@ -1,6 +1,6 @@
-"""What every part of the format is made of: codes, paragraphs, names, conditions and moments.
+"""Basic types of the regulation format: codes, paragraphs, names, conditions and moments.
 
-Why: docs/decisions/0002-time-limits-name-their-start.md
+See docs/decisions/0002-time-limits-name-their-start.md.
 """
 
 from functools import cached_property
@@ -17,7 +17,7 @@ Code = Annotated[str, StringConstraints(pattern=CODE_PATTERN, max_length=64)]
 Paragraph = Annotated[str, StringConstraints(pattern=PARAGRAPH_PATTERN)]
 
 STEP_OUTCOME_PATTERN = r"^[a-z0-9]+(-[a-z0-9]+)*(\.[a-z0-9]+(-[a-z0-9]+)*)?$"
-"""A code, and after a point how it ended."""
+"""A step code, optionally followed by a dot and an outcome, such as `check.admitted`."""
 
 
 class RegulationModel(BaseModel):
@@ -28,7 +28,7 @@ NonEmptyText = Annotated[str, StringConstraints(min_length=1)]
 
 
 class Names(RegulationModel):
-    """The same name in the three languages; kk is official."""
+    """A name in Kazakh, Russian and English. The Kazakh version is the official one."""
 
     kk: NonEmptyText
     ru: NonEmptyText
@@ -36,12 +36,12 @@ class Names(RegulationModel):
 
     @cached_property
     def by_language(self) -> dict[str, str]:
-        """For what is written as JSON; not to be changed."""
+        """The names as a dictionary for JSON output. The dictionary is cached, so do not modify it."""
         return self.model_dump()
 
 
 class Sourced(RegulationModel):
-    """Something the text says at a paragraph, or that no text says and is assumed."""
+    """A rule with its source: either a paragraph of the act, or `assumed: true` if no legal text states it."""
 
     paragraph: Paragraph | None = None
     assumed: bool = False
@@ -54,7 +54,7 @@ class Sourced(RegulationModel):
 
 
 class After(RegulationModel):
-    """A step that must be complete, with any outcome or a certain one; written `check` or `check.admitted`."""
+    """A precondition: a step that must be complete, with any outcome (`check`) or a specific one (`check.admitted`)."""
 
     step: Code
     outcome: Code | None = None
@@ -76,9 +76,12 @@ class After(RegulationModel):
 
 
 class Moment(RegulationModel):
-    """What a term runs from: a moment that a fact states (receipt, call-close, the day of a list), the last of all that the
-    action waits for (ready), the first completion of a step (the previous action), or the latest one (last sitting, approval).
-    Exactly one."""
+    """The moment from which a time limit runs. Set exactly one field.
+
+    `moment` is `receipt`, `call-close`, `day` (the day of a beneficiary list) or `ready` (when everything that the
+    action waits for is complete). `first` names a step and means its first completion. `latest` means its latest
+    completion, such as the last sitting.
+    """
 
     moment: Literal["receipt", "call-close", "ready", "day"] | None = None
     first: Code | None = None

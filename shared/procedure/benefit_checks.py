@@ -1,4 +1,4 @@
-"""What an official's decision and its money must hold together in: somebody decides, and every figure and day is known."""
+"""Consistency checks of a procedure's benefits: an official decides on them, and every figure and date is known."""
 
 from collections.abc import Iterator
 
@@ -30,7 +30,9 @@ def check_benefits(procedure: Procedure) -> Iterator[Fault]:
         if procedure.result == "assistance" or procedure.people:
             yield Fault(("result",), translate("the procedure names no benefit; add gives"))
         return
-    yield from check_paths(procedure)  # what is given is at stake, so these don't wait for lint
+    yield from check_paths(
+        procedure
+    )  # Benefits are at stake, so run these checks on loading and not only in the linter.
     if "determine" not in kinds:
         yield Fault(("gives",), translate("nobody decides on the benefit: add a step of kind determine"))
     if procedure.people and any(benefit.day is None for benefit in procedure.gives.what):
@@ -44,7 +46,7 @@ def check_benefits(procedure: Procedure) -> Iterator[Fault]:
 
 
 def _check_reference_days(procedure: Procedure) -> Iterator[Fault]:
-    """Every day that something is counted by is one that the application has."""
+    """Check that every day from which something is counted is available in the application."""
     for loc, moment in iter_moments(procedure):
         if moment and moment.moment == "day" and not procedure.people:
             yield Fault(loc, translate("only a list of people is for a fixed day; name a time limit and its moment"))

@@ -1,5 +1,8 @@
-"""What a decision can give: money counted by a figure of the year, once or month by month, or a right for a time; and when it
-stops."""
+"""Models of the benefits that a decision can grant, and of the grounds for stopping them.
+
+A benefit is either money (paid once or periodically, often counted in a reference figure) or a right that is valid for
+a time.
+"""
 
 from calendar import monthrange
 from datetime import datetime
@@ -16,22 +19,22 @@ from shared.texts.sentences import translate
 
 NON_LEAP_YEAR = 2015
 MCI = "mci"
-"""The monthly calculation index, in which acts count."""
+"""The code of the monthly calculation index (MCI), the unit in which acts state amounts."""
 EVENT_DATE_FIELD = "happened_on"
-"""The field of a procedure's form that `within` counts from: 15.11.2015."""
+"""The form field with the date from which a benefit's `within` limit is counted, written as 15.11.2015."""
 PAYMENT_INTERVAL_MONTHS = {"month": 1, "quarter": 3, "half-year": 6}
-"""From one payment to the next, in months."""
+"""The number of months between two payments, by the value of `every`."""
 
 
 class Threshold(RegulationModel):
-    """So many per cent of a figure of the year."""
+    """An income limit, as a percentage of a reference figure."""
 
     percent: int = Field(ge=1, le=1000)
     of: Code
 
 
 class Means(Sourced):
-    """How the household's income is judged: by the month and head, over so many months, against a threshold."""
+    """The household income test: monthly income per person over `months` months must not exceed `at_most`."""
 
     months: int = Field(ge=1, le=12)
     at_most: Threshold
@@ -39,8 +42,11 @@ class Means(Sourced):
 
 @published_as("shared__procedure__gives__Stop")
 class Stop(Sourced):
-    """Why something that is given month by month ends before its time. `for_good`: it can't be over, as a death: so it
-    stops all that the person has, what is applied for later too."""
+    """A ground for stopping a periodic benefit early.
+
+    `for_good` marks a permanent ground, such as death. It stops all of the person's benefits, including those applied
+    for later.
+    """
 
     code: Code
     title: Names
@@ -48,10 +54,14 @@ class Stop(Sourced):
 
 
 class What(Sourced):
-    """One thing that can be given, in MCI or in tenge. `up_to`: whoever decides says how much of it; `every`: again and again, so
-    many `times`, or to the end of the budget's year; `family`: it is given to the household as a whole. `within`: how soon after
-    the event one has to apply. `day`: month and day for which everybody on a list gets it. In the place of money it may be a
-    right that is `valid` for a time; `renew`: in so many of its last days one can apply for it again."""
+    """One benefit that can be granted: an amount in MCI or tenge, or a right that is `valid` for a time.
+
+    With `up_to`, the amount is a maximum and the decision sets the actual amount. With `every`, the payment repeats
+    `times` times, or until the end of the budget year. With `family`, the benefit goes to the household as a whole.
+    `within` is how soon after the event the applicant must apply. `day` is the month and day for which everyone on a
+    beneficiary list receives it. `renew` is the number of days before a right expires in which the applicant can apply
+    again.
+    """
 
     code: Code
     title: Names
@@ -90,8 +100,12 @@ class What(Sourced):
 
 
 class Gives(RegulationModel):
-    """`once_a_year`: nobody is given the same twice in a calendar year; `budget`: all of it lies within the provider's budget of
-    the year; `in_kind`: goods may be given for the money; `recovery`: what was overpaid comes back."""
+    """The benefits of a procedure and the rules for granting them.
+
+    `once_a_year`: a person cannot receive the same benefit twice in a calendar year. `budget`: all grants must fit
+    within the provider's yearly budget. `in_kind`: goods may be provided instead of money. `recovery`: overpayments
+    must be repaid.
+    """
 
     what: tuple[What, ...] = Field(min_length=1)
     once_a_year: Sourced | None = None
@@ -107,14 +121,14 @@ class Gives(RegulationModel):
         return next((stop for stop in self.stops if stop.code == code), None)
 
     def get_benefit(self, code: str) -> What:
-        """That which was proposed or given by this data itself."""
+        """Return a benefit that is known to exist, because it was proposed or granted under this same edition."""
         benefit = self.find_benefit(code)
         assert benefit, f"{code} was never among what is given here"
         return benefit
 
 
 def parse_event_date(text: str, zone: ZoneInfo) -> datetime | None:
-    """What a form's `happened_on` says; None for what is no day of any calendar."""
+    """Parse the form's `happened_on` value. Return None if it is not a valid date."""
     try:
         return datetime.strptime(text, "%d.%m.%Y").replace(tzinfo=zone)
     except ValueError:

@@ -1,4 +1,4 @@
-"""The body that decides in a procedure: how it votes, and who signs its protocol."""
+"""Models of a procedure's decision-making body: its voting rules and the signers of its protocol."""
 
 from decimal import Decimal
 from typing import Any, Literal
@@ -9,13 +9,13 @@ from shared.procedure.basics import Names, RegulationModel, Sourced
 
 
 class Quorum(RegulationModel):
-    """A sitting has a quorum when those present are more than this share of the members of that day."""
+    """The quorum rule: more than this share of the members on the day of the sitting must be present."""
 
     more_than: Decimal = Field(ge=0, lt=1)
 
 
 class BodyRules(Sourced):
-    """How the body decides."""
+    """The quorum and voting rules of a decision-making body."""
 
     quorum: Quorum
     recused_count_for_quorum: bool
@@ -26,14 +26,14 @@ class BodyRules(Sourced):
 
 
 class Signers(Sourced):
-    """Who of the members signs the protocol: all of that day, or those present at the sitting."""
+    """Which members sign the protocol: all members on the day of the sitting, or only those present."""
 
     who: Literal["all", "present"]
 
     @model_validator(mode="before")
     @classmethod
     def convert_legacy_readings(cls, value: Any) -> Any:
-        """Editions published earlier say it as two readings, one of them in use."""
+        """Accept the format of older editions, which list two readings of the act and name the one in use."""
         if not (isinstance(value, dict) and "in_use" in value):
             return value
         reading = next(r for r in value["readings"] if r["value"] == value["in_use"])
@@ -45,9 +45,10 @@ class Signers(Sourced):
 
 
 class Body(RegulationModel):
-    """The body that decides: its kind, names, rules, and who signs its protocol.
+    """The decision-making body of a procedure: its kind, title, voting rules and protocol signers.
 
-    `secretary_signs`: where the secretary signs it too. Where no step approves it, all sign and nobody approves.
+    Set `secretary_signs` if the secretary also signs the protocol. If the procedure has no approval step, everyone
+    signs and nobody approves.
     """
 
     kind: Literal["competition-commission", "regional-coordination-council", "special-commission"]

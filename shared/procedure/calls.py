@@ -1,4 +1,4 @@
-"""Calls for applications: when a procedure takes them, where it takes them only then."""
+"""Calls for applications: the periods in which a competitive procedure accepts applications."""
 
 from datetime import datetime
 from typing import Self
@@ -11,7 +11,10 @@ from shared.texts.sentences import translate
 
 
 class Call(RegulationModel):
-    """One call, from its opening until just before its close; local time of the act's zone, without an offset."""
+    """One call for applications, open from `opens` until just before `closes`.
+
+    Both are local times in the act's time zone, without an offset.
+    """
 
     code: Code
     opens: datetime
@@ -32,7 +35,10 @@ class Call(RegulationModel):
 
 
 class Calls(Sourced):
-    """The calls of a procedure that takes applications only during one; none as long as none was announced."""
+    """The calls of a procedure that accepts applications only during a call.
+
+    Empty until the first call is announced.
+    """
 
     announced: tuple[Call, ...]
 
@@ -45,21 +51,21 @@ class Calls(Sourced):
         return self
 
     def find_open(self, moment: datetime, zone: str) -> Call | None:
-        """The call that is open at this instant."""
+        """Return the call that is open at this instant, if any."""
         return self.find_open_at_local_time(_to_local_time(moment, zone))
 
     def find_open_at_local_time(self, local: datetime) -> Call | None:
-        """The call that is open at this local time of the act's zone."""
+        """Return the call that is open at this local time in the act's time zone, if any."""
         return next((c for c in self.announced if c.opens <= local < c.closes), None)
 
     def find_next(self, moment: datetime, zone: str) -> Call | None:
-        """The next call to open after this instant."""
+        """Return the first call that opens after this instant, if any."""
         local = _to_local_time(moment, zone)
         return next((c for c in self.announced if c.opens > local), None)
 
 
 def local_time_to_instant(local: datetime, zone: str) -> datetime:
-    """A call's opening or close as an instant."""
+    """Attach the act's time zone to a call's local opening or closing time."""
     return local.replace(tzinfo=ZoneInfo(zone))
 
 

@@ -1,5 +1,7 @@
-"""What a procedure must hold together in, beyond each word being known: every step can be reached, every outcome leads on,
-every moment comes, every party is there. Data that fail here are never loaded.
+"""Consistency checks of a procedure, beyond the validation of single fields.
+
+Every step must be reachable, every outcome must lead somewhere, every starting moment must occur and every party must
+be known. A procedure that fails these checks is never loaded.
 """
 
 from collections import Counter
@@ -14,13 +16,13 @@ from shared.texts.sentences import translate
 
 DECISION_STEP_KINDS = ("decide", "determine")
 FINAL_PROTOCOL_STEP_KINDS = ("sign-protocol", "approve-protocol")
-"""Steps of a body's protocol: after its last one an official may decide on what the body concluded."""
+"""The kinds of steps that complete a body's protocol. After them, an official may decide on the body's conclusion."""
 BODY_STEP_KINDS = {"convene", "sit", "decide", "draw-protocol", "sign-protocol", "approve-protocol", "sign-contract"}
-"""Kinds of steps that a body does, or that rest on its decision."""
+"""The kinds of steps that a decision-making body performs, or that depend on its decision."""
 
 
 class Fault(NamedTuple):
-    """Where in the file, and what is wrong with how to mend it."""
+    """An error in a regulation file: its key path, and a message that says what is wrong and how to fix it."""
 
     loc: tuple[str | int, ...]
     message: str
@@ -42,7 +44,10 @@ def check_procedure(procedure: Procedure) -> list[Fault]:
 
 
 def possible_outcomes(procedure: Procedure, step: Step) -> set[str]:
-    """With what a step can end here: a notice and a decision's later steps end as what they follow did."""
+    """Return the outcomes that a step can have in this procedure.
+
+    A notice, or a step that follows a decision, has the same outcome as the step before it.
+    """
     declared = set(step.outcomes)
     if step.kind in DECISION_STEP_KINDS:
         return declared
@@ -56,7 +61,7 @@ def possible_outcomes(procedure: Procedure, step: Step) -> set[str]:
 
 
 def _required_decisions(procedure: Procedure, step: Step) -> set[str]:
-    """Which decision this step, or one that it waits for, comes after; nothing where each of them may."""
+    """Return the decision outcomes that this step or an earlier one waits for. An empty set means any decision."""
     earlier = [step, *(procedure.steps[code][1] for code in _predecessors(procedure, step.code))]
     ends = {code: s.outcomes for code, (_, s) in procedure.steps.items()}
     awaited = [a.outcome for s in earlier for a in s.after if set(DECISION_OUTCOMES) <= set(ends[a.step])]
@@ -70,7 +75,7 @@ def _check_unique_codes(procedure: Procedure) -> Iterator[Fault]:
 
 
 def find_duplicate_codes(codes: Sequence[str], *loc: str) -> Iterator[Fault]:
-    """Each that a list at this place has more than once, at the last of them."""
+    """Report each code that appears more than once in the list at `loc`, at its last occurrence."""
     for code in (c for c, times in Counter(codes).items() if times > 1):
         last = len(codes) - 1 - codes[::-1].index(code)
         yield Fault((*loc, last, "code"), translate("{code} is used twice; give each its own code", code=code))
@@ -100,7 +105,10 @@ def _can_be_satisfied(procedure: Procedure, after: After, reached: set[str]) -> 
 
 
 def _check_outcomes_lead_on(procedure: Procedure) -> Iterator[Fault]:
-    """An outcome that opens no step and ends nothing leaves the case standing; a notice alone may lead nowhere."""
+    """Report outcomes that neither open a step nor end the case, because the case would be stuck.
+
+    Only a notice may lead nowhere.
+    """
     awaited = [a for _, s in procedure.steps.values() for a in s.after] + [a for e in procedure.ends for a in e.after]
     for loc, _, step in procedure.located_steps:
         for outcome in sorted(_outcomes_needing_successor(procedure, step)):
@@ -139,7 +147,10 @@ def _check_moments(procedure: Procedure) -> Iterator[Fault]:
 
 
 def iter_moments(procedure: Procedure) -> Iterator[tuple[tuple[str | int, ...], Moment | None]]:
-    """Every moment that a term is said to run from, also at another place of the text."""
+    """Yield every moment that the procedure's time limits refer to, with its key path.
+
+    This includes moments from other paragraphs that describe the same action.
+    """
     for i, action in enumerate(procedure.actions):
         yield ("actions", i, "from"), action.runs_from
         yield from ((("actions", i, "also", j, "from"), place.runs_from) for j, place in enumerate(action.also))
@@ -150,7 +161,7 @@ def iter_moments(procedure: Procedure) -> Iterator[tuple[tuple[str | int, ...], 
 
 
 def _predecessors(procedure: Procedure, code: str) -> set[str]:
-    """Every step that this one waits for, directly or through others."""
+    """Return the codes of all steps that this step waits for, directly or indirectly."""
     predecessors: set[str] = set()
     todo = [code]
     while todo:
@@ -191,7 +202,7 @@ def _check_notices(procedure: Procedure) -> Iterator[Fault]:
 
 
 def _check_roles(procedure: Procedure) -> Iterator[Fault]:
-    """Whom the services let do a step of this kind; what goes out by itself is the system's, and nothing else is."""
+    """Check that each step's role is allowed for its kind. Automatic steps, and only those, have the system role."""
     for loc, _, step in procedure.located_steps:
         allowed_roles = [r for r in STEP_KINDS[step.kind].roles if (r == Role.SYSTEM) == step.automatic]
         if step.role not in allowed_roles:
@@ -201,7 +212,7 @@ def _check_roles(procedure: Procedure) -> Iterator[Fault]:
 
 
 def _check_single_registration(procedure: Procedure) -> Iterator[Fault]:
-    """A case begins by being registered, which is done once: it gives the number that all else rests on."""
+    """Check that exactly one step registers the application. It starts the case and assigns the case number."""
     places = [(loc, step) for loc, _, step in procedure.located_steps if step.kind == "register"]
     if not places:
         yield Fault(("actions",), translate("no step registers the application; let the first be of kind register"))
@@ -211,7 +222,7 @@ def _check_single_registration(procedure: Procedure) -> Iterator[Fault]:
 
 
 def _check_result_documents(procedure: Procedure) -> Iterator[Fault]:
-    """What is signed, registered or issued has been prepared, and what is prepared has been decided."""
+    """Check that a result is decided before it is prepared, and prepared before it is signed, registered or issued."""
     for loc, _, step in procedure.located_steps:
         before = {procedure.steps[code][1].kind for code in _predecessors(procedure, step.code)}
         if step.kind in ("sign-result", "register-result", "issue") and "prepare-result" not in before:
@@ -223,7 +234,10 @@ def _check_result_documents(procedure: Procedure) -> Iterator[Fault]:
 
 
 def _check_custody(procedure: Procedure) -> Iterator[Fault]:
-    """A case is with one service at a time: what opens side by side is carried by one, notices aside."""
+    """Check that steps which open in parallel belong to one service, because only one service has custody at a time.
+
+    Notices are exempt.
+    """
     for loc, _, step in procedure.located_steps:
         for outcome in sorted(possible_outcomes(procedure, step)):
             opened = [
@@ -257,7 +271,9 @@ def _check_results(procedure: Procedure) -> Iterator[Fault]:
             yield Fault(("ends", i, "outcome"), translate(message, result=procedure.result, outcome=end.outcome))
         if not all(_can_be_satisfied(procedure, a, reached) for a in end.after):
             yield Fault(("ends", i), translate("this end can never be reached; name step outcomes that can occur"))
-    deciding = [s for _, s in procedure.steps.values() if s.kind in DECISION_STEP_KINDS]  # others repeat a decision
+    deciding = [
+        s for _, s in procedure.steps.values() if s.kind in DECISION_STEP_KINDS
+    ]  # Other steps only repeat a decision.
     if set(DECISION_OUTCOMES) - {o for s in deciding for o in possible_outcomes(procedure, s)}:
         yield Fault(("actions",), translate("no step decides; one of them must grant or refuse"))
 
@@ -275,7 +291,7 @@ def _check_portal_steps(procedure: Procedure) -> Iterator[Fault]:
 
 
 def _check_body(procedure: Procedure) -> Iterator[Fault]:
-    """A body sits where there is one; an official decides alone, or on what its protocol says."""
+    """Check that sitting steps have a body, and that with a body an official decides only after its protocol."""
     kinds = {step.kind: (loc, step) for loc, _, step in procedure.located_steps}
     if procedure.body is None and (body_kinds := kinds.keys() & BODY_STEP_KINDS):
         loc, step = kinds[min(body_kinds)]
@@ -297,7 +313,10 @@ def _check_messages(procedure: Procedure) -> Iterator[Fault]:
 
 
 def _check_corrections_and_extensions(procedure: Procedure) -> Iterator[Fault]:
-    """Corrections are asked for at the counter; only a term that there is can be given more time, in its own unit."""
+    """Check that corrections are requested during a `check` step, and that extensions are valid.
+
+    An extension must lengthen an existing time limit and use the same unit.
+    """
     if corrections := procedure.corrections:
         step = procedure.steps.get(corrections.during)
         if step is None or step[1].kind != "check":

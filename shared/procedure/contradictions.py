@@ -1,4 +1,4 @@
-"""Where a text contradicts itself: every reading of it, and the one in use."""
+"""Models of contradictions in a legal text: the possible readings, and the reading that the system uses."""
 
 from typing import Self
 
@@ -9,16 +9,18 @@ from shared.texts.sentences import translate
 
 
 class Reading(Sourced):
-    """One way to read the text."""
+    """One possible interpretation of a contradictory legal text."""
 
     value: str
     says: Names
 
 
 class Contradiction(RegulationModel):
-    """Where the text contradicts itself: every reading, the one in use and why. `shows`: the findings of `reglament lint`
-    that it explains, as `rule:subject` or, where numbers are compared, `rule:subject=numbers`; without any it is by reading
-    alone."""
+    """A contradiction in the act's text: its possible readings, the reading in use, and the reason for that choice.
+
+    `shows` lists the `reglament lint` findings that this entry explains, as `rule:subject`, or `rule:subject=numbers`
+    if numbers are compared. It is empty if only a human reader can find the contradiction.
+    """
 
     code: Code
     shows: tuple[str, ...] = ()

@@ -1,4 +1,7 @@
-"""What people call a procedure, its papers and its questions: in the act's own short words, else as the act does."""
+"""Display names of a procedure, its documents, form fields and participants.
+
+They come from the act's wording file if it has them, and otherwise from the act itself.
+"""
 
 import os
 from functools import cache
@@ -18,8 +21,11 @@ from shared.texts.texts import display_name, load_display_names
 
 
 class DisplayNames(NamedTuple):
-    """`service`: as the act names it; `documents`: every one of the package by its code; `fields`: those of the
-    application's form that have words."""
+    """The display names of one procedure.
+
+    `service` is the public service's name in the act. `documents` has every document by code. `fields` has only the
+    form fields that are named in the wording.
+    """
 
     short: Names
     service: Names
@@ -29,14 +35,17 @@ class DisplayNames(NamedTuple):
 
 
 def wordings_digest() -> str:
-    """Names all of them: other words, and what was made with them has to be made anew."""
+    """Return a digest of all acts' wordings. When it changes, data that contains display names must be rebuilt."""
     return digest_of(
         "\n".join(f"{act} {wording.model_dump_json()}" for act, wording in sorted(_wordings_by_act().items()))
     )
 
 
 def get_display_names(edition: Edition) -> DisplayNames:
-    """By the edition itself, else by the act's folder as it was at the start; without either, the official names."""
+    """Return the display names of an edition.
+
+    Use the edition's own wording, else the wording in the act's folder at startup, else the official names.
+    """
     wording = _get_wording(edition)
     procedure = edition.procedure
     form_fields = procedure.form.project.get("properties", {})
@@ -50,8 +59,9 @@ def get_display_names(edition: Edition) -> DisplayNames:
 
 
 def form_field_title(edition: Edition, name: str) -> Names:
-    """What a question of the application's form is called: in the act's own words, else in the house's, else as the data
-    write it."""
+    """Return the title of a form field: from the act's wording, else the built-in title, else derived from the field's
+    name.
+    """
     if label := get_display_names(edition).fields.get(name):
         return label.title
     if built_in := load_command_texts().fields.get(name):
@@ -70,12 +80,12 @@ def _wordings_by_act() -> dict[str, Wording]:
 
 @cache
 def _load_wordings(_regulations_setting: str) -> dict[str, Wording]:
-    """`_own`: the folders named beside the product's, which make another answer."""
+    """Load the wording of every act. The argument is only a cache key: the value of `REGLAMENT_REGULATIONS`."""
     return {read_act_code(folder): load_wording(folder) for folder in find_all_act_folders()}
 
 
 def participant_title(edition: Edition, participant: str) -> Names:
-    """What the act calls a role, an office, a body or the provider as a whole; else what the house does."""
+    """Return the display name of a role, office, body or provider: the act's name for it, or else the built-in one."""
     if participant in ("commission", "council") and edition.procedure.body:
         return edition.procedure.body.title
     if office := edition.act.offices.get(participant):
@@ -93,12 +103,14 @@ def _built_in_participant_title(participant: str) -> Names:
 
 @cache
 def format_time_limit(term: Term) -> Names:
-    """The term alone: «2 жұмыс күні»."""
+    """Format a time limit in all languages, such as «2 жұмыс күні» (2 working days)."""
     return Names(**{language: time_limit_text(term, language) for language in LANGUAGES})
 
 
 def format_action_time_limits(action: Action) -> Names | None:
-    """Its term, and that of an outcome that has one of its own: «5 рабочих дней; отказ: 2 рабочих дня»."""
+    """Format an action's time limit, and those of specific outcomes, such as "5 working days; refusal: 2 working
+    days".
+    """
     if action.term is None:
         return None
     terms = [(action.term_for, action.term), *((o.outcome, o.term) for o in action.other_terms)]

@@ -1,6 +1,7 @@
-"""Editions: a procedure with its act as canonical JSON, named by the SHA-256 digest of that text.
+"""Loads and publishes editions. An edition is a procedure with its act as canonical JSON, identified by its SHA-256
+digest.
 
-Folders are only where an edition is imported from; what runs is the published text.
+Folders are only a source for importing editions. Cases run on the published text.
 """
 
 import os
@@ -29,11 +30,11 @@ M = TypeVar("M", bound=RegulationModel)
 T = TypeVar("T")
 BUILT_IN_ACTS_DIR = Path(__file__).parents[1] / "regulations"
 MISPLACED_FILE_PATHS = {"words.yaml": wording.WORDING_FILE, "requisites.yaml": "papers/requisites.yaml"}
-"""Where files belong that are easily laid beside act.yaml."""
+"""The correct paths of files that authors often put next to act.yaml by mistake."""
 
 
 class FileFault(NamedTuple):
-    """One thing that is wrong in a file: its line (None: the file as a whole), the place by its keys, and what to do."""
+    """An error in a regulation file: the line (None for the whole file), the key path, and how to fix it."""
 
     path: Path
     line: int | None
@@ -47,7 +48,7 @@ class FileFault(NamedTuple):
 
 
 class InvalidRegulation(Exception):
-    """Files of regulations that can't be read: everything that is wrong, with file and line."""
+    """Regulation files cannot be loaded. `errors` lists every problem with its file and line."""
 
     def __init__(self, errors: list[FileFault]) -> None:
         super().__init__("; ".join(map(str, errors)))
@@ -56,19 +57,19 @@ class InvalidRegulation(Exception):
 
 @dataclass(frozen=True, slots=True)
 class PublishedEdition:
-    """An edition with the text that is its identity."""
+    """An edition together with its canonical text and the digest that identifies it."""
 
     digest: str
     text: str
     edition: Edition
 
     def __reduce__(self) -> tuple[Callable[[str], "PublishedEdition"], tuple[str]]:
-        """To another process the text goes alone."""
+        """Pickle only the text. The receiving process parses it again."""
         return parse_edition, (self.text,)
 
 
 def to_published_edition(edition: Edition) -> PublishedEdition:
-    """The canonical text (as written: defaults are left out, keys sorted) and its digest."""
+    """Serialise an edition as canonical JSON (sorted keys, unset defaults omitted) and return it with its digest."""
     data = edition.model_dump(mode="json", by_alias=True, exclude_unset=True)
     text = canonical(data)
     return parse_edition(text)
@@ -76,20 +77,25 @@ def to_published_edition(edition: Edition) -> PublishedEdition:
 
 @lru_cache(maxsize=256)
 def parse_edition(text: str) -> PublishedEdition:
-    """The edition in a canonical text. The text, not the model, is what the digest names."""
+    """Parse an edition from its canonical text. The digest is calculated from the text, not from the model."""
     return PublishedEdition(digest_of(text), text, Edition.model_validate_json(text))
 
 
 def find_all_act_folders() -> list[Path]:
-    """The acts of the product and those of `REGLAMENT_REGULATIONS` (folders separated by a colon; each an act or of acts).
-    Raises InvalidRegulation for a folder without an act."""
+    """Return the folders of the built-in acts and of the acts in `REGLAMENT_REGULATIONS`.
+
+    That variable is a colon-separated list of folders, each holding one act or several act folders. Raise
+    InvalidRegulation if a folder holds no act.
+    """
     roots = [BUILT_IN_ACTS_DIR, *(Path(p) for p in os.environ.get("REGLAMENT_REGULATIONS", "").split(":") if p)]
     return sorted(act for root in roots for act in find_act_folders(root))
 
 
 def find_act_folders(root: Path) -> list[Path]:
-    """The acts' folders: this one, or those in it. Raises InvalidRegulation if there is none, or where one has other files
-    but no act.yaml."""
+    """Return `root` if it holds an act, and its subfolders that do.
+
+    Raise InvalidRegulation if there is no act, or if a subfolder has YAML files but no act.yaml.
+    """
     act_folders = sorted(path.parent for path in [*root.glob("act.yaml"), *root.glob("*/act.yaml")])
     if not act_folders:
         raise InvalidRegulation(
@@ -111,12 +117,12 @@ def _lacks_act_file(folder: Path) -> bool:
 
 
 def read_act_code(folder: Path) -> str:
-    """The code of the act in this folder. Raises InvalidRegulation."""
+    """Return the code of the act in this folder. Raise InvalidRegulation if act.yaml is invalid."""
     return read_file(folder / "act.yaml", Act).code
 
 
 def load_act(folder: Path) -> list[PublishedEdition]:
-    """Every procedure of the act in this folder. Raises InvalidRegulation."""
+    """Load every procedure of the act in this folder as an edition. Raise InvalidRegulation if any file is invalid."""
     if yml_files := sorted(folder.glob("*.yml")):
         raise InvalidRegulation(
             [FileFault(path, None, "", translate("the file name must end in .yaml; rename it")) for path in yml_files]
@@ -151,7 +157,7 @@ def load_act(folder: Path) -> list[PublishedEdition]:
 
 
 def _find_misplaced_files(folder: Path) -> Iterator[FileFault]:
-    """What is no procedure and would be read as one."""
+    """Report files that are not procedures but would be loaded as procedures because of where they are."""
     for name, place in MISPLACED_FILE_PATHS.items():
         path = folder / name
         if path.is_file() and b"actions:" not in path.read_bytes():
@@ -159,19 +165,24 @@ def _find_misplaced_files(folder: Path) -> Iterator[FileFault]:
 
 
 def load_wording(folder: Path) -> wording.Wording:
-    """What the act's folder calls its things where people read; nothing where it has no such file. Raises
-    InvalidRegulation."""
+    """Load the act's display names from its folder, or return an empty set if it has no such file.
+
+    Raise InvalidRegulation if the file is invalid.
+    """
     path = folder / wording.WORDING_FILE
     return read_file(path, wording.Wording) if path.is_file() else wording.Wording()
 
 
 def procedure_files(folder: Path) -> list[Path]:
-    """The files of the act's procedures, in the order in which `load_act` gives them."""
+    """Return the paths of the act's procedure files, in the order in which `load_act` returns the editions."""
     return sorted(p for p in folder.glob("*.yaml") if p.name != "act.yaml")
 
 
 def load_collecting_errors(loaders: Iterable[Callable[[], T]]) -> list[T]:
-    """What each of these reads. Raises InvalidRegulation with what is wrong in all of them, not in the first alone."""
+    """Call every loader and return the results.
+
+    If any fail, raise one InvalidRegulation with the errors of all of them.
+    """
     results: list[T] = []
     errors: list[FileFault] = []
     for loader in loaders:
@@ -185,14 +196,17 @@ def load_collecting_errors(loaders: Iterable[Callable[[], T]]) -> list[T]:
 
 
 def load_file(path: Path) -> PublishedEdition:
-    """The procedure in this file, with the act beside it. Raises InvalidRegulation."""
+    """Load the procedure in this file, with the act.yaml next to it. Raise InvalidRegulation if either is invalid."""
     return to_published_edition(
         Edition(act=read_file(path.parent / "act.yaml", Act), procedure=read_file(path, Procedure))
     )
 
 
 def load_all_editions() -> dict[str, PublishedEdition]:
-    """Every procedure at hand by its code, `act/procedure`. Raises InvalidRegulation, also where two can't be together."""
+    """Load all available procedures, keyed by `act/procedure` code.
+
+    Raise InvalidRegulation if a file is invalid or two procedures conflict.
+    """
     acts = find_all_act_folders()
     editions_by_folder = zip(acts, load_collecting_errors(partial(load_act, folder) for folder in acts), strict=True)
     loaded = [(folder, published) for folder, editions in editions_by_folder for published in editions]
@@ -201,7 +215,7 @@ def load_all_editions() -> dict[str, PublishedEdition]:
 
 
 def check_no_conflicts(editions: Iterable[tuple[Path, Edition]]) -> None:
-    """Raises InvalidRegulation where two procedures or acts have one code, or the numbers of two providers one beginning."""
+    """Raise InvalidRegulation if two procedures or acts share a code, or two providers share a number prefix."""
     codes, folder_by_act, prefixes, errors = set[str](), dict[str, Path](), dict[str, str](), list[FileFault]()
     for folder, edition in editions:
         provider = edition.procedure.provider
@@ -221,16 +235,19 @@ def check_no_conflicts(editions: Iterable[tuple[Path, Edition]]) -> None:
 
 
 def prefix_taken_message(prefix: str, provider: str) -> TranslatedMessage:
-    """That another provider's numbers begin so."""
+    """Return the error message for a number prefix that another provider already uses."""
     return translate(
         "the prefix {prefix} is already used by {provider}; choose another", prefix=prefix, provider=provider
     )
 
 
 def read_file(path: Path, model: type[M]) -> M:
-    """A file of a regulation as what it has to be. Raises InvalidRegulation with every fault, its line and how to mend it."""
+    """Read a regulation file and validate it as `model`.
+
+    Raise InvalidRegulation with every error, its line and how to fix it.
+    """
     try:
-        text = path.read_text(encoding="utf-8-sig")  # Notepad begins with a mark
+        text = path.read_text(encoding="utf-8-sig")  # Notepad writes a byte order mark.
     except UnicodeDecodeError:
         raise InvalidRegulation(
             [FileFault(path, None, "", translate("the text isn't in UTF-8; save it again as UTF-8"))]
@@ -244,7 +261,7 @@ def read_file(path: Path, model: type[M]) -> M:
 
 @lru_cache(maxsize=256)
 def _parse_and_validate(path: Path, text: str, model: type[RegulationModel]) -> RegulationModel:
-    """What this text in this file says; reading it takes longer than all else that is done with it."""
+    """Parse and validate the text of a file. The result is cached, because parsing is the slowest part of loading."""
     try:
         duplicate_keys = [
             FileFault(path, line, key, translate("this key appears twice; keep one"))
@@ -271,10 +288,10 @@ def _parse_and_validate(path: Path, text: str, model: type[RegulationModel]) -> 
 
 
 def locate_fault(path: Path, fault: checks.Fault) -> FileFault:
-    """What is wrong in this file, with its line."""
+    """Convert a fault to a FileFault by finding its line in this file."""
     return build_file_fault(path, path.read_text(), fault.loc, fault.message)
 
 
 def build_file_fault(path: Path, text: str, loc: KeyPath, message: str) -> FileFault:
-    """What is wrong at a place of the file with this text."""
+    """Build a FileFault for the key path `loc`, with the line number taken from the file's text."""
     return FileFault(path, strict_yaml.find_line(text, loc), ".".join(map(str, loc)), message)

@@ -1,6 +1,7 @@
-"""Sums that are set for a year, such as the monthly calculation index, and what is counted by them: exact tenge, never floats.
+"""Reference figures: amounts set by law for a period, such as the monthly calculation index (MCI).
 
-A fact keeps the figure that it was counted by, so another one changes nothing that was decided.
+Amounts are exact decimals in tenge, never floats. An event stores the figure that it was calculated with, so a new
+figure does not change past decisions.
 """
 
 import os
@@ -23,12 +24,12 @@ TIYN = Decimal("0.01")
 
 
 def _expand_to_all_languages(value: object) -> object:
-    """An operator may write it in one language."""
+    """Use a plain string for all languages, because an operator may write the source in only one."""
     return dict.fromkeys(LANGUAGES, value) if isinstance(value, str) else value
 
 
 class Figure(RegulationModel):
-    """In tenge, with what says so."""
+    """One value of a reference figure, in tenge, with its legal source."""
 
     tenge: Decimal = Field(gt=0, decimal_places=2)
     source: Annotated[Names, BeforeValidator(_expand_to_all_languages)]
@@ -36,8 +37,11 @@ class Figure(RegulationModel):
 
 
 class FigureHistory(RegulationModel):
-    """One figure as it was set, by the first day of each. `yearly`: none holds beyond its year. `elsewhere`: of one region's,
-    which stands for it where another takes an act over."""
+    """All values of one reference figure, keyed by the first day on which each applies.
+
+    With `yearly`, a value expires at the end of its year. For a regional figure, `elsewhere` names the figure to use
+    instead when another region adopts the act.
+    """
 
     title: Names
     since: dict[date, Figure] = Field(default_factory=dict)
@@ -46,22 +50,22 @@ class FigureHistory(RegulationModel):
 
 
 EnteredFigures = Mapping[str, Mapping[date, Figure]]
-"""What the operator has entered for an act, by code and first day."""
+"""The values that the operator has entered for an act, by figure code and first day."""
 
 
 class MissingFigure(Refused):
-    """Nobody has said yet how much that is at that time."""
+    """The value of a reference figure has not been entered for that day yet."""
 
     is_temporary = True
     param_names = ("figure", "day")
 
 
 class InvalidFigures(ValueError):
-    """The operator's file can't be read; says which and what is wrong."""
+    """A figures file cannot be read. The message names the file and the problem."""
 
 
 def get_figure(code: str, day: date, entered: EnteredFigures | None = None) -> Figure:
-    """As it was on that day. Raises MissingFigure."""
+    """Return the value that a reference figure had on this day. Raise MissingFigure if there is none."""
     if (history := load_figures().get(code)) is None:
         raise MissingFigure(figure=code, day=day)
     values = {**history.since, **(entered or {}).get(code, {})}
@@ -72,12 +76,12 @@ def get_figure(code: str, day: date, entered: EnteredFigures | None = None) -> F
 
 
 def figure_title(code: str) -> Names:
-    """Its code, where the operator's file that had it is gone."""
+    """Return the figure's title, or its code if the operator's file that defined it no longer exists."""
     return load_figures()[code].title if code in load_figures() else Names(kk=code, ru=code, en=code)
 
 
 def translate_figure_source(code: str, english_source: str) -> Names:
-    """What a fact keeps of a source, which is its English name, as people read it."""
+    """Return the source of a figure in all languages, given the English name that events store."""
     values = load_figures()[code].since.values() if code in load_figures() else ()
     return next(
         (value.source for value in values if value.source.en == english_source),
@@ -86,7 +90,10 @@ def translate_figure_source(code: str, english_source: str) -> Names:
 
 
 def load_figures() -> dict[str, FigureHistory]:
-    """All of them by code, with the operator's. Raises InvalidFigures."""
+    """Return all reference figures by code, built-in and from the operator's file.
+
+    Raise InvalidFigures if a file is invalid.
+    """
     return _load_merged_figures(os.environ.get("REGLAMENT_FIGURES", ""))
 
 
@@ -110,5 +117,5 @@ def _read_figures_file(path: Path) -> dict[str, FigureHistory]:
 
 
 def round_to_tiyn(amount: Decimal) -> Decimal:
-    """Half a tiyn counts as one."""
+    """Round an amount to whole tiyn (0.01 tenge), rounding halves up."""
     return amount.quantize(TIYN, ROUND_HALF_UP)

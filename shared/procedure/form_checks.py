@@ -1,4 +1,4 @@
-"""What an application's form must hold together in."""
+"""Checks of the JSON Schema that defines a procedure's application form."""
 
 from collections.abc import Iterator
 
@@ -10,9 +10,12 @@ PROJECT_SCHEMA_LOC = ("form", "project")
 
 
 def check_form(procedure: Procedure) -> Iterator[Fault]:
-    """It is a JSON Schema; every application has a title, one that a body decides on an amount too, and what people fill in
-    comes as text."""
-    from jsonschema import Draft202012Validator, SchemaError  # slow to import, and seldom needed
+    """Check that the form is valid JSON Schema, has the required fields, and has only string fields.
+
+    Every form must require a title. It must also require an amount if a body decides on it and the procedure defines no
+    benefits.
+    """
+    from jsonschema import Draft202012Validator, SchemaError  # Slow to import and rarely needed.
 
     schema = procedure.form.project
     try:

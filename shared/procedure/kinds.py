@@ -1,6 +1,6 @@
-"""What a step can be: its kind, the service that carries it, and how it can end.
+"""The kinds of steps, each with the service that performs it, the allowed roles and the possible outcomes.
 
-A kind is implemented once, by one service; procedures only combine kinds.
+Each kind is implemented once, by one service. Procedures only combine kinds.
 """
 
 from dataclasses import dataclass
@@ -10,7 +10,7 @@ from shared.identity.roles import OFFICIAL_ROLES, Role
 
 @dataclass(frozen=True, slots=True)
 class StepKind:
-    """A kind of step: the service that carries it, the roles that may do it, and the outcomes that its facts may have."""
+    """A kind of step: the service that performs it, the roles allowed to do it, and its possible outcomes."""
 
     service: str
     roles: tuple[Role, ...]
@@ -26,7 +26,7 @@ PARTY_ROLES: dict[str, Role] = {
     "national-institute": Role.INSTITUTE_HEAD,
     APPLICANT: Role.APPLICANT,
 }
-"""In which role one signs a contract for each party."""
+"""The role that signs a contract for each party."""
 
 SECRETARY_ONLY = (Role.SECRETARY,)
 
@@ -60,10 +60,13 @@ STEP_KINDS: dict[str, StepKind] = {
 PARTICIPANT_ROLES = tuple(
     dict.fromkeys((*(role for kind in STEP_KINDS.values() for role in kind.roles), *PARTY_ROLES.values()))
 )
-"""Every role that somebody has in a procedure."""
+"""Every role that can take part in a procedure."""
 
 
 def custodian_of(kind: str) -> str | None:
-    """The service that has custody while a step of this kind is next; notification never has it."""
+    """Return the service that has custody of a case while a step of this kind is next.
+
+    Return None for notices, because the notification service never has custody.
+    """
     service = STEP_KINDS[kind].service
     return None if service == NOTIFICATION else service

@@ -1,7 +1,7 @@
-"""What applicants and members of a body are told: sentences in three languages with values in braces.
+"""Templates of the messages to applicants and members of a body, in three languages.
 
-The house has words for each kind of message; a procedure may have its own for some. A value is written as `{number}`, an
-instant as `{due:instant}`, its date alone as `{due:day}`; which values a message has is said with the house's words.
+Every message has a built-in text, which a procedure may override. A placeholder is written as `{number}`, a timestamp
+as `{due:instant}`, and only its date as `{due:day}`. The built-in text lists the placeholders of each message.
 """
 
 from collections.abc import Iterator
@@ -18,31 +18,34 @@ from shared.texts.sentences import translate
 
 BUILT_IN_MESSAGES_FILE = Path(__file__).parents[1] / "regulations" / "messages.yaml"
 TIMESTAMP_PLACEHOLDER = "at:instant"
-"""When it happened: every message may say it."""
+"""The placeholder for the time of the event. Every message may use it."""
 
 
 class MessageText(RegulationModel):
-    """The words of one message; `{at:instant}` in them says how a value is told."""
+    """The title and text of one message.
+
+    In a placeholder such as `{at:instant}`, the part after the colon is the format.
+    """
 
     title: Names
     text: Names
 
 
 class BuiltInMessageText(MessageText):
-    """The words of the house. `values`: what may stand in braces, as it is written there."""
+    """A built-in message text. `values` lists the allowed placeholders, exactly as they are written in braces."""
 
     values: tuple[str, ...] = ()
 
 
 @cache
 def built_in_messages() -> dict[str, BuiltInMessageText]:
-    """By the message's code."""
+    """Return the built-in message texts by message code."""
     data = yaml.load(BUILT_IN_MESSAGES_FILE.read_text(encoding="utf-8"), Loader=yaml.CSafeLoader)
     return TypeAdapter(dict[Code, BuiltInMessageText]).validate_python(data)
 
 
 def check_message_text(code: str, override: MessageText) -> Iterator[tuple[tuple[str, ...], str]]:
-    """What is wrong with a procedure's words for a message: where in them, and how to mend it."""
+    """Yield the key path and the error message of each problem in a procedure's own text for a message."""
     if code not in built_in_messages():
         yield (), translate("there is no message {code}; available: {known}", code=code, known=built_in_messages())
         return
@@ -56,7 +59,7 @@ def check_message_text(code: str, override: MessageText) -> Iterator[tuple[tuple
 
 
 def parse_placeholders(sentence: str) -> list[str]:
-    """The values that a sentence tells, as they are written in its braces. ValueError for braces that don't close."""
+    """Return the placeholders of a sentence as they are written in braces. Raise ValueError for unbalanced braces."""
     fields = [(name, spec, kind) for _, name, spec, kind in Formatter().parse(sentence) if name is not None]
     return [f"{name}{f'!{kind}' if kind else ''}{f':{spec}' if spec else ''}" for name, spec, kind in fields]
 
@@ -77,7 +80,10 @@ def _check_placeholders_allowed(sentence: str, allowed: list[str]) -> str | None
 
 
 def _check_placeholders_match_kazakh(names: Names, language: str) -> str | None:
-    """Every reader is told the same; a sentence that can't be read says so itself."""
+    """Return an error if this language uses different placeholders than the Kazakh text.
+
+    Unbalanced braces are ignored here, because another check reports them.
+    """
     try:
         official, translated = set(parse_placeholders(names.kk)), set(parse_placeholders(getattr(names, language)))
     except ValueError:

@@ -1,7 +1,8 @@
-"""Every way that a case can take, walked outcome by outcome: each has to end, and to end as it was decided.
+"""Walks every path through a procedure and checks that it ends, and that its end matches the decision.
 
-That each outcome leads on says too little: a step may wait for one that this case went without, or for two outcomes of which
-only one came. Lint and publishing refuse this; an act that gives nothing and lies in an installation's folder still starts.
+It is not enough that each outcome leads somewhere. A step may wait for a step that was skipped, or for two outcomes of
+which only one occurred. The linter and publishing reject such a procedure. An act without benefits that is loaded from
+an installation's folder still starts.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -13,13 +14,16 @@ from shared.procedure.kinds import DECISION_OUTCOMES
 from shared.texts.sentences import translate
 
 CasePath = Mapping[str, str | None]
-"""How each step has ended so far, in their order; None: it was passed over."""
+"""The outcome of each step so far, in order. None means that the step was skipped."""
 MAX_PATHS = 4096
-"""Ways that are walked, which twelve bodies that concur side by side make: each doubles them."""
+"""The maximum number of paths to check. Each parallel approval doubles the number, so this allows twelve."""
 
 
 def check_paths(procedure: Procedure) -> list[Fault]:
-    """For a procedure whose steps hold together. Each place is told once, by the first way that is wrong there."""
+    """Check all paths through a procedure that has passed the basic checks.
+
+    Each key path is reported once, for the first path that fails there.
+    """
     fault_by_loc: dict[object, Fault] = {}
     for path, end in islice(_walk_paths(procedure, {}), MAX_PATHS):
         for fault in _check_path(procedure, path, end):
@@ -28,7 +32,11 @@ def check_paths(procedure: Procedure) -> list[Fault]:
 
 
 def _check_determination(procedure: Procedure) -> Iterator[Fault]:
-    """An official decides once and after something, has a ground to refuse on, and what comes of it is no body's paper."""
+    """Check a procedure in which a single official decides.
+
+    There must be one `determine` step, a refusal ground, and a predecessor for every step but the registration. Without
+    a body, the result must be a decision or assistance.
+    """
     if not any(step.kind == "determine" for _, _, step in procedure.located_steps):
         return
     for loc in [loc for loc, _, step in procedure.located_steps if step.kind == "determine"][1:]:
@@ -52,7 +60,7 @@ def _check_later_documents_optional(procedure: Procedure) -> Iterator[Fault]:
 
 
 def _walk_paths(procedure: Procedure, path: CasePath) -> Iterator[tuple[CasePath, End | None]]:
-    """Each way on from here with its end; None where the case stands still."""
+    """Yield every continuation of this path with its end. The end is None if the case gets stuck."""
     end = next((end for end in procedure.ends if _are_satisfied(path, end.after)), None)
     step = next(
         (s for _, _, s in procedure.located_steps if s.code not in path and _are_satisfied(path, s.after)), None
@@ -69,7 +77,10 @@ def _are_satisfied(path: CasePath, awaited: Iterable[After]) -> bool:
 
 
 def _outcomes_on_path(procedure: Procedure, path: CasePath, step: Step) -> Iterable[str | None]:
-    """A notice ends as what it tells of, a decision's later steps as the decision did."""
+    """Return the outcomes that the step can have on this path.
+
+    A notice has the outcome of the step that it reports. The steps after a decision have the decision's outcome.
+    """
     if step.parts or step.parts_from:
         return ["done"]
     if step.kind == "notify":
@@ -80,7 +91,7 @@ def _outcomes_on_path(procedure: Procedure, path: CasePath, step: Step) -> Itera
 
 
 def _outcomes_of_kinds(procedure: Procedure, path: CasePath, *kinds: str) -> list[str]:
-    """How the steps of these kinds did."""
+    """Return the outcomes that the steps of these kinds had on this path."""
     return [outcome for code, outcome in path.items() if outcome and procedure.steps[code][1].kind in kinds]
 
 
@@ -95,7 +106,10 @@ def _check_path(procedure: Procedure, path: CasePath, end: End | None) -> Iterat
 
 
 def _check_end_matches_decision(procedure: Procedure, path: CasePath, end: End, forks: list[str]) -> Iterator[Fault]:
-    """What an official grants is due from the end of the case on, so no end may say otherwise."""
+    """Check that the path ends as the official decided, with the applicant notified and withdrawal no longer possible.
+
+    A granted benefit is due from the end of the case, so the end must not contradict the decision.
+    """
     loc, decided = ("ends", procedure.ends.index(end)), set(_outcomes_of_kinds(procedure, path, "check", "determine"))
     needed = "refused" if end.outcome == "refused" else "granted"
     if decided & set(DECISION_OUTCOMES) != {needed}:

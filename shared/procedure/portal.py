@@ -1,4 +1,6 @@
-"""The way through the portal as the text describes it: processes and conditions, each with its paragraph."""
+"""Models of the e-government portal's workflow as the act describes it: processes and conditions, each with its
+paragraph.
+"""
 
 from typing import Any, Literal, Self
 
@@ -11,7 +13,7 @@ PortalSystem = Literal["applicant", "portal", "payment-gateway", "state-database
 
 
 class Way(RegulationModel):
-    """Where a step is reached from; from a condition by its answer; written `p1`, `c1.yes` or `c1.no`."""
+    """A transition from an earlier portal step: `p1` from a process, or `c1.yes` and `c1.no` from a condition."""
 
     step: Code
     answer: Literal["yes", "no"] | None = None
@@ -33,9 +35,9 @@ class Way(RegulationModel):
 
 
 class PortalStep(RegulationModel):
-    """One step on the portal; its code follows the text's number (P1: `p1`, C1: `c1`). `ends`: nothing comes after it.
+    """One step of the portal workflow. Its code follows the numbering in the act (P1 is `p1`, C1 is `c1`).
 
-    `optional`: only for those who need it (opening an account).
+    `ends` marks a final step. `optional` marks a step that only some applicants need, such as opening an account.
     """
 
     code: Code

@@ -1,4 +1,4 @@
-"""The steps that a procedure's data name, each where it is named, and whether there is such a step."""
+"""Finds references to unknown steps and outcomes in a procedure."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -11,8 +11,10 @@ from shared.texts.strict_yaml import KeyPath
 
 
 def find_broken_references(model: BaseModel, steps: Mapping[str, tuple[str, ...]]) -> Iterator[tuple[KeyPath, str]]:
-    """Each name of a step that there isn't, or of an outcome that it never has, with its place; `steps`: how each that there is
-    can end, by code."""
+    """Yield the key path and an error message for each reference to an unknown step or outcome.
+
+    `steps` maps each existing step code to its possible outcomes.
+    """
     for loc, value in _walk_values(model, ()):
         if isinstance(value, After) and value.step in steps:
             outcomes = steps[value.step]
@@ -27,7 +29,7 @@ def find_broken_references(model: BaseModel, steps: Mapping[str, tuple[str, ...]
 
 
 def _walk_values(value: Any, loc: tuple[str | int, ...]) -> Iterator[tuple[tuple[str | int, ...], Any]]:
-    """Everything within, by its keys as they are written."""
+    """Yield the value and all values nested in it, each with its key path as written in the YAML file."""
     yield loc, value
     if isinstance(value, BaseModel) and not isinstance(value, After):
         for name, field in type(value).model_fields.items():

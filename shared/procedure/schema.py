@@ -1,4 +1,4 @@
-"""The format as JSON Schema, for editors and for whoever writes regulations by a program."""
+"""Generates the JSON Schema of the regulation format, for editors and for programs that write regulations."""
 
 import json
 from pathlib import Path
@@ -12,7 +12,7 @@ DIALECT = "https://json-schema.org/draft/2020-12/schema"
 
 
 def render_schema_files() -> dict[Path, str]:
-    """Each published file with the text that it has to have."""
+    """Return the path and the expected content of each published schema file."""
     return {
         BUILT_IN_ACTS_DIR / "act.schema.json": _dump_schema(Act.model_json_schema(mode="validation")),
         BUILT_IN_ACTS_DIR / "procedure.schema.json": _dump_schema(
@@ -22,7 +22,7 @@ def render_schema_files() -> dict[Path, str]:
 
 
 def _with_optional_codes(schema: dict[str, Any]) -> dict[str, Any]:
-    """A step's code may be left out: it is its kind then."""
+    """Make a step's `code` optional in the schema, because it defaults to the step's kind."""
     schema["$defs"]["Step"]["required"].remove("code")
     return schema
 

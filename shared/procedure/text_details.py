@@ -1,6 +1,6 @@
-"""What the text says beside the action itself: other places that describe it, its result, who takes part, what is given.
+"""Models of details that the legal text states around an action: other paragraphs, results, participants and documents.
 
-Nothing runs by these; `reglament lint` compares them, and they are shown with the procedure.
+They are descriptive: `reglament lint` compares them for contradictions, and they are displayed with the procedure.
 """
 
 from typing import Annotated, Literal
@@ -14,13 +14,19 @@ from shared.procedure.basics import After, Code, Moment, Paragraph, RegulationMo
 
 CollectiveActor = Literal["provider", "commission", "council", "national-institute"]
 Actor = Annotated[Role | CollectiveActor | str, BeforeValidator(str)]
-"""Who acts by the text: a role that a person has, a body as a whole, or an office, which only the act can tell."""
+"""The actor named in the legal text: a person's role, a collective body, or an office.
+
+Office codes can be validated only against the act.
+"""
 ActPart = Annotated[str, StringConstraints(pattern=r"^(act|annex \d+)$")]
 
 
 class OtherTerm(RegulationModel):
-    """The term that an action has instead, once a step has this outcome (a refusal comes sooner); `from`: where it runs from
-    another moment too."""
+    """A different time limit that applies to an action once a step has a certain outcome, such as a shorter one for a
+    refusal.
+
+    Set `from` if it also runs from a different moment.
+    """
 
     outcome: After = Field(alias="for")
     term: Term
@@ -28,7 +34,9 @@ class OtherTerm(RegulationModel):
 
 
 class Place(RegulationModel):
-    """Another place that describes an action: terms, actor and moment as they are printed there, if they are."""
+    """Another paragraph that describes the same action, with the time limits, actor and starting moment stated
+    there.
+    """
 
     paragraph: Paragraph
     term: Term | None = None
@@ -38,8 +46,10 @@ class Place(RegulationModel):
 
 
 class ActionResult(RegulationModel):
-    """What the text says comes of an action, and which action, or actions side by side (their codes), it says that this
-    starts."""
+    """The paragraph that states an action's result.
+
+    `starts` names the action or parallel actions that this result starts.
+    """
 
     paragraph: Paragraph
     starts: Code | tuple[Code, ...] | None = None
@@ -50,14 +60,14 @@ class ActionResult(RegulationModel):
 
 
 class Participants(RegulationModel):
-    """The paragraph that lists who takes part, and whom it lists, in its order."""
+    """The paragraph that lists the participants of the procedure, and those participants in the order of the text."""
 
     paragraph: Paragraph
     listed: tuple[Actor, ...] = Field(min_length=1)
 
 
 class Given(Sourced):
-    """What the applicant is given in the end, and in which form."""
+    """The documents that the applicant receives as the result, and their form (paper or electronic)."""
 
     papers: tuple[Literal["contract", "extract", "cover-letter", "decision", "notice"], ...] = Field(min_length=1)
     form: tuple[Literal["paper", "electronic"], ...] = Field(min_length=1)
@@ -65,7 +75,7 @@ class Given(Sourced):
 
 @published_as("shared__procedure__text__Section")
 class Section(RegulationModel):
-    """A paragraph with numbered sub-items (or, where it numbers none, its paragraphs in order) and how many it has."""
+    """A paragraph that lists items, and the number of items. Unnumbered items are counted in order of appearance."""
 
     procedure: Code
     about: Literal["actions", "results", "participants", "portal", "documents", "grounds", "gives", "stops"]

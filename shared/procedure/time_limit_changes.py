@@ -1,5 +1,7 @@
-"""What may befall a term while a case runs, where a procedure's data allow it: corrections asked of the applicant, a
-suspension, more time. No text of the acts in the folder has them; where data don't say so, none of it can happen."""
+"""Rules that let a time limit change while a case runs: correction requests, suspension and extension.
+
+Each is possible only if the procedure defines it. None of the built-in acts' texts provides for them.
+"""
 
 from pydantic import Field
 
@@ -9,8 +11,10 @@ from shared.procedure.basics import Code, Sourced
 
 
 class Corrections(Sourced):
-    """While the step `during` is open the applicant may be asked to put documents right, so many times; `term`: within
-    which to answer. Every other term stands still meanwhile."""
+    """Allows `role` to ask the applicant for corrected documents, up to `times` times, while the step `during` is open.
+
+    `term` is the applicant's time limit for answering. All other time limits are paused meanwhile.
+    """
 
     during: Code
     role: Role
@@ -19,13 +23,13 @@ class Corrections(Sourced):
 
 
 class Suspension(Sourced):
-    """Whoever has this role may suspend a case until a stated instant, and let it go on before."""
+    """Allows `role` to suspend a case until a stated time, and to resume it earlier."""
 
     role: Role
 
 
 class Extension(Sourced):
-    """Whoever has this role may give these actions more time; beside each the longest term that it can be given."""
+    """Allows `role` to extend the time limits of these actions. `actions` gives the maximum time limit of each."""
 
     role: Role
     actions: dict[Code, Term] = Field(min_length=1)

@@ -1,4 +1,4 @@
-"""What is wrong in a file, as it is told to whoever writes it."""
+"""Turns pydantic validation errors in regulation files into translated messages for the file's author."""
 
 from collections.abc import Iterable, Iterator
 
@@ -18,7 +18,10 @@ HINTS = {
     "extra_forbidden": "unknown key; correct its spelling or remove it",
     "missing": "add it here",
 }
-"""What to do about an error of pydantic's, in place of which other languages are told this alone."""
+"""Advice for some pydantic error types.
+
+It is appended to the English message, and shown alone in the other languages.
+"""
 OUT_OF_RANGE_MESSAGE = "the value is too short, too long or out of range"
 MESSAGES_BY_ERROR_TYPE = {
     "literal_error": "write one of: {expected}",
@@ -34,7 +37,7 @@ MESSAGES_BY_ERROR_TYPE = {
     **dict.fromkeys(("too_short", "too_long", "string_too_short", "string_too_long"), OUT_OF_RANGE_MESSAGE),
     **dict.fromkeys(("greater_than", "greater_than_equal", "less_than", "less_than_equal"), OUT_OF_RANGE_MESSAGE),
 }
-"""By pydantic's types, what those are told who don't read its English."""
+"""Messages that replace pydantic's English ones in Kazakh and Russian, by pydantic error type."""
 MESSAGES_BY_PATTERN = {
     CODE_PATTERN: "'{written}' has the wrong format: a code is small Latin letters, digits and hyphens, such as new-business-ideas",
     PARAGRAPH_PATTERN: "'{written}' has the wrong format: write a paragraph as §5.3, or as annex 2 §8.2 if it is in another part",
@@ -44,7 +47,10 @@ MESSAGES_BY_PATTERN = {
 
 
 def describe_errors(error: ValidationError) -> Iterator[tuple[KeyPath, TranslatedMessage]]:
-    """Each fault with its place. That nothing is left of a list isn't told where what it holds is wrong itself."""
+    """Yield the key path and the message of each validation error.
+
+    Skip a "list too short" error if an item of that list is invalid, because that item is the cause.
+    """
     errors = error.errors()
     for e in errors:
         other_locs = (other["loc"] for other in errors if other is not e)
@@ -53,7 +59,7 @@ def describe_errors(error: ValidationError) -> Iterator[tuple[KeyPath, Translate
 
 
 def unknown_actor_message(name: object, other_actors: Iterable[str] = ()) -> TranslatedMessage:
-    """`beside`: who may be named there too, though they are no role."""
+    """Return the message for an unknown actor. `other_actors` are valid names that are not roles."""
     return translate("unknown party {name}; available: {known}", name=name, known=(*PARTICIPANT_ROLES, *other_actors))
 
 
@@ -80,5 +86,5 @@ def _describe_error(e: ErrorDetails) -> TranslatedMessage:
 
 
 def _expected_values_param(context: dict[str, object]) -> dict[str, object]:
-    """What may stand there, of pydantic's English list."""
+    """Extract the allowed values from pydantic's English list, as a message parameter."""
     return {"expected": str(context["expected"]).replace(" or ", ", ")} if "expected" in context else {}

@@ -1,5 +1,8 @@
-"""What people call an act's services, papers and questions: a file in its folder, which is part of no edition, so that better
-words change no digest. Where the act comes in an archive, its editions take their words along."""
+"""Models of an act's wording file: short display names for its services, documents and form fields.
+
+The file is not part of an edition, so improving a name changes no digest. If the act is uploaded as an archive, its
+editions include their wording.
+"""
 
 from collections.abc import Collection, Iterator, Sequence
 
@@ -12,20 +15,25 @@ from shared.texts.sentences import translate
 from shared.texts.texts import load_display_names
 
 WORDING_FILE = "words/words.yaml"
-"""Below the act's folder; the files beside act.yaml are procedures."""
+"""The path of the wording file in an act's folder.
+
+It is in a subfolder, because files next to act.yaml are procedures.
+"""
 
 
 class Word(RegulationModel):
-    """What something is called where people read it, and what helps to answer or to bring it."""
+    """The display name of a document or form field, with an optional hint for the applicant."""
 
     title: Names
     hint: Names | None = None
 
 
 class Wording(RegulationModel):
-    """By code: services and providers in short, documents, and fields of the application's form by their names. What isn't
-    here is called as the act calls it. `services`: by procedure, the public service as the act names it, where several
-    procedures give one; `participants`: those who act, where the house's name for the role is somebody else's."""
+    """Display names by code: short names of procedures and providers, documents, and form fields.
+
+    Anything not listed keeps its name from the act. `services` gives, by procedure, the name of the public service if
+    several procedures provide the same one. `participants` overrides the built-in names of roles.
+    """
 
     procedures: dict[Code, Names] = Field(default_factory=dict)
     services: dict[Code, Names] = Field(default_factory=dict)
@@ -36,7 +44,7 @@ class Wording(RegulationModel):
 
 
 def select_wording(wording: Wording, *procedures: Procedure) -> Wording:
-    """What of it concerns these, so that an edition changes by its own words alone."""
+    """Return only the wording that these procedures use, so that unrelated names do not change an edition."""
     selected = {
         part: {code: entry for code, entry in getattr(wording, part).items() if code in codes}
         for part, codes in _valid_codes(procedures).items()
@@ -45,7 +53,10 @@ def select_wording(wording: Wording, *procedures: Procedure) -> Wording:
 
 
 def check_wording(wording: Wording, procedures: Sequence[Procedure]) -> Iterator[Fault]:
-    """Words for what the act doesn't have: a code that is misspelt would be passed over without a word."""
+    """Report names given for codes that the act does not have.
+
+    Otherwise a misspelled code would be silently ignored.
+    """
     for part, codes in _valid_codes(procedures).items():
         for code in getattr(wording, part):
             if code not in codes:
@@ -54,7 +65,7 @@ def check_wording(wording: Wording, procedures: Sequence[Procedure]) -> Iterator
 
 
 def _valid_codes(procedures: Sequence[Procedure]) -> dict[str, Collection[str]]:
-    """By part, for what these can have words."""
+    """Return the codes that can be given a name, by section of the wording file."""
     return {
         "procedures": [p.code for p in procedures],
         "services": [p.code for p in procedures],

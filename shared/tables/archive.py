@@ -1,4 +1,4 @@
-"""A workbook is an archive from anywhere: what is in it is weighed before anything is unpacked."""
+"""Check an untrusted XLSX file, which is a ZIP archive, for size and XML bombs before it is parsed."""
 
 import re
 from collections.abc import Iterator
@@ -12,14 +12,15 @@ from shared.tables.refusals import BrokenTable, NoTable, StrictWorkbook, Unimpor
 from shared.tables.sheets import MAX_PROBLEMS, MAX_ROWS
 
 MEGABYTE = 1_000_000
-# All parts together; each part that isn't a sheet, since those are read into memory; how many parts.
 MAX_UNPACKED_BYTES = 600 * MEGABYTE
 MAX_IN_MEMORY_PART_BYTES = 80 * MEGABYTE
+"""The size limit for each part that is not a sheet, because those parts are read into memory."""
 MAX_PARTS = 500
+
 MAX_TAGS_PER_TREE = 100_000
-"""In a part that is read as a tree, such as styles: ten times what a workbook with thousands of formats has."""
+"""The tag limit for a part that is parsed as a tree, such as styles. It is ten times what thousands of formats need."""
 MAX_TAG_BYTES = 1 << 20
-"""Bytes of a tag or comment. A parser that is given a part piece by piece begins a longer one anew with each piece."""
+"""The size limit for one XML tag or comment. A streaming parser rescans an unfinished tag with every new chunk."""
 _SHEET_PATH_PATTERN = re.compile(r"xl/worksheets/[^/]+\.xml")
 _STRICT_OOXML_NAMESPACE = b"http://purl.oclc.org/ooxml/spreadsheetml/main"
 _CHUNK_BYTES = 1 << 20
@@ -34,8 +35,9 @@ _HIDDEN_ROW_PATTERN = re.compile(
 
 
 class SheetLayout(NamedTuple):
-    """What a sheet's text holds: how many rows, and which ranges are merged, MOST_PROBLEMS at most. `hidden`: the
-    numbers of rows that are, by hand or by a filter."""
+    """A sheet's number of rows, its merged ranges (at most `MAX_PROBLEMS`) and the rows hidden by hand or by a
+    filter.
+    """
 
     rows: int
     merged: tuple[str, ...]
@@ -44,7 +46,7 @@ class SheetLayout(NamedTuple):
 
 @contextmanager
 def untrusted_file_errors() -> Iterator[None]:
-    """Within it a file is read that may be broken in any way: whatever stumbles over it, the file is told to be so."""
+    """Convert any unexpected exception raised while reading an untrusted file into BrokenTable."""
     try:
         yield
     except (Unimportable, MemoryError):
@@ -54,9 +56,9 @@ def untrusted_file_errors() -> Iterator[None]:
 
 
 def validate_workbook_archive(file: Path) -> None:
-    """Refuse an archive that is no workbook, or unpacks to too much.
+    """Reject an archive that is not a workbook or is unsafe to unpack.
 
-    Raises NoTable, UnsafeWorkbook, StrictWorkbook, BrokenTable.
+    Raise NoTable, UnsafeWorkbook, StrictWorkbook or BrokenTable.
     """
     with untrusted_file_errors(), ZipFile(file) as archive:
         parts = archive.infolist()
@@ -84,7 +86,7 @@ def scan_sheet_layout(file: Path, part: str) -> SheetLayout:
 
 
 def _exceeds_size_limits(parts: list[ZipInfo]) -> bool:
-    """By the sizes that the archive states; no more than those is ever unpacked."""
+    """Return whether the declared sizes exceed the limits. No more than the declared size is ever unpacked."""
     others = [part.file_size for part in parts if not _SHEET_PATH_PATTERN.fullmatch(part.filename)]
     return (
         len(parts) > MAX_PARTS
@@ -94,8 +96,11 @@ def _exceeds_size_limits(parts: list[ZipInfo]) -> bool:
 
 
 def _reject_unsafe_xml(archive: ZipFile, part: ZipInfo) -> None:
-    """Refuse what would take a parser without end, and a document type: it may define entities, which grow without end,
-    and no workbook has one. A parser as the one that reads workbooks is asked, so that nothing hides it."""
+    """Raise UnsafeWorkbook for XML that would stall a parser, or that has a DOCTYPE.
+
+    A DOCTYPE can define entities that expand without limit, and no real workbook has one. This uses the same parser
+    that reads workbooks, so that nothing can hide from the check.
+    """
     parser = ParserCreate()
     parser.StartDoctypeDeclHandler = _reject_doctype
     max_tags = MAX_TAGS_PER_TREE if _is_parsed_as_tree(part.filename) else part.file_size
@@ -125,7 +130,7 @@ def _unsafe_workbook_error() -> UnsafeWorkbook:
 
 
 def _iter_overlapping_chunks(file: Path, part: str) -> Iterator[bytes]:
-    """The part's bytes piece by piece, each with what is needed of the next so that nothing is cut in two."""
+    """Yield a part's bytes in overlapping chunks, so that a tag on a chunk boundary is seen whole."""
     with ZipFile(file) as archive, archive.open(part) as stream:
         overlap = b""
         while chunk := stream.read(_CHUNK_BYTES):

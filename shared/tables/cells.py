@@ -1,6 +1,6 @@
-"""What a cell says that any table may have: text, a number of somebody, a day, an amount, a count.
+"""Parsers for cell types that any table may have: text, IIN or BIN, date, amount and count.
 
-A cell is text, or in a workbook also a number, a day or yes/no. What it can't be read as is refused, never guessed.
+A cell is text, or in a workbook also a number, a date or a boolean. An ambiguous value is rejected, never guessed.
 """
 
 import re
@@ -11,17 +11,17 @@ from shared.tables import refusals
 
 Cell = str | int | float | bool | date | time | None
 MAX_CELL_LENGTH = 32_767
-"""Characters in a cell, as spreadsheet programs have it."""
+"""The number of characters that spreadsheet programs allow in a cell."""
 SPREADSHEET_PRECISION_DIGITS = 15
-"""How many significant digits spreadsheet programs count with and show; they write 17."""
+"""The number of significant digits that spreadsheet programs calculate with and show. They write 17 to the file."""
 _CONTROL_CHARACTER_PATTERN = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]")
 _DATE_SUFFIX_PATTERN = re.compile(r" ?([гж]\.?| 0?0:00(:00)?)$")
-"""What accounting programs and people write behind one."""
+"""Matches the suffixes that people and accounting programs add to a date: a mark for "year", or a time of midnight."""
 _FLOAT_ARTIFACT_PATTERN = re.compile(r"-?(?=[0-9.]{17})[0-9]+\.[0-9]{3,}")
 
 
 def validate_cell(cell: Cell) -> Cell:
-    """The cell, if a person can have typed it. Raises CellTooLong, ControlCharacter."""
+    """Return the cell if a person could have typed it. Raise CellTooLong or ControlCharacter otherwise."""
     if isinstance(cell, str) and len(cell) > MAX_CELL_LENGTH:
         raise refusals.CellTooLong(characters=MAX_CELL_LENGTH)
     if isinstance(cell, str) and _CONTROL_CHARACTER_PATTERN.search(cell):
@@ -30,15 +30,18 @@ def validate_cell(cell: Cell) -> Cell:
 
 
 def text(cell: Cell) -> str:
-    """Text on one line; a number cell as its digits."""
+    """Return the cell as one line of text. A whole number is written without decimals."""
     if isinstance(cell, float) and cell.is_integer():
         cell = int(cell)
     return " ".join(str(cell).split())
 
 
 def read_id_digits(cell: Cell, dropped_zeros_pattern: re.Pattern[str]) -> str:
-    """The digits of an IIN or BIN, still to be checked. Zeros that a spreadsheet program dropped at its beginning are put
-    back: to number cells, and to text that is `without_zeros`, as such a number looks then."""
+    """Return the digits of an IIN or BIN, without validating them.
+
+    Leading zeros that a spreadsheet program dropped are restored in numeric cells, and in text that matches
+    `dropped_zeros_pattern`.
+    """
     digits = re.sub(r"\s", "", text(cell)).lstrip("'")
     if re.fullmatch(r"[0-9]+([.,][0-9]+)?E\+?[0-9]+", digits, re.IGNORECASE):
         raise refusals.DigitsLost
@@ -47,20 +50,20 @@ def read_id_digits(cell: Cell, dropped_zeros_pattern: re.Pattern[str]) -> str:
 
 
 def day(cell: Cell) -> date:
-    """A day cell, or `2022-12-31` or `31.12.2022` as text."""
+    """Parse a date cell, or text such as `2022-12-31` or `31.12.2022`. Raise NoDay for anything else."""
     if isinstance(cell, datetime):
         if cell.time() != time():
             raise refusals.NoDay
         return cell.date()
     if isinstance(cell, date):
         return cell
-    if not isinstance(cell, str):  # 44926 may be a day or anything else
+    if not isinstance(cell, str):  # a number such as 44926 may or may not be a date
         raise refusals.NoDay
     return parse_date_text(_DATE_SUFFIX_PATTERN.sub("", cell.strip()))
 
 
 def parse_date_text(date_text: str) -> date:
-    """The day that a text is and nothing else."""
+    """Parse text that consists only of a date, in ISO or day.month.year form. Raise NoDay otherwise."""
     iso_match = re.fullmatch(r"([0-9]{4})-([0-9]{1,2})-([0-9]{1,2})", date_text)
     dotted_match = re.fullmatch(r"([0-9]{1,2})\.([0-9]{1,2})\.([0-9]{4})", date_text)
     parts = iso_match.groups() if iso_match else dotted_match.groups()[::-1] if dotted_match else None
@@ -71,11 +74,15 @@ def parse_date_text(date_text: str) -> date:
 
 
 def tenge(cell: Cell) -> Decimal:
+    """Parse an amount in tenge with at most two decimals. Raise NotAnAmount otherwise."""
     return parse_decimal(cell, 2, refusals.NotAnAmount)
 
 
 def count(cell: Cell) -> int:
-    """`2`, or `2,00` as a program shows it that gives every number two decimals."""
+    """Parse a non-negative whole number.
+
+    `2,00` is accepted, because some programs show every number with two decimals.
+    """
     if isinstance(cell, str):
         cell = re.sub(r"[.,]00?$", "", cell.strip())
     value = parse_decimal(cell, 0, refusals.NoCount)
@@ -85,7 +92,10 @@ def count(cell: Cell) -> int:
 
 
 def parse_decimal(cell: Cell, places: int, refusal: type[refusals.Unimportable]) -> Decimal:
-    """An exact number with at most so many digits after the point; text may have blanks between thousands and a comma."""
+    """Parse an exact number with at most `places` decimals.
+
+    Text may use spaces between thousands and a decimal comma.
+    """
     if isinstance(cell, bool | date | time) or cell is None:
         raise refusal
     number_text = repr(cell) if isinstance(cell, int | float) else _normalize_number_text(cell)
@@ -102,7 +112,10 @@ def _raise_no_day() -> date:
 
 
 def _round_as_displayed(exact: Decimal, places: int) -> str:
-    """A number's digits as its program shows them: what is beyond is the tail of sums, unless it changes the number."""
+    """Round a number to the digits that a spreadsheet shows, dropping floating-point noise.
+
+    Raise DigitsLost if that changes the value at `places` decimals.
+    """
     exact = exact.normalize()
     if len(exact.as_tuple().digits) > SPREADSHEET_PRECISION_DIGITS:
         rounded = Context(prec=SPREADSHEET_PRECISION_DIGITS).create_decimal(exact)
@@ -113,8 +126,11 @@ def _round_as_displayed(exact: Decimal, places: int) -> str:
 
 
 def _normalize_number_text(number_text: str) -> str:
-    """`1 500 000,50` and `−5` as Decimal reads them. A comma beside a point, or before three digits as in `1,500`, may
-    stand for thousands: it is no guess of ours and stays, to be refused."""
+    """Convert text such as `1 500 000,50` or `−5` to the form that Decimal parses.
+
+    A comma next to a point, or before three digits as in `1,500`, may separate thousands. It is left in place, so that
+    the value is rejected.
+    """
     digits = re.sub(r"\s", "", number_text).replace("\u2212", "-")
     if "." in digits or re.fullmatch(r"-?[1-9][0-9]*,[0-9]{3}", digits):
         return digits

@@ -1,4 +1,4 @@
-"""A table is checked as a whole before any of it is used: either every row is good, or what is wrong is listed."""
+"""Validate a whole table before any of it is used. Either every row is valid, or all errors are listed."""
 
 import gzip
 import warnings
@@ -21,12 +21,15 @@ from shared.texts.texts import field_error_text, load_problem_texts, problem_tex
 PROGRESS_INTERVAL_ROWS = 500
 RowModel = TypeVar("RowModel", bound=BaseModel)
 ProgressCallback = Callable[[int, int], None]
-"""Told now and then how many rows are checked and about how many there are."""
+"""A callback that periodically receives the number of rows checked and the estimated total."""
 
 
 class TableProblem(NamedTuple):
-    """What is wrong, and where: no `sheet` in text (CSV), no `cell` when it is the file or sheet as a whole. `heading`: what
-    the file calls the cell's column."""
+    """An error in a table and its location.
+
+    `sheet` is None for CSV. `cell` is None if the error concerns a whole file or sheet. `heading` is the heading of the
+    cell's column in the file.
+    """
 
     sheet: str | None
     cell: str | None
@@ -35,7 +38,7 @@ class TableProblem(NamedTuple):
     heading: str | None = None
 
     def localize(self, language: Language) -> dict[str, str | None]:
-        """In the caller's language: sheet, cell, what is wrong, how to mend it, and the code."""
+        """Return the error in the given language: sheet, cell, description, how to fix it, and code."""
         if self.code in load_problem_texts():
             message = problem_text(self.code, language, self.params)
             what, how = message.title, message.fix
@@ -45,8 +48,10 @@ class TableProblem(NamedTuple):
 
 
 class CheckedTable(NamedTuple):
-    """How many rows a file has, and all that is wrong with it; nothing may be used unless `problems` is empty. `counts`:
-    what else is counted in a table of this kind."""
+    """The result of validating a table: its number of rows and its errors. Use the rows only if `problems` is empty.
+
+    `counts` holds additional counts that are specific to the kind of table.
+    """
 
     rows: int
     problems: tuple[TableProblem, ...]
@@ -54,7 +59,7 @@ class CheckedTable(NamedTuple):
 
 
 class WrongTable(Exception):
-    """The file has rows that can't be taken; nothing of it was."""
+    """The table has invalid rows, so nothing was imported."""
 
     def __init__(self, checked: CheckedTable) -> None:
         super().__init__(f"{len(checked.problems)} problems")
@@ -62,7 +67,7 @@ class WrongTable(Exception):
 
 
 def ignore_progress(_done: int, _total: int) -> None:
-    """No progress is told."""
+    """Ignore a progress report."""
 
 
 def check_table(
@@ -72,15 +77,16 @@ def check_table(
     output_path: Path,
     progress: ProgressCallback = ignore_progress,
 ) -> CheckedTable:
-    """Check an XLSX or CSV file, of whose rows `make` makes something, or refuses cells; where it does neither the row counts
-    for nothing. Never raises for anything in the file.
+    """Validate an XLSX or CSV file and return its errors. Invalid content never raises an exception.
 
-    What is made of good rows is kept in the file `into`, for `kept`; when anything is wrong it isn't left there. It is
-    packed, since where temporary files lie may be memory.
+    `parse_row` returns a model for each row or records errors on its cells. A row for which it does neither is skipped.
+
+    The valid rows are written to `output_path` for `read_checked_rows`, and that file is deleted if there is any error.
+    It is compressed, because temporary files may be stored in memory.
     """
     checker = _TableChecker(table, parse_row, progress)
     with warnings.catch_warnings(), gzip.open(output_path, "wt", 1, encoding="utf-8") as output:
-        warnings.simplefilter("ignore")  # openpyxl warns of what it doesn't need
+        warnings.simplefilter("ignore")  # openpyxl warns about features that are not needed here
         try:
             sheets = workbook.read_sheets(file) if is_zip_file(file) else delimited.read_sheets(file, table)
             for parsed in checker.iter_valid_rows(sheets):
@@ -93,14 +99,14 @@ def check_table(
 
 
 def read_checked_rows(path: Path, model: type[RowModel]) -> Iterator[RowModel]:
-    """What `check` kept, a row each in the file's order, one at a time."""
+    """Yield the rows that `check_table` wrote to this file, in the table's order."""
     with gzip.open(path, "rt", encoding="utf-8") as stream:
         for line in stream:
             yield model.model_validate_json(line)
 
 
 def iter_batches(rows: Iterator[RowModel], size: int) -> Iterator[list[RowModel]]:
-    """So many rows at a time: each part is a command of its own."""
+    """Yield the rows in lists of at most `size`, so that each list can be imported by its own command."""
     while part := list(islice(rows, size)):
         yield part
 
@@ -113,7 +119,7 @@ class _TableChecker(Generic[RowModel]):
         self.rows = self.rows_seen = self.rows_expected = 0
 
     def iter_valid_rows(self, sheets: Iterator[TableSheet]) -> Iterator[RowModel]:
-        """What is made of the good rows of all sheets, each of which has headings if it has anything."""
+        """Yield the models of the valid rows of all sheets. Every sheet that is not empty must have a header row."""
         has_headings = False
         for sheet in sheets:
             self.sheet, self.rows_expected = sheet.name, self.rows_seen + sheet.length
@@ -126,7 +132,10 @@ class _TableChecker(Generic[RowModel]):
             self._add_refusal(None, None, self.table.no_rows() if has_headings else self.table.no_headings())
 
     def _find_headings(self, sheet: TableSheet) -> SheetHeadings | None:
-        """Where they are; what stands in a sheet without any would be lost, unless it is the template's help."""
+        """Find a sheet's header row.
+
+        Report a sheet that has content but no headings, unless it is the template's help.
+        """
         has_content = False
         for row in sheet.rows:
             self._count_row()
@@ -137,7 +146,8 @@ class _TableChecker(Generic[RowModel]):
                 for cell, refused in sheet_headings.iter_errors():
                     self._add_refusal(sheet.name, cell, refused)
                 for merged in sheet.merged:
-                    if _extends_below_row(merged, row) or len(sheet.merged) == MAX_PROBLEMS:  # the rest isn't known
+                    # further ranges were not read
+                    if _extends_below_row(merged, row) or len(sheet.merged) == MAX_PROBLEMS:
                         self._add_refusal(sheet.name, merged, refusals.MergedCells())
                 return sheet_headings
             has_content = True
@@ -160,7 +170,7 @@ class _TableChecker(Generic[RowModel]):
                 yield parsed
 
     def _add_refusal(self, sheet: str | None, cell: str | None, refused: refusals.Unimportable) -> None:
-        """Raises TooManyProblems."""
+        """Record one error. Raise TooManyProblems when the limit is reached."""
         self._add_problems(sheet, (CellError.from_refusal(cell, refused),))
 
     def _add_problems(

@@ -1,4 +1,4 @@
-"""The check of a table in a process of its own."""
+"""Run the validation of a table in a subprocess with memory and time limits."""
 
 from collections.abc import Awaitable, Callable
 from functools import partial
@@ -14,14 +14,16 @@ from shared.tables.check import CheckedTable, TableProblem
 from shared.tables.refusals import TooLargeToCheck
 
 AsyncProgressCallback = Callable[[int, int], Awaitable[None]]
-"""Told now and then how many rows are checked and about how many there are."""
+"""An async callback that periodically receives the number of rows checked and the estimated total."""
 TABLE_CHECK_LIMITS = ResourceLimits(768 << 20, 1200)
-"""About three times what the largest good tables take: a workbook of 100,000 full rows, whose texts almost fill what one may
-have, took 290 MB and 200 seconds."""
+"""Memory and time limits, about three times what the largest valid tables need.
+
+A workbook of 100,000 full rows with texts of nearly the maximum length took 290 MB and 200 seconds.
+"""
 
 
 async def discard_progress(_done: int, _total: int) -> None:
-    """Nobody waits for how far it is."""
+    """Ignore a progress report."""
 
 
 async def check_in_subprocess(
@@ -29,7 +31,10 @@ async def check_in_subprocess(
     on_progress: AsyncProgressCallback = discard_progress,
     limits: ResourceLimits = TABLE_CHECK_LIMITS,
 ) -> CheckedTable:
-    """What this check finds, which lacks its `progress` alone, or that it takes more than it may. Raises CheckFailed."""
+    """Run a table check in a subprocess and return its result. `check` must have all arguments bound except `progress`.
+
+    Exceeding a limit is returned as a TooLargeToCheck problem. Raise CheckFailed if the subprocess fails.
+    """
     problems, checked = list[TableProblem](), list[CheckedTable]()
 
     async def on_message(message: list[Any]) -> None:
@@ -50,7 +55,7 @@ async def check_in_subprocess(
 
 
 def _run_check(check: partial[CheckedTable], send: SendMessage) -> None:
-    """What is done there."""
+    """Run the check inside the subprocess and send its progress, errors and result to the parent."""
     result = check(progress=partial(send, "seen"))
     for problem in result.problems:
         send("wrong", *problem)

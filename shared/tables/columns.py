@@ -1,4 +1,4 @@
-"""A kind of table: which columns it has, what they are called, and how their cells are read."""
+"""The definition of a kind of table: its columns, their headings and their cell readers."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -11,16 +11,21 @@ from shared.tables.cells import Cell
 from shared.tables.refusals import Unimportable
 
 _CYRILLIC_TO_LATIN = str.maketrans("ёәөіасеорухкмтнвһ", "eəɵiaceopyxkmthbh")
-"""Cyrillic letters and the Latin ones that look like them, small or large: older Kazakh texts have many, and nobody sees it."""
+"""Maps Cyrillic letters to Latin letters that look the same in lower or upper case.
+
+Older Kazakh texts mix them invisibly.
+"""
 _HEADING_SEPARATOR_PATTERNS = r"[/\n]", r"[/\n()]"
 
 
 class Column(RegulationModel):
-    """One column. `reads`: which of the table's readers its cells have, if they are read; `required`: every row fills it in;
-    `field`: what it is called in the model of a row, where that isn't its code.
+    """The definition of one column of a table.
 
-    `also`: other wordings of its heading, which then may have several at once, as in `ЖСН / ИИН`. `part_of`: the column
-    that this one and its like take the place of. `offered`: it stands in the template.
+    `reads` names its cell reader, or is empty if the column is ignored. `required` means that every row must fill it
+    in. `field` is its name in the row's model, if that differs from `code`.
+
+    `also` lists alternative headings, which may then be combined, as in `ЖСН / ИИН`. `part_of` names the column that
+    this one and its siblings replace. `offered` means that it appears in the template.
     """
 
     code: Code
@@ -36,8 +41,10 @@ class Column(RegulationModel):
 
 @dataclass(frozen=True)
 class Table:
-    """What all tables of a kind have. By the first column a row of headings is known. `no_headings`, `no_rows`: how a file
-    without them is refused, in words that name what is missing."""
+    """The definition of a kind of table. A header row is recognised by the first column's heading.
+
+    `no_headings` and `no_rows` are the refusals for a file without headings or without rows.
+    """
 
     columns: tuple[Column, ...]
     readers: Mapping[str, Callable[[Cell], Any]]
@@ -46,7 +53,7 @@ class Table:
 
     @cached_property
     def headings(self) -> Mapping[str, Column]:
-        """Every way to write a heading, as `plain` gives it."""
+        """The columns by every accepted heading, normalised with `normalize_heading`."""
         return {
             normalize_heading(name): c
             for c in self.columns
@@ -54,7 +61,7 @@ class Table:
         }
 
     def find_column(self, heading: str) -> Column | None:
-        """The column that a heading names."""
+        """Return the column that has this heading, or None."""
         if exact := self.headings.get(normalize_heading(heading)):
             return exact
         for separator in _HEADING_SEPARATOR_PATTERNS:
@@ -67,5 +74,5 @@ class Table:
 
 
 def normalize_heading(text: str) -> str:
-    """A heading or word for comparison: case, blanks, a mark at its end and letters that look the same make no difference."""
+    """Normalise text for comparison, ignoring case, spacing, trailing punctuation and lookalike letters."""
     return " ".join(text.casefold().translate(_CYRILLIC_TO_LATIN).split()).strip(" *:.")

@@ -1,4 +1,4 @@
-"""A table as text: whatever encoding and separator the spreadsheet program of the day saved it with."""
+"""Read a CSV table, detecting the encoding and separator that the spreadsheet program used."""
 
 import csv
 import re
@@ -24,21 +24,23 @@ from shared.tables.sheets import MAX_COLUMNS, TableRow, TableSheet, UnreadableCe
 SEPARATORS = ",;\t|"
 ENCODING_BY_BOM = {b"\xef\xbb\xbf": "utf-8-sig", b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
 KAZAKH_ENCODING = "kz1048"
-"""What Excel in Kazakh and Russian saves as CSV; all but letters of other languages are as in cp1251."""
+"""The encoding in which Kazakh and Russian Excel save CSV. It equals cp1251 except for letters of other languages."""
 _OLE_SIGNATURE = b"\xd0\xcf\x11\xe0"
-"""How an .xls begins, and an XLSX under a password."""
+"""The first bytes of an .xls file or a password-protected XLSX file."""
 _PDF_SIGNATURE = b"%PDF"
 MAX_LINE_LENGTH = MAX_COLUMNS * MAX_CELL_LENGTH
 _CHUNK_SIZE = 1 << 20
 _UTF8_CYRILLIC_PATTERN = re.compile(rb"(?:[\xd0-\xd3][\x80-\xbf](?:[\x00-\x7f]|\xc2[\xab\xbb]){0,9}){6}")
-"""Six Cyrillic letters of UTF-8 with nothing between that isn't. In KZ-1048 each would be a capital and a Kazakh letter."""
+"""Matches six Cyrillic letters in a run of valid UTF-8. In KZ-1048, each would be a capital followed by a Kazakh
+letter.
+"""
 _OVERLAP_BYTES = 200
 _WELL_QUOTED_CELL_PATTERN = r'(?:"(?:[^"]++|"")*+"[ \t]*|(?!")[^{0}\r\n]*)(?:{0}|\r?\n?\Z)'
-"""A cell as text with what ends it: whole in quotation marks, or none at its beginning."""
+"""Matches one CSV cell and its terminator. The cell is either fully quoted or does not start with a quote."""
 
 
 def read_sheets(file: Path, table: Table) -> Iterator[TableSheet]:
-    """The one sheet that the text is. Raises NoTable, UnknownEncoding, TwoEncodings, BrokenTable."""
+    """Yield the CSV file as a single sheet. Raise NoTable, UnknownEncoding, TwoEncodings or BrokenTable."""
     encoding = _detect_encoding(file)
     separator = max(SEPARATORS, key=lambda candidate: _count_headings(file, encoding, candidate, table))
     yield TableSheet(None, _iter_rows(file, encoding, separator), _count_lines(file))
@@ -59,7 +61,7 @@ def _detect_encoding(file: Path) -> str:
 
 
 def _contains_utf8(file: Path) -> bool:
-    """Whether a text that isn't UTF-8 to its end is so in part, as when two files were joined."""
+    """Return whether a file that is not valid UTF-8 contains some UTF-8 text, as when two files were concatenated."""
     with file.open("rb") as stream:
         overlap = b""
         while chunk := stream.read(_CHUNK_SIZE):
@@ -80,7 +82,7 @@ def _can_decode(file: Path, encoding: str) -> bool:
 
 
 def _count_headings(file: Path, encoding: str, separator: str, table: Table) -> int:
-    """How many headings are found with this separator."""
+    """Return how many column headings are recognised when the file is split with this separator."""
     try:
         top_rows = list(islice(_iter_rows(file, encoding, separator), HEADER_SEARCH_ROWS))
     except BrokenTable:
@@ -105,7 +107,10 @@ def _iter_rows(file: Path, encoding: str, separator: str) -> Iterator[TableRow]:
 
 
 class _BoundedLineReader:
-    """The lines of the text, none of which is held if it never ends; `taken`: those of the present row."""
+    """An iterator over a file's lines that rejects an overlong line.
+
+    `row_lines` collects the lines of the current row.
+    """
 
     def __init__(self, stream: TextIO) -> None:
         self.stream = stream
@@ -125,7 +130,7 @@ class _BoundedLineReader:
 
 
 def _parse_misquoted_row(row_text: str, separator: str) -> list[Cell | UnreadableCell]:
-    """A row with a cell of which nobody can say where its quotation marks close. Raises BrokenTable."""
+    """Parse a row with ambiguous quotes and mark the offending cell as unreadable. Raise BrokenTable if that fails."""
     try:
         cells = [_cell_value(cell) for cell in next(csv.reader(StringIO(row_text, newline=""), delimiter=separator))]
     except csv.Error as error:

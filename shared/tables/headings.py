@@ -1,4 +1,4 @@
-"""The row of headings: where it is, and which column stands where."""
+"""Find a sheet's header row and map its cells to the table's columns."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
@@ -11,12 +11,12 @@ from shared.tables.columns import Column, Table, normalize_heading
 from shared.tables.sheets import MAX_COLUMNS, TableRow, is_blank
 
 HEADER_SEARCH_ROWS = 20
-"""In which first rows the headings are looked for; above them may be a title."""
+"""The header row must be among this many first rows. A title may be above it."""
 
 
 @dataclass(frozen=True)
 class SheetHeadings:
-    """The headings of a sheet: the row that they stand in, and the column by its place from 0."""
+    """A sheet's header row, and the table's columns by their zero-based position in it."""
 
     table: Table
     row: TableRow
@@ -24,7 +24,10 @@ class SheetHeadings:
 
     @cached_property
     def required_columns(self) -> list[Column]:
-        """The columns that each row needs; of one that may come in parts either itself or, where there are any, these."""
+        """The columns that every row must fill in.
+
+        If a column is present as separate parts, the parts are required instead.
+        """
         split = {column.part_of for column in self.columns.values()}
         return [
             column
@@ -33,27 +36,27 @@ class SheetHeadings:
         ]
 
     def missing_columns(self) -> list[Column]:
-        """Those of them that aren't there."""
+        """Return the required columns that the header row lacks."""
         return [column for column in self.required_columns if column not in self.columns.values()]
 
     def position_of(self, code: str) -> int:
-        """Where a column stands; the first place for one that isn't there."""
+        """Return a column's zero-based position, or 0 if the sheet does not have it."""
         return next((position for position, column in self.columns.items() if column.code == code), 0)
 
     @cached_property
     def _heading_by_letter(self) -> dict[str, str]:
-        """What the file calls each column, by its letters."""
+        """The heading text of each recognised column, keyed by its column letter."""
         return {
             get_column_letter(position + 1): " ".join(str(self.row.cells[position]).split())
             for position in self.columns
         }
 
     def heading_above(self, cell: str | None) -> str | None:
-        """The heading over `B7`."""
+        """Return the heading above a cell such as `B7`, or None."""
         return self._heading_by_letter.get((cell or "").rstrip("0123456789"))
 
     def iter_errors(self) -> Iterator[tuple[str, refusals.Unimportable]]:
-        """What is wrong with them, each with its cell."""
+        """Yield each error in the header row with the address of its cell."""
         for position, cell in enumerate(self.row.cells):
             if not is_blank(cell) and position not in self.columns:
                 yield cell_address(position, self.row), refusals.UnknownHeading()
@@ -75,7 +78,9 @@ class SheetHeadings:
 
 
 def match_headings(row: TableRow, table: Table) -> dict[int, Column]:
-    """The columns that a row's cells name, if the one is among them by which every row is known; else nothing."""
+    """Return the columns that a row's cells name, by position, or nothing if the table's key column is not among
+    them.
+    """
     candidates = (
         (position, table.find_column(cell)) for position, cell in enumerate(row.cells) if isinstance(cell, str)
     )
@@ -84,8 +89,10 @@ def match_headings(row: TableRow, table: Table) -> dict[int, Column]:
 
 
 def is_help_row(row: TableRow, table: Table) -> bool:
-    """Whether a row is one of the template's help, which begins with a heading in quotation marks. What it says of the
-    column changes with the years, and what people have filled in goes on being taken."""
+    """Return whether a row belongs to the template's help, whose rows start with a heading in quotation marks.
+
+    The rest of the row is ignored, so that files made from older templates are still accepted.
+    """
     first = row.cells[0] if row.cells else None
     return (
         isinstance(first, str)
@@ -95,10 +102,10 @@ def is_help_row(row: TableRow, table: Table) -> bool:
 
 
 def quote_heading(heading: str) -> str:
-    """A heading that isn't one: nobody's import takes what stands below it for a table."""
+    """Put a heading in quotation marks, so that an import does not mistake it for a real header row."""
     return f"«{heading}»"
 
 
 def cell_address(position: int, row: TableRow) -> str:
-    """`B7` for the second cell of row 7."""
+    """Return a cell's address, for example `B7` for position 1 in row 7."""
     return f"{get_column_letter(position + 1)}{row.number}"

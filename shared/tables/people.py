@@ -1,4 +1,4 @@
-"""Tables in which a row is a person: their columns, and one function for each `reads` of people.yaml."""
+"""Tables with one person per row: their columns, and a cell reader for each `reads` value in people.yaml."""
 
 import re
 from functools import cache
@@ -15,27 +15,30 @@ from shared.tables.refusals import Unimportable
 from shared.tables.rows import Row
 
 _IIN_WITHOUT_ZEROS_PATTERN = re.compile(r"([1-9]?(0[1-9]|1[0-2])|[1-9])(0[1-9]|[12][0-9]|3[01])[56][0-9]{5}")
-"""The IIN of somebody born from 2000 to 2009 once a program took it for a number: year, month, day, and six digits more."""
+"""Matches the IIN of a person born in 2000 to 2009 after a spreadsheet dropped its leading zeros."""
 _ROW_NUMBER_PATTERN = re.compile(r"[0-9\s.)]+")
 _IBAN_PATTERN = re.compile(r"KZ[0-9]{5}[0-9A-Z]{13}")
 _CYRILLIC_TO_LATIN = str.maketrans("АВЕКМНОРСТУХІ", "ABEKMHOPCTYXI")
-"""Cyrillic letters that were typed for the Latin ones that look the same; an account has no others."""
+"""Maps Cyrillic letters to the identical-looking Latin ones. An IBAN contains only Latin letters."""
 _NAME_PATTERN = re.compile(r"(?=.*[^\W_])([^\W_]|[-–.,'’` ])+")
-"""No letter may stand among the signs, not ʼ either: what fits both ways is tried both ways, without end."""
+"""Matches a person's name.
+
+Do not add a letter, even ʼ, to the punctuation class: the overlap causes endless backtracking.
+"""
 _INVISIBLE_PATTERN = re.compile("[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufeff]")
-"""Marks without width, which come with what is copied from letters and pages."""
+"""Matches zero-width characters, which come with text copied from emails and web pages."""
 
 
 class NoIinColumn(Unimportable):
-    """A visible sheet with something in it, or the file, has no row of headings with the IIN among them near its top."""
+    """The file, or a visible sheet with content, has no header row with an IIN column near its top."""
 
 
 class NobodyListed(Unimportable):
-    """There are headings and nobody below them."""
+    """The table has headings but no people."""
 
 
 class LettersLost(Unimportable):
-    """Question marks stand where an encoding has no Kazakh letters."""
+    """The text has question marks in place of Kazakh letters that its encoding could not store."""
 
 
 class DigitInName(Unimportable):
@@ -43,30 +46,30 @@ class DigitInName(Unimportable):
 
 
 class NoName(Unimportable):
-    """It has no letter, or signs that no name has: an error of a program, or a note beside it."""
+    """The cell is not a name: it has no letters, or has other symbols, such as a spreadsheet error or a note."""
 
 
 class RowSetAside(Unimportable):
-    """Hidden or struck through: nobody can tell whether this person is meant."""
+    """The row is hidden or struck through, so it is unclear whether the person should be included."""
 
 
 class NoAccount(Unimportable):
-    """The cell doesn't hold an account in Kazakhstan: KZ, five digits, thirteen letters or digits."""
+    """The cell is not a Kazakh IBAN, which is KZ, five digits, and thirteen letters or digits."""
 
 
 class WrongAccount(Unimportable):
-    """The third and fourth character of the account don't follow from the others: at least one is mistyped."""
+    """The IBAN's check digits are wrong, so at least one character is mistyped."""
 
 
 def iin(cell: Cell) -> Iin:
-    """An IIN; its check digit tells whether zeros were rightly put back."""
+    """Read an IIN, restoring dropped leading zeros. The check digit confirms that they were restored correctly."""
     return parse_iin(
         read_id_digits(_INVISIBLE_PATTERN.sub("", cell) if isinstance(cell, str) else cell, _IIN_WITHOUT_ZEROS_PATTERN)
     )
 
 
 def words(cell: Cell) -> str:
-    """Text, each letter one character; nothing for a dash."""
+    """Read text in Unicode NFC form. A dash is read as an empty value."""
     value = normalize("NFC", text(_INVISIBLE_PATTERN.sub("", text(cell))))
     if re.search(r"\?[^\W\d]", value):
         raise LettersLost
@@ -74,7 +77,7 @@ def words(cell: Cell) -> str:
 
 
 def name(cell: Cell) -> str:
-    """A name or a part of it."""
+    """Read a person's name or a part of it."""
     value = words(cell)
     if re.search(r"\d", value):
         raise DigitInName
@@ -86,7 +89,7 @@ def name(cell: Cell) -> str:
 
 
 def account(cell: Cell) -> str:
-    """An IBAN of Kazakhstan without blanks; nothing for a dash."""
+    """Read a Kazakh IBAN and remove its spaces. A dash is read as an empty value."""
     iban = re.sub(r"\s", "", words(cell)).upper().translate(_CYRILLIC_TO_LATIN)
     if iban and not _IBAN_PATTERN.fullmatch(iban):
         raise NoAccount
@@ -97,14 +100,14 @@ def account(cell: Cell) -> str:
 
 @cache
 def people_table() -> Table:
-    """What every table of people has."""
+    """Return the definition of a table of people, loaded from people.yaml."""
     column_data = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8"))
     readers = {reader.__name__: reader for reader in (iin, name, words, account)}
     return Table(TypeAdapter(tuple[Column, ...]).validate_python(column_data), readers, NoIinColumn, NobodyListed)
 
 
 def is_person_row(row: Row) -> bool:
-    """Whether a row is to be read as somebody; one that was set aside is refused."""
+    """Return whether a row should be read as a person. Record an error for a hidden or struck-through row."""
     if _is_numbering_row(row):
         return False
     if row.row.set_aside:
@@ -113,7 +116,7 @@ def is_person_row(row: Row) -> bool:
 
 
 def _is_numbering_row(row: Row) -> bool:
-    """Whether a row is numbered and not filled in, or numbers the columns, as forms do below their headings."""
+    """Return whether a row has only a row number, or only numbers the columns, as forms do below their headings."""
     if row.cells.keys() <= {"position"}:
         number = row.cells.get("position")
         return not isinstance(number, str) or bool(_ROW_NUMBER_PATTERN.fullmatch(number))

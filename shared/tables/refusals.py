@@ -1,38 +1,42 @@
-"""Why a table can't be taken: of the whole file, of a heading, of a cell."""
+"""Errors raised when a table cannot be imported. They concern the whole file, a heading or a cell."""
 
 from shared.refusal import Refused
 
 
 class Unimportable(Refused):
-    """Something in the file isn't as it has to be; the base of the reasons."""
+    """The base class of all errors in the content of an uploaded table."""
 
     status = 422
 
 
 class NoTable(Unimportable):
-    """The file is neither an XLSX workbook nor a table as text (CSV); an old .xls or one under a password isn't either."""
+    """The file is neither an XLSX workbook nor CSV. Old .xls files and password-protected workbooks are not
+    supported.
+    """
 
 
 class UnsafeWorkbook(Unimportable):
-    """The workbook unpacks to more than anybody fills in, or holds what no workbook needs; it isn't unpacked."""
+    """The workbook would unpack to an excessive size or has content that no real workbook needs, so it is not
+    unpacked.
+    """
 
     param_names = ("megabytes",)
 
 
 class BrokenTable(Unimportable):
-    """The file can't be read to its end as what it says it is."""
+    """The file is damaged and cannot be read to the end."""
 
 
 class UnknownEncoding(Unimportable):
-    """The text is neither UTF-8, UTF-16 with its mark, nor the Kazakh KZ-1048 (cp1251 with the Kazakh letters)."""
+    """The text is not UTF-8, UTF-16 with a byte order mark, or KZ-1048 (cp1251 with Kazakh letters)."""
 
 
 class TwoEncodings(Unimportable):
-    """The text is UTF-8 in part only, as when files were joined that had been saved differently."""
+    """Only part of the text is UTF-8, as when files with different encodings were concatenated."""
 
 
 class StrictWorkbook(Unimportable):
-    """The workbook is of the kind «Strict Open XML», which few programs read."""
+    """The workbook is in the Strict Open XML format, which is not supported."""
 
 
 class TooManyRows(Unimportable):
@@ -42,17 +46,17 @@ class TooManyRows(Unimportable):
 
 
 class TooLargeToCheck(Unimportable):
-    """The check would take more memory or time than any table that people fill in."""
+    """Validating the table exceeded the memory or time limit."""
 
 
 class TooManyProblems(Unimportable):
-    """So much is wrong that the rest wasn't looked at."""
+    """The table has so many errors that validation stopped early."""
 
     param_names = ("problems",)
 
 
 class UnknownHeading(Unimportable):
-    """A column has a heading that says nothing to us, so its values would be lost."""
+    """A column has an unknown heading, so its values would be lost."""
 
 
 class RepeatedHeading(Unimportable):
@@ -62,7 +66,7 @@ class RepeatedHeading(Unimportable):
 
 
 class AlsoInParts(Unimportable):
-    """A column stands beside others that are its parts, so it isn't clear which count."""
+    """The table has both a whole column and the columns for its parts, so it is unclear which to use."""
 
     param_names = ("other",)
 
@@ -74,7 +78,7 @@ class MissingColumns(Unimportable):
 
 
 class MergedCells(Unimportable):
-    """Merged cells hold one value, so the rows beside it have none."""
+    """Cells are merged. A merged range holds one value, which leaves the other rows without one."""
 
 
 class CellWithoutHeading(Unimportable):
@@ -82,7 +86,7 @@ class CellWithoutHeading(Unimportable):
 
 
 class TooManyColumns(Unimportable):
-    """A value stands farther to the right than any table goes."""
+    """A value is beyond the last column that a table may have."""
 
     param_names = ("columns",)
 
@@ -94,19 +98,19 @@ class CellTooLong(Unimportable):
 
 
 class ControlCharacter(Unimportable):
-    """The cell has a character that nobody sees nor types, such as NUL."""
+    """The cell contains an invisible control character, such as NUL."""
 
 
 class EmptyCell(Unimportable):
-    """Every row needs this value."""
+    """A required cell is empty."""
 
 
 class UnclearQuotes(Unimportable):
-    """A cell in quotation marks has others within that aren't doubled, or none at its end."""
+    """A quoted CSV cell has an inner quote that is not doubled, or has no closing quote."""
 
 
 class FormulaInCell(Unimportable):
-    """A formula's result depends on the program that last opened the file; only values are imported."""
+    """The cell contains a formula. Only values are imported, because a formula's result depends on the program."""
 
 
 class ErrorInCell(Unimportable):
@@ -114,16 +118,16 @@ class ErrorInCell(Unimportable):
 
 
 class DigitsLost(Unimportable):
-    """The number was kept as something like 9.9E+11 or has more digits than a number cell holds."""
+    """The number lost digits: it was saved in a form like 9.9E+11, or is too long for a numeric cell."""
 
 
 class NoDay(Unimportable):
-    """The cell holds no day of the calendar."""
+    """The cell is not a valid date."""
 
 
 class NotAnAmount(Unimportable):
-    """The cell holds no amount in tenge, or more than two digits after the point."""
+    """The cell is not an amount in tenge with at most two decimals."""
 
 
 class NoCount(Unimportable):
-    """The cell holds no whole number from 0."""
+    """The cell is not a non-negative whole number."""

@@ -1,4 +1,4 @@
-"""One row of a table: what its cells say, and all that is wrong with them."""
+"""Parse one row of a table and collect the errors in its cells."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Self, TypeVar
@@ -17,8 +17,9 @@ RowModel = TypeVar("RowModel")
 
 
 class CellError(NamedTuple):
-    """What is wrong with a cell, or with the sheet as a whole: the code of a refusal, or of pydantic's errors, and what
-    its text shows."""
+    """An error in a cell or a whole sheet: the code of a refusal or pydantic error, and the parameters of its
+    message.
+    """
 
     cell: str | None
     code: str
@@ -30,7 +31,7 @@ class CellError(NamedTuple):
 
 
 class Row:
-    """A row being read: its filled cells by the column's code, and what is wrong with it, each cell once."""
+    """A table row being parsed: its non-empty cells by column code, and the errors found in them."""
 
     def __init__(self, sheet: str | None, row: TableRow, headings: SheetHeadings) -> None:
         self.sheet, self.row, self.headings = sheet, row, headings
@@ -45,17 +46,17 @@ class Row:
 
     @property
     def errors(self) -> tuple[CellError, ...]:
-        """All that is wrong so far, and values in columns without a heading, which would be lost."""
+        """The errors found so far, plus errors for values in columns without a heading, which would be lost."""
         return (*self._errors, *self._stray_errors)
 
     def read_values(self, columns: Sequence[Column]) -> dict[str, Any]:
-        """What the filled cells of these columns say, by the column's code."""
+        """Return the parsed values of the non-empty cells in these columns, by column code."""
         return {column.code: value[0] for column in columns if (value := self._read_cell(column))}
 
     def build_model(
         self, adapter: TypeAdapter[RowModel], values: Mapping[str, Any], columns: Sequence[Column]
     ) -> RowModel | None:
-        """What was said in these columns, as a model; None where the model refuses it."""
+        """Validate the values of these columns as a model. If that fails, record the cell errors and return None."""
         try:
             return adapter.validate_python(values)
         except ValidationError as refused:
@@ -64,7 +65,7 @@ class Row:
             return None
 
     def add_error(self, code: str, refused: Refused) -> None:
-        """The cell in the column of this code is wrong."""
+        """Record an error for the cell in the column with this code."""
         cell_error = CellError.from_refusal(self.address(code), refused)
         if cell_error not in self._errors:
             self._errors.append(cell_error)
@@ -73,15 +74,15 @@ class Row:
         return column in self.headings.columns.values()
 
     def address(self, code: str) -> str:
-        """`B7` for the cell in the column of this code."""
+        """Return the address, such as `B7`, of this row's cell in the column with this code."""
         return cell_address(self.headings.position_of(code), self.row)
 
     def qualified_address(self, code: str) -> str:
-        """The same for whoever is on another sheet: `Facts!B7`."""
+        """Return a cell's address with its sheet name, for example `Facts!B7`."""
         return f"{self.sheet}!{self.address(code)}" if self.sheet else self.address(code)
 
     def _read_cell(self, column: Column) -> tuple[Any, ...]:
-        """What the column's cell says; nothing when it is empty, or wrong."""
+        """Return a tuple with the cell's parsed value, or an empty tuple if the cell is empty or invalid."""
         cell = self.cells.get(column.code)
         try:
             if isinstance(cell, UnreadableCell):
@@ -95,7 +96,7 @@ class Row:
         return ()
 
     def _add_validation_error(self, error: ErrorDetails, columns: Sequence[Column]) -> None:
-        """What a model refuses is wrong in the cell of the field; a field that isn't there, in a cell left empty."""
+        """Attach a pydantic error to the cell of its field. An error for an absent field goes to an empty cell."""
         column = next(
             (c for c in columns if {c.field or c.code, c.code} & set(error["loc"]) and c.code in self.cells), None
         )
@@ -103,7 +104,7 @@ class Row:
             empty = next((c for c in columns if c.code not in self.cells), columns[0])
             if self.has_column(empty):
                 self.add_error(empty.code, refusals.EmptyCell())
-            else:  # it has no cell: told at one that needs it
+            else:  # the column is absent: report it at a cell that needs it
                 dependent = next((c for c in columns if c.code in self.cells), empty)
                 self.add_error(
                     dependent.code, refusals.MissingColumns(columns=" / ".join(empty.heading.by_language.values()))

@@ -1,4 +1,4 @@
-"""The rows of a file, the same from a workbook and from text: a sheet, its rows of cells, and what is merged in it."""
+"""The sheet and row types that the XLSX and CSV readers share, and the size limits of a table."""
 
 from collections.abc import Iterator, Sequence
 from pathlib import Path
@@ -11,18 +11,21 @@ MAX_ROWS = 200_000
 MAX_COLUMNS = 128
 MAX_PROBLEMS = 10_000
 MAX_SHEET_NAME_LENGTH = 31
-"""Characters of a sheet's name, as spreadsheet programs have it."""
+"""The number of characters that spreadsheet programs allow in a sheet's name."""
 
 
 class UnreadableCell(NamedTuple):
-    """A cell that holds something else than a value."""
+    """A cell that holds no plain value, for example a formula. `refused` is the error to report."""
 
     refused: type[Unimportable]
 
 
 class TableRow(NamedTuple):
-    """A row by its number, from 1, with its cells from column A on, MOST_COLUMNS at most; `wider`: something stands beyond.
-    `set_aside`: it is hidden, or something in it is struck through."""
+    """A row with its number, counted from 1, and its first `MAX_COLUMNS` cells.
+
+    `has_extra_columns` means that there are values beyond them. `set_aside` means that the row is hidden or has
+    struck-through text.
+    """
 
     number: int
     cells: tuple[Cell | UnreadableCell, ...]
@@ -35,8 +38,10 @@ class TableRow(NamedTuple):
 
 
 class TableSheet(NamedTuple):
-    """A sheet; CSV has one without a name. `length`: about how many rows come. `merged`: ranges such as
-    `B7:B9`, the first MOST_PROBLEMS."""
+    """A sheet of a table. A CSV file has one sheet without a name.
+
+    `length` is the estimated number of rows. `merged` holds the first `MAX_PROBLEMS` merged ranges, such as `B7:B9`.
+    """
 
     name: str | None
     rows: Iterator[TableRow]
@@ -45,7 +50,7 @@ class TableSheet(NamedTuple):
 
 
 def build_row(number: int, cells: Sequence[Cell | UnreadableCell]) -> TableRow:
-    """The row of these cells, however many."""
+    """Build a row from any number of cells, keeping the first `MAX_COLUMNS`."""
     beyond = cells[MAX_COLUMNS:]
     return TableRow(number, tuple(cells[:MAX_COLUMNS]), not all(is_blank(cell) for cell in beyond))
 
@@ -55,6 +60,6 @@ def is_blank(cell: Cell | UnreadableCell) -> bool:
 
 
 def is_zip_file(file: Path) -> bool:
-    """Whether the file begins as a workbook (a zip archive) does."""
+    """Return whether the file starts with the ZIP signature, as an XLSX workbook does."""
     with file.open("rb") as stream:
         return stream.read(4) == b"PK\x03\x04"

@@ -1,4 +1,4 @@
-"""An empty table to fill in: headings in one language, what each column takes, and lists to choose from."""
+"""Build a blank XLSX template for a table, with headings in one language, a help sheet and drop-down lists."""
 
 from collections.abc import Mapping, Sequence
 
@@ -18,8 +18,10 @@ _REQUIRED_LABEL = Names(kk="міндетті", ru="обязательно", en="
 
 
 def build_template(table: Table, sheet_name: Names, language: Language, choices: Mapping[str, Sequence[str]]) -> bytes:
-    """The XLSX template; all cells below the headings are text, so that a number keeps its zeros and a day stays as written.
-    `name`: of its sheet; `choices`: the words of which the columns of a reader take one."""
+    """Return the XLSX template. `choices` maps a reader's name to the values allowed in its columns.
+
+    All data cells are formatted as text, so that numbers keep their leading zeros and dates stay as typed.
+    """
     book = new_workbook()
     _fill_data_sheet(book.create_sheet(sheet_name.by_language[language]), table, language, choices)
     _fill_help_sheet(book.create_sheet(_HELP_SHEET_NAME.by_language[language]), table, language)
@@ -42,7 +44,7 @@ def _fill_data_sheet(sheet: Worksheet, table: Table, language: Language, choices
 
 
 def _fill_help_sheet(sheet: Worksheet, table: Table, language: Language) -> None:
-    """Column by column, which an import knows again."""
+    """Write one row of help per column, in a form that an import recognises and skips."""
     set_column_widths(sheet, 50, 100, 14)
     for row, column in enumerate(table.columns, 1):
         heading, hint = column.heading.by_language[language], column.hint.by_language[language]

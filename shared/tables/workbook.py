@@ -1,4 +1,4 @@
-"""The sheets of an XLSX workbook, read row by row; memory is bounded whatever the workbook says of its size."""
+"""Read the sheets of an XLSX workbook row by row. Memory use is bounded, whatever size the workbook declares."""
 
 import re
 from collections.abc import Iterator
@@ -13,12 +13,12 @@ from shared.tables.refusals import ErrorInCell, FormulaInCell
 from shared.tables.sheets import MAX_SHEET_NAME_LENGTH, TableRow, TableSheet, UnreadableCell, build_row
 
 _ESCAPE_PATTERN = re.compile(r"_x((?![Dd][89A-Fa-f])[0-9A-Fa-f]{4})_")
-"""How the format writes what XML can't hold, such as the line break `_x000D_` of a program; halves of a pair stay."""
+"""Matches XLSX escapes for characters that XML cannot hold, such as `_x000D_`. Surrogate halves are not matched."""
 _UNREADABLE_BY_DATA_TYPE = {"f": UnreadableCell(FormulaInCell), "e": UnreadableCell(ErrorInCell)}
 
 
 def read_sheets(file: Path) -> Iterator[TableSheet]:
-    """Each visible sheet. Raises NoTable, UnsafeWorkbook, BrokenTable."""
+    """Yield each visible sheet. Raise NoTable, UnsafeWorkbook or BrokenTable."""
     validate_workbook_archive(file)
     workbook = _open_workbook(file)
     try:
@@ -33,13 +33,13 @@ def read_sheets(file: Path) -> Iterator[TableSheet]:
 
 
 def _open_workbook(file: Path) -> Any:
-    """Formulas aren't replaced by what they last gave, so that they are seen."""
+    """Open the workbook read-only. Formulas are not replaced by their cached results, so that they can be detected."""
     with untrusted_file_errors():
         return load_workbook(file, read_only=True, data_only=False, keep_links=False)
 
 
 def _iter_rows(sheet: Any, hidden: frozenset[int]) -> Iterator[TableRow]:
-    sheet.reset_dimensions()  # what the file says of its size is anybody's word
+    sheet.reset_dimensions()  # do not trust the dimensions that the file declares
     rows = sheet.iter_rows()
     number, has_strike_font = 0, any(font.strike for font in sheet.parent._fonts)
     while (cells := _next_row(rows)) is not None:

@@ -1,4 +1,4 @@
-"""Workbooks whose bytes depend on nothing but what is in them: no clock, no version of the day."""
+"""Write reproducible XLSX workbooks, whose bytes depend only on their content and not on the time or the machine."""
 
 import re
 from collections.abc import Sequence
@@ -12,11 +12,11 @@ from openpyxl.utils import get_column_letter
 from openpyxl.worksheet.worksheet import Worksheet
 
 XLSX_MEDIA_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-# Points: of a line, and of the highest row that spreadsheet programs have.
 LINE_HEIGHT_POINTS = 15
 MAX_ROW_HEIGHT_POINTS = 409
+
 LETTERS_PER_WIDTH_UNIT = 0.85
-"""Cyrillic letters in the width of a digit, by which columns are measured."""
+"""How many Cyrillic letters fit in one unit of column width, which is the width of a digit."""
 _EPOCH = (1980, 1, 1, 0, 0, 0)
 _WRAP_ALIGNMENT = Alignment(wrap_text=True, vertical="top")
 _BOLD_FONT = Font(bold=True)
@@ -25,14 +25,17 @@ _TIMESTAMP_PATTERN = re.compile(rb"(<dcterms:(created|modified)[^>]*>)[^<]*(</dc
 
 
 def new_workbook() -> Workbook:
-    """A workbook without any sheet."""
+    """Return a workbook without any sheets."""
     book = Workbook()
     del book[book.sheetnames[0]]
     return book
 
 
 def workbook_to_bytes(workbook: Workbook) -> bytes:
-    """The workbook as XLSX, all its dates 1 January 1980; not compressed, since compressors differ from machine to machine."""
+    """Serialise a workbook with all timestamps set to 1 January 1980.
+
+    It is not compressed, because compressors differ between machines.
+    """
     raw = BytesIO()
     workbook.save(raw)
     stable = BytesIO()
@@ -46,7 +49,10 @@ def workbook_to_bytes(workbook: Workbook) -> bytes:
 
 
 def write_row(sheet: Worksheet, row: int, values: Sequence[str | int], bold: bool = False) -> None:
-    """A row of values from column A on, wrapped; text stays text, also when it begins like a formula. `widths` come first."""
+    """Write a row of wrapped values, starting at column A. Call `set_column_widths` first.
+
+    Text is stored as text even if it starts like a formula.
+    """
     for column, value in enumerate(values, 1):
         cell = sheet.cell(row, column, value)
         cell.data_type = "s" if isinstance(value, str) else "n"
@@ -57,12 +63,15 @@ def write_row(sheet: Worksheet, row: int, values: Sequence[str | int], bold: boo
 
 
 def _count_wrapped_lines(sheet: Worksheet, column: int, text: str) -> int:
-    """How many the text takes. LibreOffice doesn't work that out, and cuts off what is below the first."""
+    """Return how many lines the text needs in its column.
+
+    LibreOffice does not calculate this and would show only one.
+    """
     width = int(sheet.column_dimensions[get_column_letter(column)].width * LETTERS_PER_WIDTH_UNIT)
     return sum(len(wrap(part, width)) or 1 for part in text.split("\n"))
 
 
 def set_column_widths(sheet: Worksheet, *characters: int) -> None:
-    """How wide the columns from A on are, in characters."""
+    """Set the widths of the columns, starting at column A, in characters."""
     for column, width in enumerate(characters, 1):
         sheet.column_dimensions[get_column_letter(column)].width = width

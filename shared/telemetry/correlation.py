@@ -1,4 +1,4 @@
-"""One id for all that a request or a fact sets off, so that log lines and facts can be brought together."""
+"""Correlation ids: one id for everything that a request or an event causes, to match log lines with events."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -9,13 +9,13 @@ _correlation: ContextVar[UUID | None] = ContextVar("correlation", default=None)
 
 
 def current_correlation() -> UUID | None:
-    """The id of what is being done now, if it has one."""
+    """Return the current correlation id, or None if there is none."""
     return _correlation.get()
 
 
 @contextmanager
 def use_correlation(correlation: UUID) -> Iterator[UUID]:
-    """Within it, `correlation` is the current id."""
+    """Make `correlation` the current correlation id inside the `with` block."""
     token = _correlation.set(correlation)
     try:
         yield correlation
@@ -24,7 +24,10 @@ def use_correlation(correlation: UUID) -> Iterator[UUID]:
 
 
 def parse_or_create_correlation(header: str | None) -> UUID:
-    """The id that a caller stated, when it is a UUID (anything else might carry personal data), else a new one."""
+    """Return the caller's correlation id if it is a UUID, or else a new one.
+
+    Any other text might contain personal data.
+    """
     try:
         return UUID(header or "")
     except ValueError:

@@ -1,4 +1,4 @@
-"""Whether spans are sent, and where to. A slow or absent collector costs spans, never time."""
+"""Turn the export of tracing spans on. A slow or unreachable collector loses spans but never delays the service."""
 
 import os
 from collections.abc import Callable, Iterator
@@ -12,17 +12,17 @@ Flush = Callable[[], object]
 
 @contextmanager
 def export_spans(endpoint: str | None) -> Iterator[Flush]:
-    """Within it, spans go to the collector at this base address, or where OTEL_EXPORTER_OTLP_TRACES_ENDPOINT says exactly;
-    without either they go nowhere.
+    """Export spans inside the `with` block, and yield a function that flushes the buffered spans.
 
-    Gives a function that sends at once what is still kept. How much is sampled, by which headers the collector knows us
-    and what else spans tell of where they are from, the SDK reads from its own variables.
+    Spans go to the exact URL in OTEL_EXPORTER_OTLP_TRACES_ENDPOINT, or else to the collector at the base URL
+    `endpoint`. With neither, nothing is exported. The SDK reads sampling, headers and resource attributes from its own
+    environment variables.
     """
     address = os.environ.get("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT") or (endpoint and f"{endpoint.rstrip('/')}/v1/traces")
     if not address:
         yield lambda: None
         return
-    from shared.telemetry.span_sender import SpanSender  # what it needs takes a good part of a cold start to import
+    from shared.telemetry.span_sender import SpanSender  # imported late: its dependencies slow down a cold start
 
     sender = SpanSender(address)
     set_tracer_factory(cache(sender.create_tracer))

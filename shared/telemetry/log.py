@@ -1,4 +1,7 @@
-"""Logging as facts: one JSON object a line, an action name and ids as fields, no prose and no personal data."""
+"""Structured logging: one JSON object per line, with an action name and ids as fields.
+
+No prose and no personal data.
+"""
 
 import json
 import logging
@@ -15,14 +18,14 @@ _LOGGER = logging.getLogger("reglament")
 
 
 class JsonLinesFormatter(logging.Formatter):
-    """A record as one line of JSON, with service, correlation id and trace where there are any."""
+    """Formats a log record as one line of JSON, with the current service, correlation id and trace if there are any."""
 
     def format(self, record: logging.LogRecord) -> str:
         line = {
             "time": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds"),
             "level": record.levelname.lower(),
             "logger": record.name,
-            "action": record.getMessage().partition("\n")[0],  # asyncio's next lines quote the error
+            "action": record.getMessage().partition("\n")[0],  # asyncio's further lines quote the error message
             "service": current_service(),
             "correlation": current_correlation(),
             "traceparent": current_traceparent(),
@@ -33,7 +36,10 @@ class JsonLinesFormatter(logging.Formatter):
 
 
 def configure_logging(stream: TextIO = sys.stderr, level: int = logging.INFO) -> None:
-    """From now on the process writes JSON lines to `stream`; of libraries only warnings: their news quote addresses."""
+    """Send the process's logs to `stream` as JSON lines.
+
+    Libraries log only warnings, because their info lines contain URLs.
+    """
     handler = logging.StreamHandler(stream)
     handler.setFormatter(JsonLinesFormatter())
     logging.basicConfig(handlers=[handler], level=logging.WARNING, force=True)
@@ -41,17 +47,17 @@ def configure_logging(stream: TextIO = sys.stderr, level: int = logging.INFO) ->
 
 
 def log(action: str, *, level: int = logging.INFO, **fields: object) -> None:
-    """One line: what was done (`case-registered`) and the ids, counts and durations that go with it."""
+    """Log one line with an action name, such as `case-registered`, and its ids, counts and durations."""
     _LOGGER.log(level, action, extra={"fields": fields})
 
 
 def log_failure(action: str, error: BaseException, **fields: object) -> None:
-    """One line about an unforeseen error: its type and where it arose."""
+    """Log one line about an unexpected error, with its type and traceback locations."""
     _LOGGER.error(action, extra={"fields": {**fields, **describe_failure(error)}})
 
 
 def describe_failure(error: BaseException) -> dict[str, object]:
-    """Type and places of an error. Its message is left out: messages of databases and parsers quote people's data."""
+    """Return an error's type and traceback locations. The message is omitted, because it may quote personal data."""
     frames = traceback.extract_tb(error.__traceback__)
     return {
         "error": f"{type(error).__module__}.{type(error).__qualname__}",

@@ -1,6 +1,6 @@
-"""What Prometheus may read of a process at /metrics. Labels are names of our own (services, routes, codes), never ids.
+"""The Prometheus metrics that a process exposes at /metrics. Labels are service names, routes and codes, never ids.
 
-Seconds and counts. Those that the database has to be asked for are read every few seconds in the background.
+All values are seconds or counts. Gauges that need a database query are refreshed in the background every few seconds.
 """
 
 from collections.abc import Iterable, Iterator
@@ -130,7 +130,9 @@ COMMAND_OUTCOME_LABELS = ("accepted", "refused", "unavailable", "failed")
 
 
 def initialize_metrics(service: str) -> None:
-    """Show from the start, at 0, what is counted of a service: a series that begins with its first event hides it."""
+    """Create a service's series with the value 0. Prometheus misses the first increment of a series that appears
+    late.
+    """
     for outcome in COMMAND_OUTCOME_LABELS:
         COMMAND_OUTCOMES.labels(service, outcome, "")
     COMMAND_RETRIES.labels(service, "Conflict")
@@ -142,7 +144,7 @@ _get_command_counter = cache(COMMAND_OUTCOMES.labels)
 
 @contextmanager
 def count_command_outcome(service: str) -> Iterator[None]:
-    """Within it a command is performed: counts what comes of it."""
+    """Count the outcome of the command that runs inside the `with` block."""
     outcome, code = "accepted", ""
     try:
         yield
@@ -157,7 +159,9 @@ def count_command_outcome(service: str) -> Iterator[None]:
 
 
 def observe_delivery(events: Iterable[tuple[str, datetime]]) -> None:
-    """These facts of others, by source and recorded instant, have just come into the log of the service at work."""
+    """Record the delivery delay of events that just arrived from other services, given as (source, recorded time)
+    pairs.
+    """
     oldest: dict[str, datetime] = {}
     for source, recorded_at in events:
         if recorded_at < oldest.get(source, MAX_DATETIME):
@@ -168,5 +172,5 @@ def observe_delivery(events: Iterable[tuple[str, datetime]]) -> None:
 
 
 def mark_gauges_refreshed(service: str) -> None:
-    """The gauges of this service have just been read."""
+    """Record that this service's gauges have just been refreshed."""
     GAUGES_REFRESHED_AT.labels(service).set(time())

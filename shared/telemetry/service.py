@@ -1,4 +1,4 @@
-"""Which service is at work: in one process there may be several, so it goes with the task and not with the process."""
+"""Track the current service in a context variable. One process can run several services, so it is tracked per task."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -8,13 +8,13 @@ _service: ContextVar[str | None] = ContextVar("service", default=None)
 
 
 def current_service() -> str | None:
-    """The service for which something is being done now; None outside any."""
+    """Return the name of the service that the current task works for, or None."""
     return _service.get()
 
 
 @contextmanager
 def use_service(service: str | None) -> Iterator[None]:
-    """Within it, `service` is the one at work."""
+    """Make `service` the current service inside the `with` block."""
     token = _service.set(service)
     try:
         yield

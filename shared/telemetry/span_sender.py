@@ -1,7 +1,7 @@
-"""The thread that sends spans to an OpenTelemetry collector (OTLP over HTTP).
+"""A background thread that sends spans to an OpenTelemetry collector (OTLP over HTTP).
 
-Not the SDK's own processor: it starts a thread in every child of the process before the child runs, and a child with
-two threads can't enter a user namespace, as our PostgreSQL does where it is started by root.
+The SDK's own processor is not used, because it starts a thread in every forked child. A child with two threads cannot
+enter a user namespace, which the embedded PostgreSQL must do when root starts it.
 """
 
 import logging
@@ -23,9 +23,9 @@ from requests.adapters import HTTPAdapter
 from shared.telemetry.log import log
 from shared.tls import allow_home_made_ca
 
-# Seconds between two sendings; that one may take, and that stopping waits for the last.
 SEND_INTERVAL_SECONDS = 1.0
 SEND_TIMEOUT_SECONDS = 2.0
+
 MAX_BUFFERED_SPANS = 8192
 SPANS_PER_BATCH = 512
 
@@ -43,10 +43,10 @@ class _HomeMadeCaAdapter(HTTPAdapter):
 
 
 class SpanSender(SpanProcessor):
-    """Keeps the newest spans that have ended until they are sent; those that couldn't be sent are gone."""
+    """Buffers the newest finished spans and sends them periodically. Spans that fail to send are dropped."""
 
     def __init__(self, address: str) -> None:
-        logging.getLogger("opentelemetry.exporter").setLevel(logging.CRITICAL)  # it tells of every single try
+        logging.getLogger("opentelemetry.exporter").setLevel(logging.CRITICAL)  # it logs every single attempt
         session = requests.Session()
         session.mount("https://", _HomeMadeCaAdapter())
         self._exporter = OTLPSpanExporter(address, timeout=SEND_TIMEOUT_SECONDS, session=session)
@@ -56,7 +56,7 @@ class SpanSender(SpanProcessor):
         self._thread.start()
 
     def create_tracer(self, service: str | None) -> Tracer:
-        """That of one service of this process."""
+        """Create the tracer for one of this process's services."""
         name = f"reglament-{service}" if service else "reglament"
         attributes = {"service.name": name, "service.instance.id": f"{platform.node()}:{os.getpid()}"}
         provider = TracerProvider(resource=Resource.create(attributes), shutdown_on_exit=False)
@@ -68,7 +68,7 @@ class SpanSender(SpanProcessor):
             self._buffer.append(span)
 
     def force_flush(self, timeout_millis: int = 0) -> bool:  # noqa: ARG002 - the SDK's signature
-        """Send what is kept, until a sending fails; whether all was sent."""
+        """Send the buffered spans, stopping at the first failure. Return True if all were sent."""
         with self._send_lock:
             is_reachable = True
             while is_reachable and self._buffer:

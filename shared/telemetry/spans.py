@@ -1,6 +1,6 @@
-"""Spans: what was done, for how long, in which trace. Recorded only within `exporting`; else they cost next to nothing.
+"""Tracing spans. They are recorded only inside `export_spans`, and cost almost nothing otherwise.
 
-Attributes are names and ids. Messages of errors never get in: those of databases and parsers quote people's data.
+Attributes contain only names and ids. Error messages are never recorded, because they may quote personal data.
 
 Why: docs/decisions/0011-one-trace-per-command.md
 """
@@ -19,17 +19,17 @@ from shared.telemetry.service import current_service
 from shared.telemetry.tracing import continue_trace, ensure_trace, parse_traceparent
 
 SpanAttributes = Mapping[str, str | int]
-"""Attributes of a span."""
+
 TracerFactory = Callable[[str | None], Tracer]
-"""The tracer of a service: each has its own name in what is exported."""
+"""A function that returns a service's tracer. Each service is exported under its own name."""
 MESSAGING_OPERATIONS = {"relay": (SpanKind.PRODUCER, "send"), "receive": (SpanKind.CONSUMER, "receive")}
-"""What is done with facts as Kafka's records, in OpenTelemetry's words."""
+"""OpenTelemetry's span kind and operation type for sending and receiving Kafka records."""
 _tracer_factory: TracerFactory | None = None
 _NO_SPAN = nullcontext()
 
 
 class TracedEvent(Protocol):
-    """What a span says of a fact."""
+    """The fields of a stored event that tracing needs."""
 
     @property
     def id(self) -> UUID: ...
@@ -44,20 +44,20 @@ class TracedEvent(Protocol):
 
 
 def set_tracer_factory(factory: TracerFactory | None) -> None:
-    """From now on spans are recorded by these; None: no more."""
+    """Start recording spans with these tracers, or stop recording if given None."""
     global _tracer_factory
     _tracer_factory = factory
 
 
 def is_recording_spans() -> bool:
-    """Whether anybody records spans."""
+    """Return True if spans are being recorded."""
     return _tracer_factory is not None
 
 
 def start_span(
     name: str, attributes: SpanAttributes | None = None, kind: SpanKind = SpanKind.INTERNAL
 ) -> AbstractContextManager[Span]:
-    """Within it something is done that belongs to the current trace, or begins a new one."""
+    """Return a context manager for a span in the current trace, or in a new trace if there is none."""
     return (
         _record_span(_tracer_factory(current_service()), name, attributes, kind) if _tracer_factory else ensure_trace()
     )
@@ -76,15 +76,15 @@ def _record_span(tracer: Tracer, name: str, attributes: SpanAttributes | None, k
 
 
 def start_child_span(name: str, attributes: SpanAttributes | None = None) -> AbstractContextManager[object]:
-    """A span within another: without a collector there is nothing to do for it."""
+    """Return a context manager for a span inside another one. It does nothing unless spans are being recorded."""
     return start_span(name, attributes) if _tracer_factory else _NO_SPAN
 
 
 @contextmanager
 def trace_each_event(name: str | None, events: Sequence[TracedEvent]) -> Iterator[None]:
-    """Within it something is done with all these facts: a span for each, in the trace that the fact was written in.
+    """Open one span per event for the `with` block, each in the trace in which that event was written.
 
-    Without a name there is none.
+    If `name` is None, no spans are opened.
     """
     event_spans = list(_start_event_spans(name, events)) if _tracer_factory and name else []
     try:
@@ -100,7 +100,7 @@ def trace_each_event(name: str | None, events: Sequence[TracedEvent]) -> Iterato
 
 @contextmanager
 def continue_event_trace(event: TracedEvent) -> Iterator[None]:
-    """Within it, what is done goes on with what the fact was written for: its correlation and its trace."""
+    """Run the `with` block under the correlation id and trace in which the event was written."""
     meta = json.loads(event.meta)
     correlation = meta.get("correlation")
     with continue_trace(meta.get("traceparent")):
@@ -112,7 +112,7 @@ def continue_event_trace(event: TracedEvent) -> Iterator[None]:
 
 
 def link_event_spans(events: Iterable[TracedEvent]) -> None:
-    """The current span points at the spans in which these facts were written, where they belong to other traces."""
+    """Link the current span to the spans that wrote these events, if those belong to other traces."""
     current_span = trace.get_current_span()
     for event in events if current_span.is_recording() else ():
         origin_span = _get_origin_span(event)
@@ -134,7 +134,7 @@ def _start_event_spans(name: str, events: Sequence[TracedEvent]) -> Iterator[Spa
 
 
 def get_event_attributes(event: TracedEvent) -> SpanAttributes:
-    """The attributes that name a fact."""
+    """Return the span attributes that identify an event."""
     return {"reglament.fact": str(event.id), "reglament.stream": event.stream, "reglament.version": event.version}
 
 

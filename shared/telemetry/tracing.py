@@ -1,7 +1,8 @@
-"""The W3C trace context of what is being done now: taken from a request or a fact's meta, passed on in facts' meta and
-Kafka's headers. Every trace has ids, whether or not anybody records its spans.
+"""The current W3C trace context. It is read from a request or an event's metadata, and passed on in metadata and Kafka
+headers.
 
-Of what callers send only `traceparent` is read: `tracestate` and baggage might carry anything about anybody.
+Every trace has ids, even if no spans are recorded. Only `traceparent` is read from callers, because `tracestate` and
+baggage might contain personal data.
 """
 
 import random
@@ -18,7 +19,7 @@ _KEEP_CURRENT_TRACE = nullcontext(INVALID_SPAN)
 
 
 def current_traceparent() -> str | None:
-    """The `traceparent` of the current span, or the one that was passed in; None outside any trace."""
+    """Return the `traceparent` of the current span or of the incoming context, or None outside any trace."""
     span_context = trace.get_current_span().get_span_context()
     return (
         f"00-{span_context.trace_id:032x}-{span_context.span_id:016x}-{span_context.trace_flags & TraceFlags.SAMPLED:02x}"
@@ -28,7 +29,7 @@ def current_traceparent() -> str | None:
 
 
 def parse_traceparent(traceparent: str | None) -> SpanContext | None:
-    """The span that a `traceparent` names; None for none, and for what isn't one."""
+    """Return the span context that a `traceparent` names, or None if it is missing or invalid."""
     parsed = _TRACEPARENT_PATTERN.fullmatch(traceparent or "")
     if parsed is None:
         return None
@@ -39,7 +40,7 @@ def parse_traceparent(traceparent: str | None) -> SpanContext | None:
 
 @contextmanager
 def continue_trace(traceparent: str | None) -> Iterator[None]:
-    """Within it, this trace is the current one; what names none changes nothing."""
+    """Make this trace current inside the `with` block. A missing or invalid `traceparent` changes nothing."""
     if (span_context := parse_traceparent(traceparent)) is None:
         yield
         return
@@ -48,7 +49,7 @@ def continue_trace(traceparent: str | None) -> Iterator[None]:
 
 
 def ensure_trace() -> AbstractContextManager[Span]:
-    """Within it there is a current trace: the one that there was, else a new one of which nothing is recorded."""
+    """Return a context manager that keeps the current trace, or starts an unrecorded one if there is none."""
     if trace.get_current_span().get_span_context().is_valid:
         return _KEEP_CURRENT_TRACE
     ids = random.getrandbits(128) or 1, random.getrandbits(64) or 1

@@ -1,4 +1,4 @@
-"""A meeting as an iCalendar file (RFC 5545), for one's own calendar: the same event each time, in its newest form."""
+"""Renders a meeting as an iCalendar file (RFC 5545). Every file for one meeting updates the same calendar entry."""
 
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -6,15 +6,18 @@ from uuid import UUID
 
 MAX_LINE_BYTES = 75
 CONTROL_CHARACTERS = dict.fromkeys((*range(32), 127), " ")
-"""Characters that no line may hold."""
+"""Maps control characters, which iCalendar lines must not contain, to spaces."""
 TEXT_ESCAPES = str.maketrans({**CONTROL_CHARACTERS, "\\": "\\\\", ";": "\\;", ",": "\\,", "\n": "\\n", "\r": None})
 QUOTED_VALUE_ESCAPES = str.maketrans({**CONTROL_CHARACTERS, '"': "'"})
 
 
 @dataclass(frozen=True, slots=True)
 class Meeting:
-    """What stands in the file. `sequence`: higher with each change, whoever makes the file. No end is stated: no text says
-    how long one sits."""
+    """The data of a calendar entry.
+
+    `sequence` must increase with each change, whichever service creates the file. There is no end time, because no act
+    says how long a sitting lasts.
+    """
 
     id: UUID
     sequence: int
@@ -25,12 +28,12 @@ class Meeting:
 
     @property
     def method(self) -> str:
-        """What whoever gets the file is to do with it (RFC 5546)."""
+        """The iCalendar method (RFC 5546), which tells the recipient's calendar to add or cancel the entry."""
         return "CANCEL" if self.cancelled else "PUBLISH"
 
 
 def render_ical(meeting: Meeting, now: datetime) -> str:
-    """`now`: when the file is made."""
+    """Render the meeting as the text of an iCalendar file. `now` is the file's creation time."""
     lines = [
         "BEGIN:VCALENDAR",
         "VERSION:2.0",
@@ -41,7 +44,7 @@ def render_ical(meeting: Meeting, now: datetime) -> str:
         f"SEQUENCE:{meeting.sequence}",
         f"DTSTAMP:{_format_instant(now)}",
         f"DTSTART:{_format_instant(meeting.starts_at)}",
-        f'ORGANIZER;CN="{meeting.title.translate(QUOTED_VALUE_ESCAPES)}":urn:uuid:{meeting.id}',  # a body has no mailbox
+        f'ORGANIZER;CN="{meeting.title.translate(QUOTED_VALUE_ESCAPES)}":urn:uuid:{meeting.id}',  # A body has no e-mail address.
         f"SUMMARY:{_escape_text(meeting.title)}",
         f"LOCATION:{_escape_text(meeting.place)}",
         f"STATUS:{'CANCELLED' if meeting.cancelled else 'CONFIRMED'}",
@@ -60,7 +63,7 @@ def _escape_text(value: str) -> str:
 
 
 def _fold_line(line: str) -> str:
-    """In pieces of at most 75 octets, each after the first begun by a blank; never within a character."""
+    """Split a line into pieces of at most 75 bytes, never inside a character. Continuation lines start with a space."""
     pieces, piece = [], ""
     for character in line:
         if len(f"{piece}{character}".encode()) > MAX_LINE_BYTES:

@@ -1,4 +1,4 @@
-"""The three languages of the interface and how a request asks for one."""
+"""The three supported languages, and language selection from the Accept-Language header."""
 
 from typing import Literal, get_args
 
@@ -8,7 +8,10 @@ DEFAULT_LANGUAGE: Language = "kk"
 
 
 def choose_locale(accept_language: str | None) -> Language:
-    """The language that an Accept-Language header likes best of ours; Kazakh, the state language, if it names none."""
+    """Return the supported language that an Accept-Language header prefers.
+
+    The default is Kazakh, the state language.
+    """
     preferences = [_parse_preference(item) for item in (accept_language or "").split(",")]
     best: dict[Language, float] = {}
     for language in LANGUAGES:
@@ -20,7 +23,7 @@ def choose_locale(accept_language: str | None) -> Language:
 
 
 def _parse_preference(item: str) -> tuple[str, float]:
-    """`ru-KZ;q=0.8` is (`ru`, 0.8); a quality that is no number counts as none."""
+    """Parse a header item such as `ru-KZ;q=0.8` into ("ru", 0.8). An invalid quality counts as 0."""
     tag, *parameters = (part.strip().lower() for part in item.split(";"))
     quality = next((value[2:] for value in parameters if value.startswith("q=")), "1")
     try:

@@ -1,4 +1,4 @@
-"""A paragraph of an act, `annex 1 §7.1` in the data, as it is written in each language."""
+"""Formats a reference to a paragraph of an act, such as `annex 1 §7.1`, in each language."""
 
 import re
 
@@ -8,6 +8,6 @@ _ANNEX_TEMPLATES: dict[Language, str] = {"kk": "{}-қосымша, §{}", "ru": 
 
 
 def paragraph_text(paragraph: str, language: Language) -> str:
-    """In words of the language; one that isn't of an annex is the same everywhere."""
+    """Translate a paragraph reference. A reference without an annex is the same in every language."""
     match = re.fullmatch(r"annex (\d+) §(.+)", paragraph)
     return _ANNEX_TEMPLATES[language].format(*match.groups()) if match else paragraph

@@ -1,6 +1,6 @@
-"""What is wrong with a regulation's files, in English where it is found, and told in the other languages too.
+"""Translations of error messages about regulation files.
 
-The English sentence is the key by which `sentences.yaml` has the others.
+The messages are written in English in the code. The English text is the key of the translations in `sentences.yaml`.
 """
 
 from functools import cache
@@ -15,7 +15,7 @@ TRANSLATIONS_FILE = Path(__file__).with_suffix(".yaml")
 
 
 class TranslatedMessage(str):
-    """An English text for all who know no more of it; `kk`, `ru` and `en`: as a reader of that language is told it."""
+    """An English message that behaves as a plain string and carries its translations in `kk`, `ru` and `en`."""
 
     en: str
     kk: str
@@ -31,19 +31,22 @@ class TranslatedMessage(str):
 
 
 def translate(english: str, **values: object) -> TranslatedMessage:
-    """`values`: what stands in braces; names in three languages are told in the sentence's own. KeyError for a sentence that
-    isn't in the file (a test excludes it)."""
+    """Build a message in all three languages from its English template and the values of its placeholders.
+
+    A value that has translations is inserted in each message's language. Raise KeyError if the template is not in
+    `sentences.yaml`; a test prevents this.
+    """
     text = load_translations()[english]
     return TranslatedMessage(text.render("en", values), text.render("kk", values), text.render("ru", values))
 
 
 def message_in_language(language: Language, message: str) -> str:
-    """What has no translation is told as it is."""
+    """Return the message in this language. A plain string without translations is returned unchanged."""
     return str(getattr(message, language, message))
 
 
 @cache
 def load_translations() -> dict[str, Text]:
-    """By the English sentence."""
+    """Return the translations, keyed by the English message."""
     translations = yaml.safe_load(TRANSLATIONS_FILE.read_text(encoding="utf-8"))
     return {english: Text(en=english, **others) for english, others in translations.items()}

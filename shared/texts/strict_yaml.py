@@ -1,4 +1,4 @@
-"""Where something stands in a YAML file, and what YAML would swallow without a word."""
+"""YAML helpers: find the line of a key path, and catch mistakes that PyYAML would silently accept."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -8,14 +8,17 @@ import yaml
 
 KeyPath = Sequence[str | int]
 LEADING_ZERO_PATTERN = re.compile("[-+]?0[0-9]+")
-"""YAML takes 020 for sixteen, and people for twenty."""
+"""Matches integers with a leading zero. YAML reads 020 as octal sixteen, but authors mean twenty."""
 
 
 class _Loader(yaml.CSafeLoader):
-    """What only looks like a day or a number, 30 February, stays a text, and whoever checks the values says where it stands."""
+    """A YAML loader that keeps invalid dates and numbers, such as 30 February, as strings.
+
+    Validation can then report them with their position.
+    """
 
     def construct_object(self, node: yaml.Node, deep: bool = False) -> Any:
-        if "\0" in node.value:  # no database keeps it
+        if "\0" in node.value:  # PostgreSQL cannot store NUL characters.
             raise yaml.MarkedYAMLError(problem=r"\0", problem_mark=node.start_mark)
         if node.tag.endswith(":int") and LEADING_ZERO_PATTERN.fullmatch(str(node.value)):
             return int(node.value)
@@ -26,7 +29,7 @@ class _Loader(yaml.CSafeLoader):
 
 
 def find_line(text: str, loc: KeyPath) -> int | None:
-    """The line, from 1, of what `loc` leads to, or of the last thing on the way that is there."""
+    """Return the 1-based line number of the key path `loc`, or of its deepest part that exists."""
     node = yaml.compose(text, Loader=yaml.CSafeLoader)
     line = None
     for step in loc:
@@ -39,12 +42,12 @@ def find_line(text: str, loc: KeyPath) -> int | None:
 
 
 def find_duplicate_keys(text: str) -> Iterator[tuple[int, str]]:
-    """Keys that a mapping has twice, with the line of the second; YAML would take the last in silence."""
+    """Yield the line and name of each repeated key in a mapping. PyYAML would silently keep the last value."""
     yield from _find_duplicates_in_node(yaml.compose(text, Loader=yaml.CSafeLoader), set())
 
 
 def load_unique(text: str) -> Any:
-    """What the YAML says. Raises yaml.YAMLError, and ValueError when a key is there twice."""
+    """Parse YAML. Raise yaml.YAMLError if it is invalid, and ValueError if a key is repeated."""
     if duplicate := next(find_duplicate_keys(text), None):
         line, key = duplicate
         raise ValueError(f"line {line}: {key} is there twice; keep one")
@@ -52,12 +55,12 @@ def load_unique(text: str) -> Any:
 
 
 def load(text: str) -> Any:
-    """The same, whatever is there twice."""
+    """Parse YAML without checking for repeated keys."""
     return _Loader(text).get_single_data()
 
 
 def _find_child(node: yaml.Node | None, step: str | int) -> tuple[yaml.Node, yaml.Node] | None:
-    """What stands under a key or at a place: where it begins, and its value."""
+    """Return the node where the child with this key or index starts, and the node of its value."""
     if isinstance(node, yaml.MappingNode):
         return next(((key, value) for key, value in node.value if key.value == str(step)), None)
     if isinstance(node, yaml.SequenceNode) and isinstance(step, int) and step < len(node.value):
@@ -66,7 +69,7 @@ def _find_child(node: yaml.Node | None, step: str | int) -> tuple[yaml.Node, yam
 
 
 def _find_duplicates_in_node(node: yaml.Node | None, visited: set[yaml.Node]) -> Iterator[tuple[int, str]]:
-    """`known`: what was looked through, since one part may stand in many places."""
+    """Yield the repeated keys below this node. `visited` prevents repeats, because YAML aliases share nodes."""
     if node is None or node in visited:
         return
     visited.add(node)

@@ -1,4 +1,4 @@
-"""Every text that the interface says, in Kazakh, Russian and English, read from the YAML files beside this module."""
+"""Loads and formats the API's user-facing texts in Kazakh, Russian and English from the YAML files in this folder."""
 
 import re
 from collections.abc import Iterable, Mapping, Sized
@@ -34,14 +34,14 @@ class Text(_StrictModel):
     en: NonEmptyText
 
     def render(self, language: Language, params: Mapping[str, object]) -> str:
-        """The text in one language with its placeholders filled; KeyError for a parameter that isn't given."""
+        """Return the text in one language with its placeholders filled. Raise KeyError if a parameter is missing."""
         template: str = getattr(self, language)
         text = template.format_map({name: _LocalisedValue(value, language) for name, value in params.items()})
-        return text.replace("г..", "г.")  # a Russian date at the end of a sentence has its point already
+        return text.replace("г..", "г.")  # A Russian date at the end of a sentence already ends in a full stop.
 
 
 class ProblemText(_StrictModel):
-    """What a problem is called, what happened in this case, and what to do about it."""
+    """The texts of an API problem: its title, the details of this occurrence, and how to fix it."""
 
     title: Text
     detail: Text | None = None
@@ -49,7 +49,7 @@ class ProblemText(_StrictModel):
 
 
 class FieldErrorText(_StrictModel):
-    """What is wrong with a field and how to mend it, for the error types of pydantic that it lists."""
+    """The texts that say what is wrong with a field and how to fix it, for the pydantic error types in `types`."""
 
     types: tuple[str, ...]
     what: Text
@@ -57,7 +57,7 @@ class FieldErrorText(_StrictModel):
 
 
 class RenderedProblem(NamedTuple):
-    """A problem in the caller's language."""
+    """The texts of an API problem, rendered in the caller's language."""
 
     title: str
     detail: str | None
@@ -65,14 +65,17 @@ class RenderedProblem(NamedTuple):
 
 
 def problem_text(code: str, language: Language, params: Mapping[str, object]) -> RenderedProblem:
-    """The texts of a problem code; KeyError for an unknown code or a missing parameter (tests exclude both)."""
+    """Render the texts of a problem code.
+
+    Raise KeyError for an unknown code or a missing parameter; tests prevent both.
+    """
     text = load_problem_texts()[code]
     detail = None if text.detail is None else text.detail.render(language, params)
     return RenderedProblem(text.title.render(language, params), detail, text.fix.render(language, params))
 
 
 def field_error_text(error_type: str, language: Language, params: Mapping[str, object]) -> tuple[str, str]:
-    """(what, how) for a pydantic error type; one that has no text of its own is told in general words."""
+    """Return (what is wrong, how to fix it) for a pydantic error type. An unlisted type gets a general text."""
     text = next(
         (text for text in load_field_error_texts().values() if error_type in text.types),
         load_field_error_texts()["other"],
@@ -81,13 +84,13 @@ def field_error_text(error_type: str, language: Language, params: Mapping[str, o
 
 
 def display_name(kind: str, code: str, language: Language) -> str:
-    """What a code of a kind (`roles`, `number-warnings` …) is called; KeyError for an unknown one."""
+    """Return the display name of a code of one kind, such as `roles`. Raise KeyError for an unknown code."""
     return load_display_names(kind)[code].render(language, {})
 
 
 @cache
 def load_problem_texts() -> dict[str, ProblemText]:
-    """All problem texts by code, of every area; ValueError when two areas define one code."""
+    """Load the problem texts of all areas, by code. Raise ValueError if two areas define the same code."""
     merged: dict[str, ProblemText] = {}
     for file in sorted((_TEXTS_DIR / "problems").glob("*.yaml")):
         area = TypeAdapter(dict[str, ProblemText]).validate_python(_read_yaml(file))
@@ -99,13 +102,13 @@ def load_problem_texts() -> dict[str, ProblemText]:
 
 @cache
 def load_field_error_texts() -> dict[str, FieldErrorText]:
-    """The texts for wrong fields, by a name of ours."""
+    """Load the texts for invalid fields from `fields.yaml`."""
     return TypeAdapter(dict[str, FieldErrorText]).validate_python(_read_yaml(_TEXTS_DIR / "fields.yaml"))
 
 
 @cache
 def load_display_names(kind: str) -> dict[str, Text]:
-    """The names of all codes of a kind, each kind a file of `names/`."""
+    """Load the display names of all codes of one kind from `names/<kind>.yaml`."""
     return TypeAdapter(dict[str, Text]).validate_python(_read_yaml(_TEXTS_DIR / "names" / f"{kind}.yaml"))
 
 
@@ -115,8 +118,11 @@ def _read_yaml(file: Path) -> object:
 
 @dataclass(frozen=True)
 class _LocalisedValue:
-    """A parameter in a sentence. `{outcome:statuses}` names what its code is one of, `{experts:count}` asks how many,
-    `{away:days}` tells a stretch of days, `first/last`."""
+    """Wraps a placeholder's value so that it is formatted in the reader's language.
+
+    `{outcome:statuses}` gives the display name of a code, `{experts:count}` the number of items, and `{away:days}` a
+    range of days written as `first/last`.
+    """
 
     value: object
     language: Language
@@ -128,8 +134,11 @@ class _LocalisedValue:
 
 
 def format_value(value: object, language: Language, kind: str = "") -> str:
-    """A parameter as a reader of this language expects it; an instant in the civil time that it came with. `kind`: of the names
-    that it is a code of; a code without a name is told as it is."""
+    """Format a value for a reader of this language. A timestamp keeps its own UTC offset.
+
+    `kind` is `money`, `days`, or the kind of display names in which to look the value up. A code without a display name
+    is returned unchanged.
+    """
     if hasattr(value, "kk"):
         return str(getattr(value, language))
     if isinstance(value, datetime):
@@ -151,7 +160,7 @@ def format_value(value: object, language: Language, kind: str = "") -> str:
 
 
 def _format_instant(at: datetime, language: Language) -> str:
-    """By the clock of the place that it came from; who reads one in UTC is told so."""
+    """Format a timestamp in its own UTC offset. Append "UTC" if the offset is zero."""
     clock = f"{at:%H:%M:%S}" if at.second else f"{at:%H:%M}"
     text = f"{format_date(at, 'long', locale=_BABEL_LOCALES[language])}, {clock}"
     return text if at.utcoffset() else f"{text} UTC"

@@ -1,4 +1,4 @@
-"""The cluster, as whom it is used, and its topics."""
+"""Kafka connection settings, detection of a replaced cluster, and topic creation."""
 
 import asyncio
 import ssl
@@ -43,17 +43,19 @@ CLUSTER_NOT_READY_ERRORS = (
     RequestTimedOutError,
     KafkaConnectionError,
 )
-"""A broker that starts, or was silent for a moment, doesn't count as one yet; one that has just died still does, and may
-be the one that is asked: another client may ask another."""
+"""Errors that are worth retrying while the cluster's membership settles.
+
+A broker that is starting, or was briefly silent, is not counted yet. A broker that just died is still counted and may
+be the one that is asked; a new client may pick another.
+"""
 
 
 @dataclass(frozen=True, slots=True)
 class KafkaCluster:
-    """A Kafka. Without a user it asks nobody's name; `prefix` stands before every topic, group and user of an
-    installation that shares its cluster with others.
+    """The settings for connecting to a Kafka cluster. Without `user`, the client does not authenticate.
 
-    `tls`: whether it is spoken to in secret, and only when its certificate is good by `authority`, a file, or by those
-    that the system trusts.
+    `prefix` is put before every topic, group and user name when installations share a cluster. With `tls`, the
+    connection is encrypted, and the broker's certificate is verified against `ca_file` or the system's trust store.
     """
 
     bootstrap: str
@@ -65,17 +67,17 @@ class KafkaCluster:
 
     @property
     def security_protocol(self) -> str:
-        """In Kafka's own words."""
+        """The value for Kafka's `security.protocol` setting."""
         return f"{'SASL_' if self.user is not None else ''}{'SSL' if self.tls else 'PLAINTEXT'}"
 
     @property
     def ssl_context(self) -> ssl.SSLContext | None:
-        """What its certificate is checked by. Raises OSError where the file isn't one."""
+        """The TLS context that verifies the broker's certificate. Raises OSError if the CA file is not valid."""
         return allow_home_made_ca(ssl.create_default_context(cafile=self.ca_file)) if self.tls else None
 
     @property
     def client_options(self) -> dict[str, Any]:
-        """What aiokafka's clients need to reach it."""
+        """The keyword arguments with which aiokafka clients connect to this cluster."""
         options: dict[str, Any] = {"bootstrap_servers": self.bootstrap, "security_protocol": self.security_protocol}
         options |= {"ssl_context": self.ssl_context} if self.tls else {}
         if self.user is None:
@@ -85,9 +87,9 @@ class KafkaCluster:
 
 
 async def cluster_id(cluster: KafkaCluster) -> str:
-    """The id of the cluster: a wiped or new one has another. Raises KafkaError when nobody tells it."""
+    """Return the cluster's id. A wiped or new cluster has a different one. Raises KafkaError if no broker answers."""
     for _ in range(MAX_CONNECT_ATTEMPTS):
-        with suppress(NodeNotReadyError):  # one of several that is down
+        with suppress(NodeNotReadyError):  # one of several brokers is down
             async with open_admin_client(cluster) as admin:
                 return await fetch_cluster_id(admin)
         await asyncio.sleep(0.1)
@@ -95,9 +97,9 @@ async def cluster_id(cluster: KafkaCluster) -> str:
 
 
 async def wait_until_cluster_replaced(cluster: KafkaCluster, known_id: str) -> None:
-    """Return when another cluster than the known one answers at this address: it was wiped, or gave up its place.
+    """Return when a cluster with a different id answers at this address, because the old one was wiped or replaced.
 
-    Clients don't notice by themselves: they just go on, where nothing is of what was sent before.
+    Kafka clients do not notice this. They would carry on, although everything sent before is gone.
     """
     while True:
         with suppress(KafkaError, OSError):
@@ -110,19 +112,23 @@ async def wait_until_cluster_replaced(cluster: KafkaCluster, known_id: str) -> N
 
 
 async def _wait_for_connection_change(admin: AIOKafkaAdminClient) -> None:
-    """A connection that holds leads to the same broker, which has the same cluster for as long as it lives. What stands
-    between may hold it for others: they are asked now and then."""
+    """Wait until the client's connections change, or at most CLUSTER_RECHECK_SECONDS.
+
+    An open connection leads to the same broker and so to the same cluster. A proxy may keep it open across brokers,
+    hence the limit.
+    """
     connections, deadline = open_connections(admin), time.monotonic() + CLUSTER_RECHECK_SECONDS
     initial_connections = dict(connections)
-    while connections == initial_connections and time.monotonic() < deadline:  # noqa: ASYNC110 - it tells nobody
+    while connections == initial_connections and time.monotonic() < deadline:  # noqa: ASYNC110 - aiokafka offers no event to wait for
         await asyncio.sleep(CLUSTER_POLL_SECONDS)
 
 
 async def create_topics(cluster: KafkaCluster, *, partitions: int = 1, replication: int = 1) -> None:
-    """Create the topics that are missing; one that exists stays as it is, since its partitions keep the facts' order.
+    """Create the missing topics. Existing topics stay unchanged, because repartitioning would break the order of
+    events.
 
-    Facts are kept for ever, watermarks an hour. Workers of a service share its topics, so one partition of each is enough,
-    and every further one costs everybody who reads it. Raises aiokafka's KafkaError.
+    Events are kept forever, watermarks for one hour. A service's workers share its topics, so one partition per topic
+    is enough; each extra partition costs every consumer. Raises aiokafka's KafkaError.
     """
     durability = {"min.insync.replicas": str(max(1, replication - 1))}
     event_topics = [
@@ -146,10 +152,10 @@ async def create_topics(cluster: KafkaCluster, *, partitions: int = 1, replicati
 
 
 async def _create_missing_topics(admin: AIOKafkaAdminClient, topics: Sequence[NewTopic]) -> None:
-    """Raises KafkaError."""
+    """Create the topics, ignoring those that already exist. Raises KafkaError."""
     try:
         response = await admin.create_topics(topics)
-    except TimeoutError as timeout:  # the client's word for a broker to which it finds no way
+    except TimeoutError as timeout:  # aiokafka raises this when it cannot reach a broker
         raise NodeNotReadyError from timeout
     for topic, code, *_ in response.topic_errors:
         if code not in (0, TopicAlreadyExistsError.errno):
@@ -157,14 +163,16 @@ async def _create_missing_topics(admin: AIOKafkaAdminClient, topics: Sequence[Ne
 
 
 async def _create_offsets_topic(admin: AIOKafkaAdminClient) -> None:
-    """Kafka keeps groups' places in a topic that it makes when first asked for one. That takes it seconds: now, not when
-    somebody wants to receive."""
+    """Make Kafka create its internal topic for consumer offsets now.
+
+    Kafka creates it on first use, which takes seconds and would delay the first consumer.
+    """
     await admin.find_coordinator(SERVICES[0])
 
 
 @asynccontextmanager
 async def open_admin_client(cluster: KafkaCluster, **options: Any) -> AsyncIterator[AIOKafkaAdminClient]:
-    """A client for questions about the cluster. Raises KafkaError."""
+    """Yield a started admin client and close it afterwards. Raises KafkaError."""
     admin = AIOKafkaAdminClient(**cluster.client_options, **options)
     try:
         await _start_admin_client(admin)
@@ -174,7 +182,7 @@ async def open_admin_client(cluster: KafkaCluster, **options: Any) -> AsyncItera
 
 
 async def _start_admin_client(admin: AIOKafkaAdminClient) -> None:
-    """The client may pick a broker of several that is down; another try picks another."""
+    """Start the client, with retries. It may pick a broker that is down, and the next attempt picks another."""
     for _ in range(MAX_CONNECT_ATTEMPTS):
         try:
             await admin.start()

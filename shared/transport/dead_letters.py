@@ -1,4 +1,7 @@
-"""Records that couldn't enter the log: kept raw and sealed for the operator, with the reason, while others pass."""
+"""Dead letters ("parked" records): Kafka records that could not be stored as events.
+
+Each is kept raw and encrypted, with the reason, for the operator. Other records continue.
+"""
 
 import os
 from collections.abc import Iterable
@@ -34,7 +37,7 @@ NONCE_BYTES = 12
 
 
 class RecordLocation(NamedTuple):
-    """Where a record lies: in a Kafka cluster, or, with the cluster `log:<service>`, in that service's log."""
+    """Where a record came from: a Kafka cluster or, if `cluster` is `log:<service>`, that service's event store."""
 
     cluster: str
     topic: str
@@ -43,7 +46,7 @@ class RecordLocation(NamedTuple):
 
 
 class RejectedRecord(NamedTuple):
-    """A record that couldn't enter; `record` is None where its bytes couldn't be had."""
+    """A record that could not be stored, with the reason. `record` is None if its bytes could not be read."""
 
     location: RecordLocation
     record: WireRecord | None
@@ -52,7 +55,10 @@ class RejectedRecord(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class DeadLetter:
-    """What the operator sees of it. `kept`: whether its bytes are here; else they are only at its place."""
+    """A dead letter as the operator sees it.
+
+    If `has_content` is False, its bytes exist only at the original location.
+    """
 
     location: RecordLocation
     reason: str
@@ -61,7 +67,10 @@ class DeadLetter:
 
 
 class DeadLetterCipher:
-    """Keeps raw records unreadable without the installation's secret; bound to their place."""
+    """Encrypts raw records with a key derived from the installation's secret.
+
+    The ciphertext is bound to the record's location.
+    """
 
     def __init__(self, secret: bytes) -> None:
         self._aead = AESGCM(HKDF(SHA256(), 32, salt=None, info=b"reglament parked records").derive(secret))
@@ -71,7 +80,7 @@ class DeadLetterCipher:
         return nonce + self._aead.encrypt(nonce, RECORD_ADAPTER.dump_json(record), _encode_location(location))
 
     def decrypt(self, location: RecordLocation, ciphertext: bytes) -> WireRecord:
-        """Raises cryptography's InvalidTag with another secret or at another place."""
+        """Decrypt a record. Raises cryptography's InvalidTag if the secret or the location differs."""
         return RECORD_ADAPTER.validate_json(
             self._aead.decrypt(ciphertext[:NONCE_BYTES], ciphertext[NONCE_BYTES:], _encode_location(location))
         )
@@ -84,20 +93,20 @@ def _encode_location(location: RecordLocation) -> bytes:
 async def save_dead_letters(
     connection: DbConnection, cipher: DeadLetterCipher, rejected: Iterable[RejectedRecord]
 ) -> None:
-    """Keep these; one that is kept already stays as it is."""
+    """Save the rejected records as dead letters. A record that is already saved stays unchanged."""
     for location, record, reason in rejected:
         raw = cipher.encrypt(location, record) if record else None
         await connection.execute(INSERT_DEAD_LETTER_SQL, *location, reason[:500], raw)
 
 
 async def list_dead_letters(store: EventStore) -> list[DeadLetter]:
-    """Everything that is parked in this service, oldest first."""
+    """Return all of this service's dead letters, oldest first."""
     rows = await store.pool.fetch(LIST_DEAD_LETTERS_SQL)
     return [DeadLetter(RecordLocation(*tuple(r)[:4]), r["reason"], r["kept"], r["at"]) for r in rows]
 
 
 async def load_dead_letter(store: EventStore, location: RecordLocation, cipher: DeadLetterCipher) -> WireRecord | None:
-    """The record as it came; None where only its place is known. Raises NotFound."""
+    """Return the record as it was received, or None if only its location is known. Raises NotFound."""
     row = await store.pool.fetchrow(SELECT_RAW_SQL, *location)
     if row is None:
         raise NotFound
@@ -105,7 +114,7 @@ async def load_dead_letter(store: EventStore, location: RecordLocation, cipher: 
 
 
 async def retry_dead_letter(store: EventStore, location: RecordLocation, cipher: DeadLetterCipher) -> None:
-    """Let the record enter the log now. Raises Unfit with the reason, which is kept, or NotFound."""
+    """Try again to store a dead letter as an event. Raises NotFound, or InvalidRecord after saving the new reason."""
     record = await load_dead_letter(store, location, cipher)
     try:
         await _insert_and_remove(store, location, record)
@@ -126,6 +135,6 @@ async def _insert_and_remove(store: EventStore, location: RecordLocation, record
 
 
 async def discard_dead_letter(store: EventStore, location: RecordLocation) -> None:
-    """Give the record up for ever. Raises NotFound."""
+    """Delete a dead letter permanently. Raises NotFound."""
     if await store.pool.execute(DELETE_DEAD_LETTER_SQL, *location) == "DELETE 0":
         raise NotFound

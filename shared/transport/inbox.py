@@ -1,4 +1,4 @@
-"""What a batch of records does to a store: facts enter the log, what can't is parked, watermarks are told on."""
+"""The inbox: store a batch of Kafka records as events, dead-letter the invalid ones and pass on the watermarks."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -22,7 +22,7 @@ from shared.transport.workarounds.undecodable_records import UndecodableRecord
 
 @dataclass
 class Inbox:
-    """One service's. `places`: how far it has come; `taken`: up to when it is whole."""
+    """Stores the Kafka records that one service receives, and tracks its consumer offsets and watermarks."""
 
     store: EventStore
     cipher: DeadLetterCipher
@@ -39,7 +39,7 @@ class Inbox:
 
     @cached_property
     def sources_by_watermark_topic(self) -> dict[str, str]:
-        """The services whose facts are read, by the topic of their watermark."""
+        """The services whose events this service reads, keyed by their watermark topic."""
         return watermarks_read_by(self.store.service)
 
     @property
@@ -47,7 +47,10 @@ class Inbox:
         return [self.prefix + name for name in read_by(self.store.service)]
 
     async def store_records(self, records: Iterable[ConsumerRecord]) -> None:
-        """Take it all or raise, and then take it again: no place moves over what isn't in the log or parked."""
+        """Store the whole batch or raise, so that it is delivered again.
+
+        An offset never moves past a record that is neither stored nor dead-lettered.
+        """
         received_events: list[tuple[ConsumerRecord, NewEventRow]] = []
         rejected: list[RejectedRecord] = []
         next_offsets: dict[TopicPartition, int] = {}

@@ -1,4 +1,4 @@
-"""How others' facts enter a log: together, or one by one when something among them can't."""
+"""Insert other services' events into the event store: all at once, or one by one if any of them is rejected."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -16,22 +16,24 @@ SELECT_DIVERGED_SQL = (
     " where not exists (select from events e where (e.stream, e.version, e.id) = (n.stream, n.version, n.id))"
 )
 COPY_LOCK_SQL = "select pg_advisory_xact_lock(7162002)"
-"""Before the first write, so that two copiers of the same rows can't mix the log's order."""
+"""Taken before the first insert, so that two workers that copy the same rows cannot mix up their order."""
 POISON_ERRORS = (asyncpg.DataError, asyncpg.IntegrityConstraintViolationError)
-"""What lies in the record itself: it would fail again."""
+"""Errors caused by the record's content. A retry would fail again."""
 
 
 class HistoryDiverged(Exception):
-    """The same place in a stream holds another fact, or the same fact stands in another place: two histories."""
+    """Two histories conflict: a stream version holds a different event, or the same event has a different version."""
 
 
 async def insert_valid_events(connection: DbConnection, rows: Sequence[NewEventRow]) -> dict[int, str]:
-    """Append what can enter the log; returns why the others can't, by their index. Within the caller's transaction."""
+    """Insert the events that can be stored, and return the reason for each rejected one by its index.
+
+    Call this inside a transaction.
+    """
     if not rows:
         return {}
-    await connection.execute(
-        f"{COPY_LOCK_SQL}; savepoint together"
-    )  # in this order: a rollback would let go of the lock
+    # lock first: a rollback to the savepoint would release a later lock
+    await connection.execute(f"{COPY_LOCK_SQL}; savepoint together")
     with suppress(HistoryDiverged, *POISON_ERRORS):
         await insert_copies(connection, rows)
         return {}
@@ -41,10 +43,13 @@ async def insert_valid_events(connection: DbConnection, rows: Sequence[NewEventR
 
 
 async def insert_copies(connection: DbConnection, rows: Sequence[NewEventRow]) -> None:
-    """Append others' facts verbatim; what is there already is there. Raises Forked when another fact has the place."""
+    """Insert other services' events verbatim, skipping duplicates.
+
+    Raises HistoryDiverged if they conflict with stored events.
+    """
     columns = list(zip(*rows, strict=True))
     status = await connection.execute(INSERT_COPIES_SQL, *columns)
-    if int(status.split()[2]) == len(rows):  # of facts that come again the delivery says nothing
+    if int(status.split()[2]) == len(rows):  # redelivered events would distort the delivery metric
         observe_delivery((row.origin or "", row.at) for row in rows)
     elif forks := await connection.fetch(SELECT_DIVERGED_SQL, *columns[:3]):
         raise HistoryDiverged(", ".join(f"{f['stream']}@{f['version']}" for f in forks))
@@ -57,5 +62,5 @@ async def _try_insert(connection: DbConnection, row: NewEventRow) -> str | None:
     except HistoryDiverged as forked:
         return f"another fact has its place or its id: {forked}"
     except POISON_ERRORS as error:
-        return f"the log can't hold it: {type(error).__name__}"  # the message may quote it
+        return f"the log can't hold it: {type(error).__name__}"  # omit the error's message: it may quote the record
     return None

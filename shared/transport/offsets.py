@@ -1,7 +1,7 @@
-"""How far a service has come in what Kafka holds for it: kept in its own store, in the transaction of the facts.
+"""Kafka consumer offsets, stored in the same transaction as the received events.
 
-A store may go back, to a standby that lagged or to a point in time. What Kafka knew of it wouldn't, and those facts would
-never come again.
+A database can go back in time, through a failover to a lagging standby or a point-in-time restore. Offsets stored in
+Kafka would not go back with it, and the lost events would never be delivered again.
 """
 
 from collections.abc import Mapping
@@ -23,13 +23,16 @@ ADVANCE_OFFSETS_SQL = (
 
 
 class OffsetMismatch(Exception):
-    """The store isn't where it was, or another process of the service has been here."""
+    """The stored offsets are not what this process expects: the database went back, or another process changed them."""
 
 
 @dataclass
 class ConsumerOffsets:
-    """Each is the offset before which all of a partition is in the log or parked. `mine`: those that this process reads, as
-    it knows them; `are_right`: whether the store still says so."""
+    """One service's consumer offsets. Every record before an offset is either stored or dead-lettered.
+
+    `assigned` holds the offsets of this process's partitions, as it last knew them. `is_in_sync` says whether the
+    database still agrees.
+    """
 
     store: EventStore
     cluster_id: str
@@ -37,7 +40,7 @@ class ConsumerOffsets:
     is_in_sync: bool = field(default=False, init=False)
 
     async def load_all(self) -> dict[TopicPartition, int]:
-        """Those of all partitions, whoever reads them."""
+        """Load the stored offsets of all partitions, including those that other processes consume."""
         assigned = dict(self.assigned)
         rows = await self.store.pool.fetch(SELECT_OFFSETS_SQL, self._build_checkpoint_name(""))
         stored = {self._parse_checkpoint_name(row["name"]): row["position"] for row in rows}
@@ -47,7 +50,7 @@ class ConsumerOffsets:
         return stored
 
     async def initialize(self, offsets: Mapping[TopicPartition, int]) -> None:
-        """At these, where nothing is known yet."""
+        """Store these starting offsets for partitions that have none yet."""
         await self.store.pool.execute(
             INSERT_OFFSETS_SQL,
             [self._build_checkpoint_name(p.topic, p.partition) for p in offsets],
@@ -55,7 +58,7 @@ class ConsumerOffsets:
         )
 
     async def advance(self, connection: DbConnection, next_offsets: Mapping[TopicPartition, int]) -> None:
-        """In the transaction of what was taken. Raises WentBack."""
+        """Advance the offsets, in the transaction that stores the received events. Raises OffsetMismatch."""
         names, current_offsets = (
             [self._build_checkpoint_name(p.topic, p.partition) for p in next_offsets],
             [self.assigned.get(p, 0) for p in next_offsets],

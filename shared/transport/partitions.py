@@ -1,4 +1,4 @@
-"""In which partition of its topic a subject's facts lie: where Kafka's other clients would put them too."""
+"""Choose the Kafka partition for a subject's events, in the same way as other Kafka clients."""
 
 from functools import lru_cache
 from typing import Any
@@ -10,12 +10,15 @@ _CACHE_SIZE = 20_000
 
 @lru_cache(maxsize=_CACHE_SIZE)
 def _compute_partition(key: bytes, partition_count: int) -> int:
-    """Worked out in Python it takes as long as everything else about a record, and a subject has many facts."""
+    """Hash a key to a partition index.
+
+    The result is cached: in Python the hash takes as long as all other work on a record, and a subject has many events.
+    """
     return int(DefaultPartitioner()(key, range(partition_count), ()))
 
 
 class CachingPartitioner:
-    """aiokafka's own, which remembers."""
+    """aiokafka's default partitioner, with a cache."""
 
     def __call__(self, key: bytes, partitions: list[Any], _available: list[Any]) -> Any:
         return partitions[_compute_partition(key, len(partitions))]

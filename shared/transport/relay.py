@@ -1,4 +1,4 @@
-"""The relay: sends a service's own public facts to Kafka, as they stand in the log, and computes nothing."""
+"""The outbox relay: sends a service's own integration events to Kafka, exactly as they are stored."""
 
 import asyncio
 import time
@@ -24,16 +24,17 @@ from shared.transport.workarounds.producer_shutdown import ensure_producer_shutd
 ACK_TIMEOUT_SECONDS = 20.0
 RESTART_DELAY_SECONDS = 0.2
 MAX_BATCH_BYTES = 512 * 1024
-"""Bytes for one partition at once: half of what any broker takes."""
+"""The largest batch for one partition. This is half of what every Kafka broker accepts."""
 
 
 async def run_relay(
     store: EventStore, cluster: KafkaCluster, *, ack_timeout_seconds: float = ACK_TIMEOUT_SECONDS
 ) -> None:
-    """Send until cancelled. After any error begin anew at the cursor, with a new producer: the old one may be wedged.
+    """Send events until cancelled. After any error, restart from the checkpoint with a new producer, as the old one may
+    be stuck.
 
-    `patience`: seconds to wait for acknowledgements. Once they are out, whether the facts were written is unknown;
-    they are sent again, and receivers know them.
+    If the acknowledgements do not arrive within `ack_timeout_seconds`, the outcome is unknown. The events are then sent
+    again, and receivers ignore duplicates.
     """
     while True:
         try:
@@ -46,7 +47,10 @@ async def run_relay(
 
 
 async def _relay_with_new_producer(store: EventStore, cluster: KafkaCluster, ack_timeout_seconds: float) -> None:
-    """A wiped or new cluster has another id, so another cursor: it gets everything by itself."""
+    """Relay events with one producer.
+
+    The checkpoint is named after the cluster id, so a new cluster receives all events.
+    """
     current_cluster_id = await cluster_id(cluster)
     checkpoint_name = f"kafka:{current_cluster_id}"
     broker = _create_publishing_broker(cluster)
@@ -57,7 +61,8 @@ async def _relay_with_new_producer(store: EventStore, cluster: KafkaCluster, ack
         failpoints.reached("relay: sent")
         done, unacknowledged = await asyncio.wait(pending_acks, timeout=ack_timeout_seconds)
         if unacknowledged:
-            raise KafkaTimeoutError  # TimeoutError is an OSError, which `follow` would take for the database's
+            # not TimeoutError: that is an OSError, which the subscription would treat as a database error
+            raise KafkaTimeoutError
         for acknowledged in done:
             acknowledged.result()
         failpoints.reached("relay: acknowledged")
@@ -103,14 +108,16 @@ async def _send(broker: KafkaBroker, service: str, row: EventRow, prefix: str) -
 
 
 def _ignore_future_error(done: "asyncio.Future[object]") -> None:
-    """Its error may come when nobody waits for it any more."""
+    """Retrieve a future's error, so that asyncio does not warn when it fails after the caller has stopped waiting."""
     if not done.cancelled():
         done.exception()
 
 
 async def _publish_watermarks(store: EventStore, checkpoint_name: str, broker: KafkaBroker, prefix: str) -> None:
-    """Every second, as it begins, up to which recorded instant everything was sent and acknowledged: whoever reads several
-    services' is woken once for all."""
+    """Publish a watermark every second: the time up to which all events were sent and acknowledged.
+
+    All services publish at the start of a second, so a consumer of several sources is woken only once.
+    """
     while True:
         await asyncio.sleep(WATERMARK_INTERVAL_SECONDS - time.time() % WATERMARK_INTERVAL_SECONDS)
         try:
@@ -124,6 +131,6 @@ async def _publish_watermarks(store: EventStore, checkpoint_name: str, broker: K
                     no_confirm=True,
                 )
                 sending.add_done_callback(_ignore_future_error)
-        except Exception as error:  # the next second will tell
+        except Exception as error:  # the next watermark follows in a second
             raise_if_cancelled()
             log_failure("watermark-failed", error, service=store.service)

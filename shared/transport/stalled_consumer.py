@@ -1,9 +1,9 @@
-"""A consumer that can't go on: to whom no broker is left, though others serve the cluster, or whose own work has ended.
+"""Detect a Kafka consumer that has stalled and will not recover by itself. There are two causes.
 
-For news of the cluster aiokafka asks the brokers that the last news named, and never again the addresses that it began
-with. A broker that was alone for a moment and then dies has told its consumers of none but itself.
+First, aiokafka requests metadata only from the brokers in the last metadata response, never again from the bootstrap
+addresses. If that response named a single broker, which then dies, the consumer cannot find the others.
 
-When the task has failed in which aiokafka fetches, the consumer stays in its group all the same.
+Second, if aiokafka's fetch task fails, the consumer receives nothing but stays in its group.
 """
 
 import asyncio
@@ -17,12 +17,13 @@ from shared.transport.cluster import CLUSTER_POLL_SECONDS, KafkaCluster, cluster
 from shared.transport.workarounds.consumer_health import fetch_task_has_ended, last_metadata_refresh
 
 METADATA_REFRESH_SECONDS = 5.0
-"""Seconds between a consumer's questions for news."""
+"""How often a consumer refreshes the cluster's metadata."""
 
 
 async def wait_until_stalled(cluster: KafkaCluster, consumer: AIOKafkaConsumer) -> None:
-    """Return when it doesn't fetch any more, or had no answer to three questions for news, though the cluster answers
-    others."""
+    """Return when the consumer's fetch task has failed, or it has missed three metadata refreshes although the cluster
+    is up.
+    """
     while not fetch_task_has_ended(consumer):
         await asyncio.sleep(CLUSTER_POLL_SECONDS)
         last_refresh_at = last_metadata_refresh(consumer)

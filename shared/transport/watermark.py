@@ -1,4 +1,7 @@
-"""Up to which recorded instant a source's facts are complete here: absence can be judged no further than that."""
+"""Watermarks: the time up to which all of a source's events have arrived.
+
+A service can conclude that an event did not happen only up to that time.
+"""
 
 from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta
@@ -8,7 +11,7 @@ from shared.kernel.store.event_store import OWN_PUBLIC_EVENTS_FILTER, EventStore
 from shared.kernel.subscriptions.subscription import find_checkpoint
 
 COMMIT_MARGIN = timedelta(seconds=1)
-"""A fact's recorded instant is taken shortly before its commit."""
+"""An event's timestamp is taken shortly before its commit, so a watermark stays this far in the past."""
 WATERMARK_INTERVAL_SECONDS = 1.0
 SAVE_WATERMARKS_SQL = (
     "insert into watermarks(source, at) select * from unnest($1::text[], $2::timestamptz[])"
@@ -17,7 +20,7 @@ SAVE_WATERMARKS_SQL = (
 
 
 async def compute_watermark(source: EventStore, checkpoint_store: EventStore, checkpoint_name: str) -> datetime | None:
-    """Until when the follower with this cursor in `keeper` has all of the source's facts; None while it is behind."""
+    """Return the time up to which a subscription has all of the source's events, or None while it lags."""
     until = datetime.now(UTC) - COMMIT_MARGIN
     head, checkpoint = (
         await source.get_head_position(OWN_PUBLIC_EVENTS_FILTER),
@@ -27,6 +30,6 @@ async def compute_watermark(source: EventStore, checkpoint_store: EventStore, ch
 
 
 async def save_watermarks(pool: DbPool, watermarks: Mapping[str, datetime]) -> None:
-    """By source; none goes back."""
-    sources = sorted(watermarks)  # in one order, so that two who note don't wait for each other
+    """Save the watermark of each source. A watermark never moves backwards."""
+    sources = sorted(watermarks)  # a fixed order prevents deadlocks between two writers
     await pool.execute(SAVE_WATERMARKS_SQL, sources, [watermarks[source] for source in sources])

@@ -1,6 +1,6 @@
-"""How a fact travels: CloudEvents 1.0 in binary mode. The body goes as it stands; the row's meta too, in a header.
+"""The wire format of events: CloudEvents 1.0 in binary mode. The body is sent unchanged; the metadata goes in a header.
 
-Nothing of a record's content is repeated in the reasons for which it is refused: it may be personal data.
+The reason for rejecting a record never quotes its content, which may be personal data.
 
 Why: docs/decisions/0005-send-event-metadata-in-a-kafka-header.md
 """
@@ -21,7 +21,10 @@ from shared.kernel.store.size_limit import MAX_EVENT_BYTES
 
 META_HEADER = "reglament_meta"
 ORDER_HEADER = "ce_reglamentorder"
-"""The version once more, as text that sorts: what CloudEvents asks of a sequence, and ours, which was there first, isn't."""
+"""Repeats the version as zero-padded text.
+
+CloudEvents expects a sequence to sort as text; our older `ce_sequence` does not.
+"""
 REQUIRED_HEADERS = (
     "ce_specversion",
     "ce_id",
@@ -39,11 +42,11 @@ MAX_VERSION = 2**31 - 1
 
 
 class InvalidRecord(Exception):
-    """A record that can't enter a log; the text says why."""
+    """A Kafka record that cannot be stored as an event. The message says why."""
 
 
 class WireRecord(NamedTuple):
-    """A record as Kafka holds it. `topic`: without an installation's prefix."""
+    """A Kafka record. `topic` does not include the installation's prefix."""
 
     topic: str
     key: bytes | None
@@ -52,7 +55,7 @@ class WireRecord(NamedTuple):
 
 
 def encode_event(service: str, row: EventRow | NewEventRow) -> WireRecord:
-    """The record of this service's own public fact. KeyError for a type that has no topic."""
+    """Encode one of this service's integration events as a Kafka record. Raises KeyError if its type has no topic."""
     topic, key = topic_of(service, row.type, row.meta), (row.subject or "").encode()
     headers = [
         ("ce_specversion", b"1.0"),
@@ -72,7 +75,7 @@ def encode_event(service: str, row: EventRow | NewEventRow) -> WireRecord:
 
 
 def decode_record(record: WireRecord, service: str) -> NewEventRow:
-    """The fact as `service` keeps it, everything as its owner wrote it. Raises Unfit."""
+    """Validate a Kafka record and return the event row that `service` stores, unchanged. Raises InvalidRecord."""
     topic = BY_NAME.get(record.topic)
     if topic is None:
         raise InvalidRecord("no fact has this topic")
@@ -166,8 +169,8 @@ def _decode_body(value: bytes) -> str:
 
 
 def _parse_strict_json(text: str, label: str) -> Any:
-    """Strict JSON: no NaN, no lone surrogates, not too deep, and no NUL, which PostgreSQL's jsonb refuses."""
-    if r"\u0000" in text:  # seldom; to look for an even number of backslashes takes long
+    """Parse JSON strictly: reject NaN, lone surrogates, deep nesting and NUL, which PostgreSQL's jsonb cannot store."""
+    if r"\u0000" in text:  # cheap check first: the regex that counts backslashes is slow
         _require(ESCAPED_NUL_PATTERN.search(text) is None, rf"{label} holds \u0000")
     try:
         return from_json(text, allow_inf_nan=False)

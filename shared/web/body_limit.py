@@ -1,4 +1,4 @@
-"""Request bodies are read once, up to a limit, before anything looks at them."""
+"""Read each request body once, up to a size limit, before any route sees it."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -14,14 +14,15 @@ from shared.web.problem import build_problem_response
 MEGABYTE = 1_000_000
 DRAIN_FACTOR = 10
 FORM_OVERHEAD_MEGABYTES = 1
-"""Megabytes that the form around an uploaded file may take besides it."""
+"""Extra size allowed for the multipart form around an uploaded file."""
 
 
 class BodyLimitMiddleware:
-    """Refuses a longer body with TooLarge; a shorter one is left in `request.state.body`.
+    """Rejects an oversized body with TooLarge, and stores an accepted body in `request.state.body`.
 
-    `larger` gives the limit in megabytes for paths that match a pattern (uploads of documents), and only to whom `known`
-    says is somebody; all else takes `megabytes`. A caller that goes away in the middle is forgotten: half a body is no request.
+    The default limit is `megabytes`. `limits_by_path` maps path patterns, such as document uploads, to higher limits
+    that apply only to authenticated callers. If the client disconnects before the body is complete, the request is
+    dropped.
     """
 
     def __init__(
@@ -62,9 +63,10 @@ def _is_form(scope: Scope) -> bool:
 
 
 async def _read_body(receive: Receive, limit: int) -> bytes | None:
-    """The whole body, or None when it is longer than the limit.
+    """Return the whole body, or None if it exceeds the limit.
 
-    Up to `HEARD_OUT` times the limit the rest is read and dropped: a caller still sending wouldn't hear the refusal.
+    The excess is read and discarded, up to DRAIN_FACTOR times the limit. A client that is still sending would not see
+    the error.
     """
     chunks: list[bytes] = []
     length, has_more = 0, True
@@ -81,7 +83,10 @@ async def _read_body(receive: Receive, limit: int) -> bytes | None:
 
 
 def _build_body_replayer(state: dict[str, Any], receive: Receive) -> Receive:
-    """The body from where it was left, which holds it alone: a large one may be let go there."""
+    """Return a `receive` function that delivers the body from `state`.
+
+    Only `state` refers to it, so a route can free it.
+    """
     was_delivered = False
 
     async def receive_stored_body() -> Message:

@@ -1,4 +1,4 @@
-"""Codes in answers, listed in the description of an interface."""
+"""Types for codes in responses, so that OpenAPI lists their possible values."""
 
 from collections.abc import Iterable
 from typing import Annotated
@@ -15,7 +15,9 @@ def build_enum_schema(codes: Iterable[str]) -> WithJsonSchema:
 
 
 def build_open_enum_schema(codes: Iterable[str]) -> WithJsonSchema:
-    """Those of the house; the procedures of a region may name others."""
+    """Return a schema that lists the built-in codes but allows any string, because a region's procedures may add
+    codes.
+    """
     return WithJsonSchema({"anyOf": [{"type": "string", "enum": list(dict.fromkeys(codes))}, {"type": "string"}]})
 
 
@@ -26,12 +28,12 @@ END_CODES = [code for code in load_display_names("statuses") if code not in (IN_
 EndCode = Annotated[str, build_open_enum_schema(END_CODES)]
 """How a case ended."""
 RunningOrEndCode = Annotated[str, build_open_enum_schema([RUNNING, *END_CODES])]
-"""Whether it is running, or how it ended."""
+"""`running` while a case is open, or else the code of how it ended."""
 CaseStatusCode = Annotated[str, build_open_enum_schema([IN_PROGRESS, *END_CODES])]
 StepOutcomeCode = Annotated[
     str, build_enum_schema(outcome for kind in STEP_KINDS.values() for outcome in (*kind.outcomes, "undone"))
 ]
-"""Of a step."""
+
 StepKindCode = Annotated[str, build_enum_schema(STEP_KINDS)]
 RoleCode = Annotated[str, build_enum_schema(Role)]
 SittingState = Annotated[str, build_enum_schema(load_display_names("sitting-states"))]

@@ -1,4 +1,4 @@
-"""A command over HTTP: who gives it, its answer, and how a route has it performed."""
+"""Execute a command from an HTTP route: determine the actor, run the command and build the response."""
 
 from uuid import UUID
 
@@ -14,7 +14,7 @@ from shared.web.access import WrongRole
 
 
 class Accepted(BaseModel):
-    """The command took effect, now or when it was first sent under its key."""
+    """The command took effect, either now or when it was first sent with this Idempotency-Key."""
 
     id: str = Field(description="What it was about or made", examples=["0f8fad5b-d9cb-469f-a165-70867728950e"])
     after: str = Field(
@@ -26,9 +26,9 @@ class Accepted(BaseModel):
 def build_event_actor(
     caller: Caller, *roles: Role, provider: str | None = None, on_behalf: UUID | None = None
 ) -> EventActor:
-    """The caller in the first of these roles that they hold, for the provider where one is named.
+    """Return the caller as an actor in the first of these roles that they have, for the provider if one is given.
 
-    Raises WrongRole, or NotYourProvider for one who holds the role elsewhere.
+    Raises WrongRole, or NotYourProvider if the caller has the role only for another provider.
     """
     matching_grants = [(role, grant) for role in roles for grant in caller.grants if grant.role == role]
     if not matching_grants:
@@ -40,7 +40,7 @@ def build_event_actor(
 
 
 def get_node(request: Request) -> Node:
-    """The service that this request came to."""
+    """Return the running service that received this request."""
     node: Node = request.app.state.node
     return node
 
@@ -48,6 +48,6 @@ def get_node(request: Request) -> Node:
 async def execute_command(
     request: Request, key: IdempotencyKey, actor: EventActor, command: CommandFunction
 ) -> Accepted:
-    """Have the service perform a command once under its key; raises what the command refuses with."""
+    """Run a command once per idempotency key and return the response. The command's refusals are passed on."""
     result = await get_node(request).execute(command, actor, key)
     return Accepted(id=result.result, after=result.token)

@@ -1,4 +1,4 @@
-"""Commands and readings of officials over HTTP, as every service takes them."""
+"""The FastAPI dependencies and helpers with which every service handles officials' commands and reads."""
 
 from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import dataclass, replace
@@ -33,8 +33,10 @@ P = ParamSpec("P")
 
 @dataclass(frozen=True, slots=True)
 class CommandRequest:
-    """Who gives a command, in one of these roles, with its key and the version that it was decided on; without a key they
-    only try it."""
+    """An incoming command: its caller, the route's roles, the expected version and the idempotency key.
+
+    A request without an idempotency key is a dry run.
+    """
 
     request: Request
     optional_key: IdempotencyKey | None
@@ -43,7 +45,10 @@ class CommandRequest:
 
     @property
     def idempotency_key(self) -> IdempotencyKey:
-        """For a command that does more than `perform`: it can't be tried. Raises NotToBeTried."""
+        """The idempotency key, for a route that does more than call `execute` and so has no dry run.
+
+        Raises NotToBeTried.
+        """
         if self.optional_key is None:
             raise NotToBeTried
         return self.optional_key
@@ -54,7 +59,7 @@ class CommandRequest:
         *args: P.args,
         **kwargs: P.kwargs,
     ) -> Accepted:
-        """Have the service do this, once under its key. Raises Tried when it was only tried and would be taken."""
+        """Run the handler once per idempotency key. A dry run that would be accepted raises DryRunSucceeded instead."""
 
         async def command(work: UnitOfWork) -> str:
             return await handler(work, self.actor_context, *args, **kwargs)
@@ -65,7 +70,9 @@ class CommandRequest:
 
     @property
     def document_press(self) -> DocumentIssuer:
-        """What draws the papers that the command has people sign, and takes the signature that it brings."""
+        """The object that renders the documents to be signed with this command and accepts the signature that it
+        brings.
+        """
         state, wants_text = self.request.app.state, self.request.headers.get(DRY_RUN_HEADER) == DRY_RUN_TEXT_MODE
         use: SigningMode = "earnest" if self.optional_key else "text" if wants_text else "trial"
         return DocumentIssuer(
@@ -75,16 +82,18 @@ class CommandRequest:
 
     @property
     def event_actor(self) -> EventActor:
-        """In the first of the roles that they hold. Raises WrongRole."""
+        """The caller as an actor, in the first of the route's roles that they have. Raises WrongRole."""
         return build_event_actor(self.actor_context.caller, *self.roles)
 
     def with_role(self, role: Role | None) -> "CommandRequest":
-        """In this role alone; None: in any of the route's."""
+        """Return a copy that is restricted to this role. With None, any of the route's roles is still allowed."""
         return replace(self, roles=(role,)) if role else self
 
 
 def command_from(*roles: Role) -> Any:
-    """The dependency of a command's route, which is for these roles: `sender: Annotated[By, by(Role.SECRETARY)]`."""
+    """Return the dependency of a command route for these roles: `Annotated[CommandRequest,
+    command_from(Role.SECRETARY)]`.
+    """
 
     async def build_command_request(
         request: Request,
@@ -98,7 +107,7 @@ def command_from(*roles: Role) -> Any:
 
 
 def plain_command_from(*roles: Role) -> Any:
-    """The same for a command that is never tried, nor decided on a version."""
+    """Return the dependency of a command route for these roles that supports neither dry runs nor If-Match."""
 
     async def build_command_request(
         request: Request,
@@ -111,11 +120,11 @@ def plain_command_from(*roles: Role) -> Any:
 
 
 async def begin_read_work(request: Request, caller: Caller) -> UnitOfWork:
-    """A unit of work that only reads."""
+    """Start a unit of work for a request that only reads."""
     role = caller.grants[0].role if caller.grants else Role.SYSTEM
     return await get_node(request).begin_work(build_event_actor(caller, role))
 
 
 async def log_data_access(request: Request, caller: Caller, subjects: Iterable[UUID]) -> None:
-    """Record that an official opened what is said about these applications, or accounts."""
+    """Record in the access log that an official read data about these applications or accounts."""
     await access_log.record_access(get_node(request).store.pool, caller.account, subjects, request.scope["route"].path)

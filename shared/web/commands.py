@@ -1,4 +1,4 @@
-"""What commands share: their body's form, the legal instant that they may state, and who gives them."""
+"""Building blocks of commands: field types, base models for request bodies, and the acting caller."""
 
 import re
 from dataclasses import dataclass
@@ -20,12 +20,15 @@ from shared.procedure.format import Step
 from shared.web.etag import Versions, require_expected_version
 
 STORABLE_TEXT_PATTERN = r"^[^\x00]*$"
-"""Any text that the store takes."""
+"""Matches any text that PostgreSQL can store, which means any text without NUL."""
 Instant = Annotated[AwareDatetime, Field(ge=datetime(2000, 1, 1, tzinfo=UTC), lt=datetime(2099, 1, 1, tzinfo=UTC))]
-"""A legal instant as callers state it: with an offset, and within the years that terms can be reckoned for."""
+"""A point in legal time, as a caller sends it.
+
+It needs a UTC offset and a year for which deadlines can be calculated.
+"""
 EARLIEST_DATE = date(2000, 1, 1)
 Day = Annotated[date, Field(ge=EARLIEST_DATE, lt=date(2099, 1, 1))]
-"""Within the same years: any other is a slip of the hand."""
+"""A date from 2000 to 2098. Any other date is treated as a typing error."""
 Text = Annotated[
     str, StringConstraints(strip_whitespace=True, min_length=1, max_length=8000, pattern=STORABLE_TEXT_PATTERN)
 ]
@@ -41,7 +44,7 @@ Signature = Annotated[
         json_schema_extra={"format": "signature"},
     ),
 ]
-"""An electronic signature of the text that the command has its sender sign."""
+"""An electronic signature of the text that the command asks its sender to sign."""
 
 
 def _reject_thousands_separators(value: object) -> object:
@@ -51,7 +54,7 @@ def _reject_thousands_separators(value: object) -> object:
 
 
 REJECT_THOUSANDS_SEPARATORS = BeforeValidator(_reject_thousands_separators)
-"""For a sum: 500.000 would be read as five hundred."""
+"""A validator for amounts of money. Without it, 500.000 would be read as five hundred."""
 
 
 class Command(BaseModel):
@@ -59,12 +62,12 @@ class Command(BaseModel):
 
 
 class BackdatableCommand(Command):
-    """A command that may state when it happened, for paper that came first."""
+    """A command that may state an earlier legal time, for something that was first done on paper."""
 
     at: Instant | None = Field(None, description="Legal instant; now unless stated, never later than now")
 
     def resolve_time(self, work: UnitOfWork) -> datetime:
-        """Raises InTheFuture."""
+        """Return the stated time, or the current legal time if none was stated. Raises InTheFuture."""
         if self.at is not None and self.at > work.now:
             raise InTheFuture(stated=self.at.isoformat(), now=work.now.isoformat())
         return self.at or work.now
@@ -72,7 +75,7 @@ class BackdatableCommand(Command):
 
 @dataclass(frozen=True, slots=True)
 class ActorContext:
-    """Who gives the command, and the version that they decided on, if they name any (If-Match)."""
+    """The caller of a command, and the versions that the caller expects (If-Match), if any."""
 
     caller: Caller
     expected_versions: Versions | None = None
@@ -82,12 +85,14 @@ class ActorContext:
         return self.caller.account
 
     def require_current_version(self, aggregate: Aggregate) -> None:
-        """Raises Stale when it has changed since the caller read it."""
+        """Raise Stale if the aggregate has changed since the caller read it."""
         require_expected_version(self.expected_versions, aggregate.version)
 
     async def act_for_step(self, work: UnitOfWork, case: Case, step: Step, at: datetime) -> None:
-        """What follows is written in the role of this step, where one holds it, perhaps in the place of the executor who is
-        away; an office names none. Raises AssignedToAnother."""
+        """Record the following events under this step's role, possibly on behalf of an absent executor.
+
+        A step that another office carries out has no named executor. Raises AssignedToAnother.
+        """
         is_other_office = case.get_step_office(step) != case.registered.provider
         absent_executor = (
             None if is_other_office else await resolve_on_behalf_of(work, self.account, case, step.role, at)
@@ -95,6 +100,6 @@ class ActorContext:
         self.act_as(work, step.role, provider=case.get_step_office(step), on_behalf=absent_executor)
 
     def act_as(self, work: UnitOfWork, *roles: Role, provider: str, on_behalf: UUID | None = None) -> None:
-        """What follows is written in the first of these roles that the caller holds for this provider."""
+        """Record the following events under the first of these roles that the caller has for this provider."""
         held_role = next((role for role in roles if self.caller.has_role(role, provider=provider)), work.actor.role)
         work.actor = EventActor(self.account, held_role, provider, on_behalf)

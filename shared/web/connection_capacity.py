@@ -1,4 +1,4 @@
-"""Room for connections that stay open: they leave enough of a process's descriptors to requests, which come and go."""
+"""Limit long-lived connections, so that enough file descriptors remain for ordinary requests."""
 
 import os
 import resource
@@ -6,19 +6,22 @@ import resource
 from starlette.responses import Response
 
 RESERVED_SHARE_DIVISOR = 4
-"""Of all descriptors, a fourth is for requests, the store and files."""
+"""One quarter of all file descriptors is reserved for requests, database connections and files."""
 RECONNECT_DELAY_SECONDS = 15
-"""Seconds until a page asks again for its changes."""
+"""How long a page waits before it requests its change stream again."""
 
 
 def raise_open_file_limit() -> None:
-    """As many as this user may have; by default a process has few, for the sake of programs that count no further."""
+    """Raise the open file limit to this user's maximum. The default is low only for the sake of old programs."""
     _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (hard_limit, hard_limit))
 
 
 def has_connection_capacity() -> bool:
-    """Whether another connection may stay open. The kernel gives the lowest number that is free: so many are taken."""
+    """Return True if another long-lived connection may be opened.
+
+    The kernel assigns the lowest free descriptor number, so that number shows how many are in use.
+    """
     limit, _ = resource.getrlimit(resource.RLIMIT_NOFILE)
     try:
         lowest_free_fd = os.open(os.devnull, os.O_RDONLY)
@@ -29,5 +32,5 @@ def has_connection_capacity() -> bool:
 
 
 def build_retry_later_response() -> Response:
-    """In place of a stream of changes that there is no room for: a browser that gets it asks again by itself."""
+    """Return an empty event stream that tells the browser to reconnect later. Use it when there is no capacity."""
     return Response(f"retry: {RECONNECT_DELAY_SECONDS * 1000}\n\n", media_type="text/event-stream")

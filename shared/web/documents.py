@@ -1,4 +1,4 @@
-"""Papers as answers: which there are of an application, and each as PDF."""
+"""HTTP responses for documents: list an application's documents, serve each as PDF and verify a PDF's seal."""
 
 import asyncio
 from dataclasses import replace
@@ -22,11 +22,11 @@ from shared.web.command_execution import get_node
 from shared.web.openapi import describe_file_response
 
 PDF_ROUTE_OPTIONS: dict[str, Any] = {"response_class": Response, "responses": describe_file_response("application/pdf")}
-"""What a route says that answers with a paper."""
+"""Keyword arguments for the decorator of a route that returns a PDF."""
 
 
 class PaperListed(BaseModel):
-    """A paper that the caller may read and print."""
+    """A document that the caller may read and print."""
 
     kind: str = Field(examples=["contract"])
     title: str = Field(examples=["шарт"])
@@ -34,13 +34,13 @@ class PaperListed(BaseModel):
 
 
 class PaperKey(BaseModel):
-    """By which this installation's papers are told from others', also offline."""
+    """The public key that verifies this installation's documents, also offline."""
 
     key: str = Field(description="Ed25519, 64 hexadecimal digits", examples=["787a18f51005309e45ae5fcace0108be…"])
 
 
 class PaperChecked(BaseModel):
-    """Whether a file is a paper as an installation issued it."""
+    """The result of checking whether a file is an unchanged document from this installation."""
 
     found: Literal["genuine", "changed", "of-others", "without-seal"] = Field(
         description="`genuine`: issued here, and not a byte changed since; `of-others`: by another installation;"
@@ -58,13 +58,16 @@ def verify_document(file: bytes, secret: bytes) -> PaperChecked:
 
 
 def build_document_link(kind: str, href: str, language: Language, qualifier: str = "") -> PaperListed:
-    """`which`: where there may be several."""
+    """Build a document's list entry. `qualifier` is added to the title when there may be several of this kind."""
     title = display_name("papers", kind, language)
     return PaperListed(kind=kind, title=f"{title}, {qualifier}" if qualifier else title, href=href)
 
 
 async def issue_and_serve_pdf(request: Request, document: PdfDocument, location: str) -> Response:
-    """The PDF, with a code by which whoever holds it finds it again. `place`: where the code leads."""
+    """Return the document as a PDF with a verification code, by which its holder can look it up again.
+
+    `location` identifies the document that the code leads to.
+    """
     secret, node = request.app.state.secret, get_node(request)
     code = derive_document_code(secret, location)
     digest = hash_document_code(secret, code)
@@ -75,8 +78,11 @@ async def issue_and_serve_pdf(request: Request, document: PdfDocument, location:
 
 
 async def serve_pdf(request: Request, document: PdfDocument, issued: IssuedDocument | None) -> Response:
-    """As it was kept, else drawn now, beside the event loop; under the installation's seal. Nobody on the way keeps it. Raises
-    NotFound for one that was kept under the key of somebody who was erased."""
+    """Return the stored PDF, or render it now in a thread, and sign it with the installation's seal. Caching is
+    forbidden.
+
+    Raises NotFound if the stored file belongs to a person who was erased.
+    """
     name = f"{document.kind}-{document.number or document.values['application']}".replace("/", "-")
     headers = {"Cache-Control": "private, no-store", "Content-Disposition": f'inline; filename="{name}.pdf"'}
     work = await get_node(request).begin_work()
@@ -97,5 +103,5 @@ async def _record_issued(work: UnitOfWork, digest: str, location: str) -> str:
 
 
 def is_demo_installation(request: Request) -> bool:
-    """Whether this is a demonstration, whose papers say so."""
+    """Return True for a demo installation, whose documents are marked as specimens."""
     return isinstance(get_node(request).clock, DemonstrationClock)

@@ -1,4 +1,4 @@
-"""Papers by the code that stands on them: for whoever holds one, without an account."""
+"""Public routes that look up a document by the verification code printed on it. No account is needed."""
 
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import replace
@@ -24,28 +24,32 @@ from shared.web.language import RequestLanguage
 
 ANONYMOUS_ACCOUNT = UUID(int=0)
 DocumentFinder = Callable[..., Awaitable[PdfDocument]]
-"""Gives the paper as it stands now, from the request, a unit of work, which drawing of it is asked for (None: of before papers
-were kept, the one that stands), and where it belongs.
-Raises NotFound, NotCompleteYet, Replaced."""
+"""A function that returns the current state of a document. It may raise NotFound, NotCompleteYet or Replaced.
+
+Its arguments are the request, a unit of work, the number of the rendering, and the parts of the document's location.
+The number is None for a document from before files were stored, which means the current rendering.
+"""
 
 
 class NotCompleteYet(Refused):
-    """The paper was drawn, but not everybody has signed it, or it wasn't issued."""
+    """The document was drawn up, but it has not been signed by everybody or has not been issued."""
 
 
 class NeverCompleted(Refused):
-    """The contract was declined, or closed unsigned."""
+    """The contract was declined, or was closed without being signed."""
 
 
 @published_as("shared__web__papers_by_code__SignatureShown")
 class SignatureShown(BaseModel):
+    """The name of a person who signed a document, and when they signed."""
+
     name: str = Field(examples=["Гүлнар Омарова"])
     at: str = Field(description="The day and the hour, in words")
 
 
 @published_as("shared__web__papers_by_code__PaperShown")
 class PaperShown(BaseModel):
-    """A paper that stands."""
+    """A summary of a valid document, found by its verification code."""
 
     kind: str = Field(examples=["contract"])
     title: str = Field(examples=["шарт"])
@@ -56,7 +60,10 @@ class PaperShown(BaseModel):
 
 
 def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFinder]) -> APIRouter:
-    """`finders`: by the kind with which a paper's place begins; each takes the rest of the place."""
+    """Build the routes that look up documents by verification code.
+
+    `finders` is keyed by the first part of a document's location; each finder receives the remaining parts.
+    """
     router = APIRouter(prefix=f"{prefix}/papers/codes/{{code}}", tags=["papers"], dependencies=[Depends(allow_anyone)])
 
     async def find_document(request: Request, code: str) -> tuple[PdfDocument, IssuedDocument]:
@@ -74,9 +81,12 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
 
     @router.get("", name="show", summary="Which paper has this code")
     async def describe_document_by_code(request: Request, code: str, language: RequestLanguage) -> PaperShown:
-        """Whoever holds the paper may know: nobody guesses 65 bits."""
+        """Return a summary of the document with this code.
+
+        No login is needed, because a 65-bit code cannot be guessed.
+        """
         document, _ = await find_document(request, code)
-        document_language = "kk" if language == "kk" else "ru"  # as papers have it
+        document_language = "kk" if language == "kk" else "ru"  # documents exist only in Kazakh and Russian
         return PaperShown(
             kind=document.kind,
             title=display_name("papers", document.kind, language),
@@ -99,8 +109,10 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
 
 
 async def load_case_anonymously(request: Request, work: UnitOfWork, application: str) -> Case:
-    """The case, for a paper of it. That it was opened is recorded, by nobody who is known. Raises NotFound for an applicant who
-    was erased, whose papers are gone."""
+    """Load the case behind a document and record an anonymous access in the access log.
+
+    Raises NotFound if the applicant was erased, because their documents are gone.
+    """
     case = await load_case(work, UUID(application))
     if case.registered.applicant.name.text is None:
         raise NotFound

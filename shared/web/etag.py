@@ -1,4 +1,6 @@
-"""Versions over HTTP: ETag gives a record's version, If-Match asks for a decision on exactly that one."""
+"""Optimistic concurrency over HTTP. ETag returns a record's version, and If-Match makes a command require that
+version.
+"""
 
 import re
 from typing import Annotated
@@ -9,12 +11,12 @@ from shared.refusal import BadVersion, Stale
 
 Versions = frozenset[int]
 ETAG_PATTERN = r'(?:W/)?"([0-9]{1,18})"'
-"""A proxy that compresses marks the ETag as weak: the bytes are others, the version is the same."""
+"""Matches one ETag, strong or weak. A compressing proxy marks it as weak, but the version is the same."""
 IF_MATCH_PATTERN = rf"^\s*(\*|{ETAG_PATTERN}(\s*,\s*{ETAG_PATTERN})*)\s*$"
 
 
 def format_etag(version: int) -> str:
-    """The value of the ETag header: the version in quotes."""
+    """Return the value of the ETag header, which is the version in quotes."""
     return f'"{version}"'
 
 
@@ -27,7 +29,7 @@ async def parse_if_match(
         ),
     ] = None,
 ) -> Versions | None:
-    """The versions of If-Match; None without the header or with `*`. Raises BadVersion."""
+    """Return the versions in If-Match, or None if the header is missing or `*`. Raises BadVersion."""
     if if_match is None or if_match.strip() == "*":
         return None
     if not re.fullmatch(IF_MATCH_PATTERN, if_match):
@@ -39,6 +41,6 @@ ExpectedVersions = Annotated[Versions | None, Depends(parse_if_match)]
 
 
 def require_expected_version(expected: Versions | None, current: int) -> None:
-    """Refuses with Stale when the caller decided on another version than the current one."""
+    """Raise Stale if the caller expects a version other than the current one."""
     if expected is not None and current not in expected:
         raise Stale(current=current)

@@ -1,4 +1,4 @@
-"""Which error becomes which problem: the exception handlers of every service."""
+"""The exception handlers of every service. They turn each error into a problem+json response."""
 
 import asyncpg
 from fastapi import FastAPI, Request, Response
@@ -25,14 +25,14 @@ from shared.web.field_errors import list_refused_fields, translate_validation_er
 from shared.web.problem import build_problem_response
 from shared.web.route_inspection import list_allowed_methods
 
-# What PostgreSQL can't keep as text, such as NUL: the caller's fault.
+# Values that PostgreSQL cannot store, such as NUL in a text. They are client errors.
 UNSTORABLE_VALUE_ERRORS = (asyncpg.DataError,)
 INVALID_REQUEST_STATUSES = (400, 422)
-"""Whoever hasn't said who they are hears that before anything about what they sent."""
+"""An unauthenticated caller gets 401 instead of these statuses, before any complaint about the request's content."""
 
 
 def add_exception_handlers(app: FastAPI) -> None:
-    """Every refusal, wrong input and trouble with the store is answered as problem+json."""
+    """Register handlers that return problem+json for refusals, invalid input and transient database errors."""
     app.add_exception_handler(Refused, _handle_refusal)
     app.add_exception_handler(RequestValidationError, _handle_validation_error)
     app.add_exception_handler(HTTPException, _handle_http_exception)
@@ -72,7 +72,7 @@ async def _handle_http_exception(request: Request, error: Exception) -> Response
 
 
 def _find_expected_media_type(request: Request, error: RequestValidationError) -> str | None:
-    """What the body should have come as, where that is what is wrong."""
+    """Return the media type that the route expects if the body was sent as another one, else None."""
     field = getattr(request.scope.get("route"), "body_field", None)
     if isinstance(getattr(field, "field_info", None), Form):
         content_type = request.headers.get("content-type", "multipart/form-data")

@@ -1,4 +1,4 @@
-"""What pydantic says of a request, told field by field in the caller's language."""
+"""Translate validation errors into per-field messages in the caller's language."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -14,13 +14,13 @@ from shared.web.problem import FieldProblem
 
 
 def translate_validation_errors(error: RequestValidationError, language: Language) -> list[FieldProblem]:
-    """Every wrong field with its place, what is wrong and how to mend it; values aren't repeated."""
+    """Return the location, the error and the fix for every invalid field. Submitted values are never echoed."""
     errors = error.errors()
     return [_translate_error(item, error.body, language) for item in errors if not _is_secondary_error(item, errors)]
 
 
 def _is_secondary_error(item: Mapping[str, Any], errors: Sequence[Mapping[str, Any]]) -> bool:
-    """A list counts as too short when what it holds is wrong: that is told already."""
+    """Return True if a list is "too short" only because its items are invalid, which is already reported."""
     location = item["loc"]
     return item["type"] == "too_short" and any(
         other is not item and other["loc"][: len(location)] == location for other in errors
@@ -41,19 +41,20 @@ def _translate_error(item: Mapping[str, Any], body: object, language: Language) 
         return FieldProblem(place=place, pointer=pointer, what=text.title, how=text.fix, code=reason.code())
     if "expected" in params:
         params["expected"] = str(params["expected"]).replace(" or ", ", ")
-    is_text_length = item["type"] in ("too_short", "too_long") and isinstance(
-        item["input"], str
-    )  # of a text, not of a list
+    # the length of a string, not of a list
+    is_text_length = item["type"] in ("too_short", "too_long") and isinstance(item["input"], str)
     kind = f"string_{item['type']}" if is_text_length else item["type"]
     if any(re.match(r"\d{4}-", str(params.get(bound))) for bound in ("gt", "ge", "lt", "le")):
-        kind = f"date_{kind}"  # pydantic calls the bounds of days as those of numbers
+        kind = f"date_{kind}"  # pydantic uses the same error types for date bounds as for numbers
     what, how = _get_error_texts(kind, str(path[-1]) if path else "", language, params)
     return FieldProblem(place=place, pointer=pointer, what=what, how=how)
 
 
 def _strip_union_tags(path: Sequence[str | int], body: object, *, missing: bool) -> list[str | int]:
-    """The path as it runs through the body: pydantic also names the members of unions, which no body contains. At its end may be
-    a field that is `missing`."""
+    """Return the error's path without the union member names that pydantic adds, which are not part of the body.
+
+    If `missing` is True, the last element is kept although the body lacks it.
+    """
     steps: list[str | int] = []
     for index, step in enumerate(path):
         inside = (isinstance(body, Mapping) and step in body) or (isinstance(body, list) and isinstance(step, int))
@@ -73,11 +74,13 @@ PYDANTIC_ERROR_BY_SCHEMA_RULE = {
     "enum": ("enum", "expected"),
     "const": ("enum", "expected"),
 }
-"""What pydantic calls an error of a JSON Schema, and what the rule allows."""
+"""Maps a JSON Schema keyword to pydantic's error type, and to the name of the parameter that holds the allowed
+value.
+"""
 
 
 def list_refused_fields(refused: Refused, language: Language) -> list[FieldProblem]:
-    """The fields that a rule refuses, and those that are refused with them."""
+    """Return the field errors of a refusal, including those of the refusals that were raised together with it."""
     schema_problems = [_translate_schema_error(*schema_error, language) for schema_error in refused.schema_violations]
     if refused.field:
         text = problem_text(refused.code(), language, refused.params)
@@ -97,6 +100,9 @@ def _translate_schema_error(pointer: str, rule: str, allowed: object, language: 
 
 
 def _get_error_texts(kind: str, field: str, language: Language, params: Mapping[str, Any]) -> tuple[str, str]:
-    """What is wrong and how to mend it. Nobody reads a pattern: a field that has one says itself how it is written."""
+    """Return the error text and the fix text.
+
+    A field with a pattern uses its own hint, because users cannot read a regex.
+    """
     custom_text = invalid_format_message(field, language) if kind == "string_pattern_mismatch" else None
     return (custom_text, custom_text) if custom_text else field_error_text(kind, language, params)

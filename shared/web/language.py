@@ -1,4 +1,4 @@
-"""The language of an answer: the one that the caller likes best of ours, and the answer says which it is."""
+"""Choose a response's language from Accept-Language, and report it in Content-Language."""
 
 from typing import Annotated
 
@@ -10,7 +10,10 @@ from shared.texts.languages import Language, choose_locale
 async def negotiate_language(
     response: Response, accept_language: Annotated[str | None, Header(description="kk, ru or en")] = None
 ) -> Language:
-    """The dependency of a route whose answer holds words for people."""
+    """Return the caller's preferred language and set the response headers.
+
+    Use it in routes that return human-readable text.
+    """
     language = choose_locale(accept_language)
     response.headers["Content-Language"], response.headers["Vary"] = language, "Accept-Language"
     return language

@@ -1,4 +1,7 @@
-"""Legal time with every answer: a page says "today" by it, and an installation for trying things out has a clock of its own."""
+"""Add the current legal time to every response.
+
+Pages use it for "today", because a demo installation has its own clock.
+"""
 
 from datetime import datetime
 
@@ -12,7 +15,10 @@ LEGAL_TIME_HEADER = "Reglament-Now"
 
 
 class LegalTimeMiddleware:
-    """Those who ask every few seconds how it goes aren't told: they are answered while the store is away, too."""
+    """Adds the Reglament-Now header.
+
+    Health and metrics routes are skipped, because they must work while the database is down.
+    """
 
     def __init__(self, app: ASGIApp) -> None:
         self.app = app
@@ -28,7 +34,7 @@ class LegalTimeMiddleware:
 
 
 async def _read_legal_time(scope: Scope) -> datetime | None:
-    """None where the clock can't be read: that is no reason to keep an answer back."""
+    """Return the legal time, or None if the clock cannot be read. That failure must not block the response."""
     node = getattr(scope["app"].state, "node", None)
     try:
         return await node.clock.now() if node else None

@@ -1,8 +1,11 @@
-"""What WebSockets that tell of changes have in common, from the first message to the close.
+"""The protocol that all live-update WebSockets share, from the first message to the close.
 
-The first message says who: {token, language?} and what else is asked. A later {token} lets it go on until that one expires. Who
-reads too slowly is cut off, not buffered for. Where there is no room for another socket the handshake is answered 503.
-Close codes: 4400 no such first message, 4401 token invalid or expired, 4403 and 4404 not to be watched, 4408 too slow.
+The first message authenticates the client: {token, language?}, plus any fields that the route needs. A later {token}
+extends the connection until that token expires. A client that reads too slowly is disconnected, not buffered. If there
+is no capacity for another socket, the handshake gets 503.
+
+Close codes: 4400 invalid first message, 4401 invalid or expired token, 4403 forbidden, 4404 not found, 4408 client too
+slow.
 """
 
 import asyncio
@@ -30,7 +33,7 @@ CLOSE_TOO_SLOW = 4408
 
 
 class LiveSettings(BaseModel):
-    """How sockets are kept; seconds of system time."""
+    """The heartbeat interval and the timeouts of WebSockets, in seconds of system time."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -41,7 +44,7 @@ class LiveSettings(BaseModel):
 
 
 class Hello(BaseModel):
-    """The first message."""
+    """The client's first WebSocket message, which carries its access token."""
 
     model_config = ConfigDict(extra="forbid")
 
@@ -50,48 +53,52 @@ class Hello(BaseModel):
 
 
 class Renewed(BaseModel):
-    """A later message: the next token of whoever watches."""
+    """A later client message with a new access token, which keeps the WebSocket open."""
 
     token: str
 
 
 class Quiet(BaseModel):
-    """Nothing has changed for a while; system time."""
+    """A heartbeat that the server sends when nothing has changed for a while. `ping` is the system time."""
 
     ping: AwareDatetime
 
 
 class UpgradeNeeded(Refused):
-    """The address speaks WebSocket alone."""
+    """This URL accepts only WebSocket connections."""
 
     status = 426
     headers: ClassVar[Mapping[str, str]] = {"Connection": "Upgrade", "Upgrade": "websocket"}
 
 
 class ClientTooSlow(Exception):
-    """A frame couldn't be sent in time."""
+    """A frame could not be sent in time, because the client is not reading."""
 
 
 class Watcher(Protocol):
-    """What somebody watches."""
+    """The source of the state that one WebSocket client watches."""
 
     async def authorize(self, caller: Caller) -> None:
-        """Go on for this caller: at first, and with each new token. Raises why they may not watch."""
+        """Raise a refusal if this caller may not watch. It is called on connection and for each new token."""
 
     async def poll_state(self) -> str | None:
-        """The whole of it as JSON; None: as it was the last time."""
+        """Return the complete current state as JSON, or None if it has not changed since the last call."""
 
 
 H = TypeVar("H", bound=Hello)
 
 
 async def without_a_socket() -> None:
-    """Close codes: 4400 no such first message, 4401 token invalid or over, 4403 and 4404 not to be watched, 4408 too slow."""
+    """Connect with a WebSocket; a plain HTTP request gets 426.
+
+    Close codes: 4400 invalid first message, 4401 invalid or expired token, 4403 forbidden, 4404 not found, 4408 client
+    too slow.
+    """
     raise UpgradeNeeded
 
 
 def describe_websocket(first_message: type[BaseModel], *frames: type[BaseModel]) -> dict[str, Any]:
-    """For the `openapi_extra` of such an address. `first`: what it hears first; `frames`: what it sends."""
+    """Return the `openapi_extra` for a WebSocket route that receives `first_message` and sends `frames`."""
     schemas = [{"$ref": f"#/components/schemas/{frame.__name__}"} for frame in frames]
     description = f"A WebSocket from here on. It hears {first_message.__name__} first, and Renewed later"
     return {
@@ -103,13 +110,16 @@ def describe_websocket(first_message: type[BaseModel], *frames: type[BaseModel])
 
 @dataclass(frozen=True, slots=True)
 class LiveSocket:
-    """One connection."""
+    """One live-update WebSocket connection, with its timeouts."""
 
     websocket: WebSocket
     settings: LiveSettings
 
     async def accept_and_authenticate(self, hello_model: type[H]) -> tuple[H, Caller] | None:
-        """The first message, and who sends it; None: they went, or were told what is wrong."""
+        """Accept the connection and return the first message and its caller.
+
+        Return None if the client left or was rejected.
+        """
         await self.websocket.accept()
         try:
             async with asyncio.timeout(self.settings.hello_seconds):
@@ -117,7 +127,7 @@ class LiveSocket:
             return hello, verify_token(self.websocket.app.state.public_key, hello.token)
         except WebSocketDisconnect:
             return None
-        except (ValidationError, TimeoutError, KeyError):  # KeyError: bytes in the place of text
+        except (ValidationError, TimeoutError, KeyError):  # KeyError: a binary frame instead of text
             field_names = ", ".join(
                 name if field.is_required() else f"{name}?" for name, field in hello_model.model_fields.items()
             )
@@ -133,8 +143,11 @@ class LiveSocket:
         authorize: Callable[[Caller], Awaitable[object]],
         get_resume_token: Callable[[], str] = str,
     ) -> tuple[int, str] | None:
-        """Until the token expires, the reader goes away (None), or is too slow; returns why it is to be closed. `may` refuses who
-        may watch no longer; `resume`: what a slow reader is told."""
+        """Run `sender` until the token expires or the client is too slow, and return the close code and reason.
+
+        Return None if the client disconnects. `authorize` checks each new token. `get_resume_token` gives the close
+        reason for a slow client.
+        """
         tasks = [asyncio.create_task(sender)]
         try:
             async with asyncio.timeout_at(_get_expiry_loop_time(caller)) as expiry:
@@ -154,7 +167,7 @@ class LiveSocket:
             await asyncio.gather(*tasks, return_exceptions=True)
 
     async def send(self, frame: str) -> None:
-        """Raises TooSlow."""
+        """Send a text frame. Raises ClientTooSlow on timeout."""
         try:
             async with asyncio.timeout(self.settings.send_seconds):
                 await self.websocket.send_text(frame)
@@ -162,7 +175,7 @@ class LiveSocket:
             raise ClientTooSlow from None
 
     async def close(self, code: int, reason: str) -> None:
-        """Tell why and go; a reader that doesn't read isn't waited for."""
+        """Close the connection with a code and a reason, without waiting long for a client that is not reading."""
         try:
             async with asyncio.timeout(self.settings.close_seconds):
                 await self.websocket.close(code, reason)
@@ -172,7 +185,10 @@ class LiveSocket:
     async def _receive_token_renewals(
         self, caller: Caller, expiry: asyncio.Timeout, authorize: Callable[[Caller], Awaitable[object]]
     ) -> None:
-        """Hear what comes after the first message: new tokens. Raises why one doesn't do, as a first one would be refused."""
+        """Accept new tokens until the client disconnects.
+
+        A bad token raises the same refusal as in the first message.
+        """
         while (message := await self.websocket.receive())["type"] != "websocket.disconnect":
             try:
                 token = Renewed.model_validate_json(message.get("text") or "").token
@@ -192,7 +208,10 @@ async def stream_changes(
     create_watcher: Callable[[H, Caller], Watcher],
     interval_seconds: float,
 ) -> None:
-    """From the first message to the close. What is watched is looked at when something was committed, so many seconds apart."""
+    """Serve a live-update WebSocket from the first message to the close.
+
+    The watched state is read after each commit, but at most once per `interval_seconds`.
+    """
     socket = LiveSocket(websocket, websocket.app.state.sockets)
     if (greeting := await socket.accept_and_authenticate(hello_model)) is None:
         return
@@ -211,7 +230,10 @@ async def stream_changes(
 
 
 async def _send_frames(socket: LiveSocket, store: EventStore, watcher: Watcher, interval_seconds: float) -> None:
-    """A sign of life is due by what was sent, however much else is committed meanwhile."""
+    """Send each changed state, and a heartbeat when nothing was sent for a while.
+
+    Unrelated commits do not delay the heartbeat.
+    """
     wakeup, heartbeat, last_sent_at = asyncio.Event(), socket.settings.heartbeat_seconds, monotonic()
     store.reader_wakeups.add(wakeup)
     try:
@@ -230,10 +252,10 @@ async def _send_frames(socket: LiveSocket, store: EventStore, watcher: Watcher, 
 
 
 def get_close_status(refused: Refused) -> tuple[int, str]:
-    """The code and the reason of a close."""
+    """Return the WebSocket close code and reason for a refusal."""
     return 4000 + refused.status, refused.code()
 
 
 def _get_expiry_loop_time(caller: Caller) -> float:
-    """When the token expires, by the loop's clock."""
+    """Return the time when the caller's token expires, on the event loop's clock."""
     return asyncio.get_running_loop().time() + (caller.expires_at - datetime.now(UTC)).total_seconds()

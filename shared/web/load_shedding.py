@@ -1,8 +1,8 @@
-"""No more requests at once than a process bears: the rest waits for a moment, in order, and is then turned away.
+"""Load shedding: limit concurrent requests. Excess requests queue briefly, in order, and then get 503.
 
-What is worked on is so little that it is done soon, and the number of all bounds the memory. A request counts from when its
-body is in to when its answer begins: callers on slow lines take nobody's place. Who is turned away costs a request that
-leads to nothing, and comes again after a second: so it is spent on waiting for a place first.
+A small limit keeps active requests fast, and the limit on the total bounds memory. A request is active from when its
+body has arrived until its response starts, so slow clients occupy no slot. A rejected client would retry after a second
+anyway, so that second is first spent waiting for a slot.
 
 Why: docs/decisions/0023-queue-requests-before-returning-503.md
 """
@@ -31,27 +31,30 @@ from shared.web.problem import build_problem_response
 MAX_ACTIVE_REQUESTS = 64
 MAX_TOTAL_REQUESTS = 512
 QUEUE_TIMEOUT_SECONDS = 1.0
-"""Seconds that a request waits for a place."""
+"""How long a request waits for a slot."""
 BODY_GRACE_SECONDS = 0.05
-"""Seconds that a place is kept for a request whose body isn't in."""
+"""How long a slot stays reserved for a request whose body has not arrived."""
 PROBE_PATHS = ("/health", "/ready", "/metrics")
 LOG_INTERVAL_SECONDS = 1.0
-"""Seconds between two lines in the log about how many were turned away."""
+"""The minimum time between two log lines that count rejected requests."""
 
 
 @dataclass(eq=False, slots=True)
 class _Ticket:
-    """`left`: its answer has begun, or it has gone."""
+    """Tracks one request. `is_finished` is True once its response has started or its client has disconnected."""
 
     is_finished: bool = False
 
 
 class LoadSheddingMiddleware:
-    """Outermost middleware: about `at_once` requests are worked on, and `present` are there in all, with those that wait.
+    """The outermost middleware. It runs about `max_active` requests at once, and holds at most `max_total` including
+    the queue.
 
-    Who is given a place has a moment to send the body; who takes longer keeps nobody from it, and is worked on beside the
-    others once the body has come (`BodyLimit`, within, asks for every body, also for an empty one). Probes and metrics are
-    excepted: what says how it goes has to answer above all when it goes badly. Of WebSockets there are as many as have room.
+    An admitted request has a moment to send its body. If it takes longer, its slot is freed, and it runs in addition to
+    the others once the body arrives. (The inner `BodyLimitMiddleware` reads every body, even an empty one.)
+
+    Probes and metrics are exempt, because monitoring matters most under overload. WebSockets are limited only by free
+    file descriptors.
     """
 
     def __init__(
@@ -135,10 +138,10 @@ class LoadSheddingMiddleware:
             self._admit_queued()
 
     def _admit_queued(self) -> None:
-        """Whoever waits longest has the next place."""
+        """Give free slots to the queued requests, oldest first."""
         while self.queue and self._has_free_slot:
             ticket, admission = self.queue.popitem(last=False)
-            if not admission.done():  # else its patience has just ended, or it has gone
+            if not admission.done():  # otherwise it has just timed out or disconnected
                 admission.set_result(None)
                 self._admit(ticket)
 
@@ -157,20 +160,26 @@ def _is_exempt(scope: Scope) -> bool:
 
 
 def _is_probe(scope: Scope) -> bool:
-    """One with a body isn't: bodies are read before it is known whether there is such an address."""
+    """Return True for a health or metrics request without a body.
+
+    A request with a body is not exempt, because bodies are read before it is known whether the route exists.
+    """
     headers = Headers(scope=scope)
     return scope["path"].endswith(PROBE_PATHS) and not ({"content-length", "transfer-encoding"} & set(headers.keys()))
 
 
 class ConcurrencyLimit:
-    """A bound of its own for what takes long beside the loop, as a dependency of the routes that share it. `wait`: seconds
-    after which who was turned away may ask again."""
+    """A FastAPI dependency that limits how many requests run slow off-loop work at once, across the routes that share
+    it.
+
+    A rejected client is told to retry after `retry_after_seconds`.
+    """
 
     def __init__(self, max_active: int, retry_after_seconds: int = 1) -> None:
         self.max_active, self.retry_after_seconds, self.active_count = max_active, retry_after_seconds, 0
 
     async def __call__(self, request: Request) -> AsyncIterator[None]:
-        """Who only tries a command needs no turn. Raises Overloaded."""
+        """Hold a slot during the request, or raise Overloaded. A dry run needs no slot."""
         if DRY_RUN_HEADER in request.headers:
             yield
             return
@@ -185,5 +194,8 @@ class ConcurrencyLimit:
 
 @cache
 def get_overloaded_response(language: Language) -> Response:
-    """The same for everybody who reads this language: it names no request, since nothing was begun for it."""
+    """Return the cached 503 response for a language.
+
+    It has no correlation id, because the request was never started.
+    """
     return build_problem_response({"type": "http", "headers": [(b"accept-language", language.encode())]}, Overloaded())

@@ -1,5 +1,7 @@
-"""/metrics: what Prometheus reads. For anyone, since it holds counts alone; only the process's own address has it, so the
-front door hands out none but its own."""
+"""The /metrics route for Prometheus. It needs no login, because it contains only counts.
+
+It exists only at each process's own address, so the gateway exposes no metrics but its own.
+"""
 
 import asyncio
 

@@ -1,4 +1,4 @@
-"""The OpenAPI 3.1 description of a service: what its routes say of themselves, and what all of them have in common."""
+"""Build a service's OpenAPI 3.1 description from its routes, plus the headers and errors that all routes share."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -46,13 +46,15 @@ PROBLEM_DESCRIPTIONS = {
 
 
 def describe_file_response(*media_types: str) -> dict[int | str, dict[str, Any]]:
-    """For the `responses` of a route that answers with a file: of one of these types."""
+    """Return the OpenAPI `responses` of a route that returns a file in one of these media types."""
     return {200: {"content": {kind: {"schema": {"type": "string", "format": "binary"}} for kind in media_types}}}
 
 
 def customize_openapi(app: FastAPI) -> None:
-    """From now on the app's description says what its routes don't say themselves. `app.state.messages`: what a WebSocket
-    takes and sends, which has no place among the routes."""
+    """Make the app's OpenAPI description include the shared headers and errors.
+
+    Put the models of WebSocket messages in `app.state.messages`, because no route declares them.
+    """
     app.state.messages = ()
 
     def openapi() -> dict[str, Any]:
@@ -78,7 +80,7 @@ def customize_openapi(app: FastAPI) -> None:
 def _add_shared_parts(
     description: dict[str, Any], protected_operations: set[str], messages: Iterable[type[BaseModel]]
 ) -> None:
-    """`guarded`: the operations that take a log-in."""
+    """Add the shared schemas, headers and errors. `protected_operations` are those that require a login."""
     components = description.setdefault("components", {})
     schemas = components.setdefault("schemas", {})
     for unused in ("HTTPValidationError", "ValidationError"):
@@ -102,7 +104,10 @@ def _add_shared_parts(
 
 
 def _normalize_parameter(parameter: dict[str, Any]) -> None:
-    """Nobody can send null, and no command goes without its key: only one that is tried, where a key does no harm."""
+    """Remove null from a parameter's type, and mark Idempotency-Key as required.
+
+    Only a dry run may omit the key, and sending one there does no harm.
+    """
     schema = parameter["schema"]
     variants = [variant for variant in schema.pop("anyOf", ()) if variant != {"type": "null"}]
     schema |= variants[0] if len(variants) == 1 else {"anyOf": variants} if variants else {}
@@ -112,7 +117,7 @@ def _normalize_parameter(parameter: dict[str, Any]) -> None:
 def _add_responses(
     operation: dict[str, Any], schemas: dict[str, Any], *, has_version: bool, has_legal_time: bool
 ) -> None:
-    """The problems that every operation may answer, and the headers of each answer."""
+    """Add the error responses that every operation may return, and the headers of each response."""
     parameter_names = {parameter["name"] for parameter in operation.get("parameters", ())}
     responses = {status: response for status, response in operation["responses"].items() if status != "422"}
     common_headers = ["X-Correlation-Id", *([LEGAL_TIME_HEADER] if has_legal_time else [])]
@@ -134,7 +139,7 @@ def _add_responses(
 
 
 def _has_version_field(response: dict[str, Any], schemas: dict[str, Any]) -> bool:
-    """A record is read with its version, which comes as ETag too."""
+    """Return True if the response body has a `version` field, which is then also sent as ETag."""
     schema_name = (
         response.get("content", {}).get("application/json", {}).get("schema", {}).get("$ref", "").split("/")[-1]
     )

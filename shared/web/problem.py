@@ -1,4 +1,4 @@
-"""RFC 9457 problem documents: a refusal in the caller's language."""
+"""RFC 9457 problem documents, which describe a refusal in the caller's language."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -28,7 +28,7 @@ _EXAMPLE: JsonDict = {
 
 
 class FieldProblem(BaseModel):
-    """One wrong place of a request."""
+    """An error in one field of a request."""
 
     place: Literal["body", "query", "path", "header", "cookie"] = Field(serialization_alias="in")
     pointer: str = Field(description="JSON pointer to the value within that place", examples=["/applicant/iin"])
@@ -39,7 +39,7 @@ class FieldProblem(BaseModel):
 
 
 class Problem(BaseModel):
-    """Why a request wasn't carried out (RFC 9457), in the language of Accept-Language: kk, ru or en."""
+    """Why a request failed (RFC 9457), in the language of Accept-Language: kk, ru or en."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [_EXAMPLE]})
 
@@ -63,7 +63,7 @@ def build_problem_response(
     errors: Sequence[FieldProblem] | None = None,
     headers: Mapping[str, str] | None = None,
 ) -> Response:
-    """The answer for a refusal to the request of `scope`."""
+    """Build the problem+json response for a refusal, in the language of the request in `scope`."""
     language = choose_locale(Headers(scope=scope).get("accept-language"))
     texts = problem_text(refused.code(), language, refused.params)
     correlation = current_correlation()
@@ -82,7 +82,7 @@ def build_problem_response(
     )
     body = json.dumps(problem.model_dump(exclude_none=True, by_alias=True), ensure_ascii=False, separators=(",", ":"))
     return Response(
-        body.encode(errors="replace"),  # it may repeat half a character that was sent
+        body.encode(errors="replace"),  # it may echo a lone surrogate from the request
         problem.status,
         {"Content-Language": language, "Vary": "Accept-Language", **_get_refusal_headers(refused), **(headers or {})},
         PROBLEM_MEDIA_TYPE,

@@ -1,5 +1,8 @@
-"""`?after=`: a reader waits until this service, or one of its views, holds what the reader's own command has written here or
-in another service, two seconds at most."""
+"""Read-your-writes consistency with `?after=`.
+
+A read waits up to two seconds until this service, or one of its read models, has the events of the caller's earlier
+command. That command may have run in another service.
+"""
 
 import asyncio
 import re
@@ -23,7 +26,7 @@ BEHIND_HEADER = "Reglament-Behind"
 async def wait_for_token(
     store: EventStore, projection_name: str | None, token: str, timeout_seconds: float = MAX_WAIT_SECONDS
 ) -> bool:
-    """Whether the view, or the log itself, has come that far within `longest` seconds. Raises BadAfter."""
+    """Return True if the read model, or else the event store, reaches the token's version in time. Raises BadAfter."""
     token_match = CONSISTENCY_TOKEN_PATTERN.fullmatch(token)
     if token_match is None:
         raise BadAfter
@@ -32,7 +35,9 @@ async def wait_for_token(
     try:
         async with asyncio.timeout(timeout_seconds):
             while not await has_reached_version(store, projection_name, token_match[1], int(token_match[2])):
-                await wait_for_wakeup(wakeup, POLL_INTERVAL_SECONDS)  # another process may have done it, without a ring
+                await wait_for_wakeup(
+                    wakeup, POLL_INTERVAL_SECONDS
+                )  # poll too: another process may commit without a notification
                 wakeup.clear()
     except TimeoutError:
         return False
@@ -43,7 +48,7 @@ async def wait_for_token(
 
 @dataclass(frozen=True)
 class ReadYourWrites:
-    """The dependency of reads that may follow a command: of this view, or of the facts themselves."""
+    """A FastAPI dependency that makes a read wait for `?after=`, in the named read model or else in the event store."""
 
     projection_name: str | None = None
 
@@ -65,5 +70,5 @@ class ReadYourWrites:
 
 
 def build_not_found(response: Response) -> NotFound:
-    """What the reader's own command has written, and the view doesn't show yet, may come: `Retry-After`."""
+    """Return NotFound, with `Retry-After` if the read model has not yet caught up with the caller's own command."""
     return NotFound(retry_after=1 if BEHIND_HEADER in response.headers else None)

@@ -1,4 +1,6 @@
-"""Around every request: its correlation id and trace, one line in the log, and an answer even to the unforeseen."""
+"""Middleware that gives each request a correlation id, a trace, one log line and a response even after an unexpected
+error.
+"""
 
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, contextmanager, nullcontext
@@ -23,8 +25,10 @@ KNOWN_METHODS = frozenset({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPT
 
 
 class RequestContextMiddleware:
-    """Around all but the bounds on load. Log, spans and metrics have route templates, never addresses: those contain
-    what callers typed."""
+    """Sets up tracing, logging and metrics for each request. It wraps every middleware except load shedding.
+
+    Logs, spans and metrics contain route templates, never URLs, because URLs contain user input.
+    """
 
     def __init__(self, app: ASGIApp) -> None:
         self.app = app
@@ -55,7 +59,7 @@ class RequestContextMiddleware:
 
 
 def _start_request_span(scope: Scope) -> AbstractContextManager[Span]:
-    """None for those who ask every few seconds how it goes."""
+    """Start the request's span. Health and metrics probes get none, because they come every few seconds."""
     return (
         nullcontext(INVALID_SPAN)
         if scope["path"].endswith(PROBE_PATHS)
@@ -70,15 +74,15 @@ def _get_service_name(scope: Scope) -> str | None:
 
 @contextmanager
 def _observe_request(scope: Scope, send: "_StatusRecorder", request_span: Span) -> Iterator[None]:
-    """Within it a request is answered; afterwards log, metrics and span say how."""
+    """Time the request, and afterwards record its outcome in the log, the metrics and the span."""
     start = perf_counter()
     try:
         yield
     finally:
         seconds = perf_counter() - start
-        method = scope["method"] if scope["method"] in KNOWN_METHODS else "other"  # callers may send any word
+        method = scope["method"] if scope["method"] in KNOWN_METHODS else "other"  # clients can send any method name
         route = getattr(scope.get("route"), "path", None)
-        if not (scope["path"].endswith(PROBE_PATHS) and send.status == 200):  # all is well, every few seconds
+        if not (scope["path"].endswith(PROBE_PATHS) and send.status == 200):  # successful probes come every few seconds
             log("request", method=method, route=route, status=send.status, ms=round(seconds * 1000, 1))
         status_class = f"{send.status // 100}xx" if send.status else "none"
         REQUEST_SECONDS.labels(current_service() or "", method, route or "none", status_class).observe(seconds)
@@ -90,7 +94,7 @@ def _observe_request(scope: Scope, send: "_StatusRecorder", request_span: Span) 
 
 
 class _StatusRecorder:
-    """Sends on, remembering the status and adding the correlation id to the headers."""
+    """Wraps ASGI `send` to remember the response status and to add the correlation id header."""
 
     def __init__(self, send: Send, correlation: UUID) -> None:
         self.send = send

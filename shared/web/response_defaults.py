@@ -1,12 +1,16 @@
-"""What holds for the answers of every address: HEAD is GET without the body, and nobody keeps a copy of what may hold
-personal data. So none is "not modified" either: what is overdue changes with the hour, while the version stays."""
+"""Defaults for all responses: HEAD works like GET without a body, and caching is off because of personal data.
+
+No response is ever 304 Not Modified, because a case can become overdue while its version stays the same.
+"""
 
 from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 
 class ResponseDefaultsMiddleware:
-    """A route may say otherwise of copies."""
+    """Serves HEAD through the GET route, and adds `Cache-Control: no-store` unless the route sets that header
+    itself.
+    """
 
     def __init__(self, app: ASGIApp) -> None:
         self.app = app
@@ -25,4 +29,4 @@ class ResponseDefaultsMiddleware:
             await self.app(inner_scope, receive, send_with_defaults)
         finally:
             if "route" in inner_scope:
-                scope["route"] = inner_scope["route"]  # the log names it
+                scope["route"] = inner_scope["route"]  # the request log needs the route

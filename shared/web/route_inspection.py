@@ -1,4 +1,4 @@
-"""Looking over the routes of an app: what they ask, and which of them an address has."""
+"""Inspect an app's routes: their dependencies, and the methods that a URL supports."""
 
 from collections.abc import Callable, Iterator
 from typing import Any
@@ -14,7 +14,7 @@ _EVERY_METHOD = frozenset({"GET", "POST", "PUT", "PATCH", "DELETE", "WEBSOCKET"}
 def find_routes_without_dependency(
     app: FastAPI, predicate: Callable[[Any], bool], *, methods: frozenset[str] = _EVERY_METHOD
 ) -> list[str]:
-    """`METHOD /path` of each route of these methods none of whose dependencies is a wanted one."""
+    """Return `METHOD /path` for each route with one of these methods that has no dependency matching the predicate."""
     return sorted(
         f"{method} {path}"
         for method, path, dependant in _iter_operations(app)
@@ -23,7 +23,7 @@ def find_routes_without_dependency(
 
 
 def list_allowed_methods(request: Request) -> list[str]:
-    """Those that some route takes at the address of this request."""
+    """Return the HTTP methods that some route accepts at this request's URL."""
     return [
         method
         for method in ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE")
@@ -44,7 +44,7 @@ def _iter_operations(app: FastAPI) -> Iterator[tuple[str, str, Dependant]]:
 
 
 def iter_dependencies(dependant: Dependant) -> Iterator[object]:
-    """What is asked before the route itself."""
+    """Yield the callables of all of a route's dependencies, including nested ones."""
     for inner in dependant.dependencies:
         yield inner.call
         yield from iter_dependencies(inner)

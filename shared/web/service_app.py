@@ -1,4 +1,4 @@
-"""The FastAPI app of a service: everything that all services answer alike, before their own routes are added."""
+"""Create a service's FastAPI app with the middleware, error handling and probes that all services share."""
 
 from collections.abc import Awaitable, Callable, Mapping
 from functools import partial
@@ -30,13 +30,13 @@ ReadinessCheck = Callable[[], Awaitable[dict[str, str]]]
 
 
 class Health(BaseModel):
-    """The process answers."""
+    """The liveness response, which shows that the process is running."""
 
     status: str = Field(examples=["alive"])
 
 
 class Ready(BaseModel):
-    """Whether the service can do its work; `failing` names each check that fails and why, by a code."""
+    """The readiness response. `failing` maps each failed check to an error code."""
 
     ready: bool
     failing: dict[str, str] = Field(examples=[{}])
@@ -51,13 +51,13 @@ def create_app(
     *,
     larger_bodies: Mapping[str, int] | None = None,
 ) -> FastAPI:
-    """An app that documents itself under `prefix` and answers problems, /health and /ready.
+    """Create an app with OpenAPI docs under `prefix`, problem+json errors, /health and /ready.
 
-    Routers are included afterwards and carry the whole prefix themselves, so that the log shows whole route templates.
-    `larger_bodies`: path pattern → megabytes, for uploads. What fails readiness is asked of `app.state.readiness`, an
-    async function without arguments that the service sets; at first nothing fails.
+    Include routers afterwards, each with the full prefix, so that logs show complete route templates. `larger_bodies`
+    maps path patterns to size limits in megabytes, for uploads. The service sets `app.state.readiness` to an async
+    function that returns its failing checks; by default there are none.
     """
-    get_public_address()  # a wrong one is told at the start, not with the first paper
+    get_public_address()  # fail at startup on an invalid ADDRESS, not when the first document is rendered
     app = FastAPI(
         title=title,
         version=version,
@@ -85,7 +85,7 @@ def create_app(
 
 
 def create_probe_app() -> FastAPI:
-    """What a process without an interface of its own is watched by."""
+    """Create an app with only /health, /ready and /metrics, for a process that has no API of its own."""
     app = FastAPI(openapi_url=None)
     app.state.readiness = _always_ready
     app.include_router(_build_probe_router(""))
@@ -94,7 +94,7 @@ def create_probe_app() -> FastAPI:
 
 
 def _is_authenticated(public_key: Ed25519PublicKey, scope: Scope) -> bool:
-    """Whether the request comes with a token of this installation."""
+    """Return True if the request has a valid token from this installation."""
     try:
         verify_token(public_key, Headers(scope=scope).get("authorization", "").removeprefix("Bearer "))
     except Unauthenticated:

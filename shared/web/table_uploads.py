@@ -1,4 +1,4 @@
-"""Tables that people send: kept while they are checked, and what is wrong in them told cell by cell."""
+"""Spreadsheet uploads: save the file for validation, and report its errors cell by cell."""
 
 import hashlib
 from pathlib import Path
@@ -12,18 +12,20 @@ from shared.texts.languages import Language, choose_locale
 from shared.web.problem import FieldProblem, build_problem_response
 
 MAX_REPORTED_PROBLEMS = 1000
-"""How many of a file's problems are listed."""
+"""At most this many of a file's errors are listed in the response."""
 _CHUNK_BYTES = 1 << 20
 
 
 def build_table_field_schema(template_url: str, progress_url: str | None = None) -> dict[str, Any]:
-    """How a form asks for a table: where there is one to fill in, and where it is told how far those that were sent have come."""
+    """Return the form schema of a spreadsheet upload, with the URLs of its blank template and of the upload
+    progress.
+    """
     progress_entry = {"progress": progress_url} if progress_url else {}
     return {"format": "file", "accept": [".xlsx", ".csv", ".txt"], "empty": template_url, **progress_entry}
 
 
 def save_upload(upload: BinaryIO, destination: Path) -> str:
-    """Writes there what was sent; returns what the file is known by."""
+    """Write the uploaded file to `destination` and return its SHA-256."""
     digest = hashlib.sha256()
     with destination.open("wb") as output:
         while chunk := upload.read(_CHUNK_BYTES):
@@ -35,7 +37,10 @@ def save_upload(upload: BinaryIO, destination: Path) -> str:
 def build_cell_errors_response(
     request: Request, refused: Refused, table_error: WrongTable, field: str = "file"
 ) -> Response:
-    """The refusal with each wrong cell, in the caller's language; `field`: of the request that they came in."""
+    """Build a problem response that lists each invalid cell in the caller's language.
+
+    `field` is the upload's form field.
+    """
     language = choose_locale(request.headers.get("accept-language"))
     errors = [
         _build_cell_problem(problem, field, language)
@@ -45,7 +50,7 @@ def build_cell_errors_response(
 
 
 def _build_cell_problem(problem: TableProblem, field: str, language: Language) -> FieldProblem:
-    """A wrong cell by the address that the spreadsheet program shows."""
+    """Describe an invalid cell by the sheet and cell address that a spreadsheet program shows."""
     texts = problem.localize(language)
     cell_path = "/".join(part.replace("~", "~0").replace("/", "~1") for part in (texts["sheet"], texts["cell"]) if part)
     return FieldProblem(

@@ -1,4 +1,7 @@
-"""The custodian's word on a case's terms over HTTP, the same in every service that may have a case."""
+"""Routes that suspend or resume a case, or extend a time limit.
+
+Every service that can have custody of a case has them.
+"""
 
 from collections.abc import Callable
 from typing import Annotated
@@ -19,18 +22,18 @@ from shared.web.commands import ActorContext, BackdatableCommand, Instant, Text
 from shared.web.etag import require_expected_version
 
 TIME_LIMIT_ROLES = (Role.HEAD, Role.EXECUTOR, Role.CHANCELLERY, Role.SECRETARY, Role.INSTITUTE_HEAD)
-"""Who may by some procedure; its data say which of them."""
+"""The roles that any procedure may allow to change time limits. Each procedure chooses among them."""
 ByOfficial = Annotated[CommandRequest, command_from(*TIME_LIMIT_ROLES)]
 
 
 class TimeLimitChange(BackdatableCommand):
-    """`reason` is told to the applicant."""
+    """The base of commands that change a case's time limits. The applicant is shown the `reason`."""
 
     reason: Text = Field(examples=["A court has to decide first."])
 
 
 class SuspendCase(TimeLimitChange):
-    """Let no term run until an instant."""
+    """Suspend all of the case's time limits until the given time."""
 
     until: Instant = Field(examples=["2019-12-20T18:30:00+06:00"])
 
@@ -40,14 +43,14 @@ class ResumeCase(TimeLimitChange):
 
 
 class ExtendTerm(TimeLimitChange):
-    """Give an action a longer term, counted from the same moment."""
+    """Give an action a longer time limit, counted from the same start."""
 
     action: str = Field(max_length=64, examples=["check"])
     term: Term = Field(examples=[{"working_days": 5}])
 
 
 def build_time_limit_router(prefix: str) -> APIRouter:
-    """The router to include in a service that may have custody of cases."""
+    """Build the router that suspends, resumes and extends cases, for a service that can have custody of them."""
     router = APIRouter(prefix=f"{prefix}/applications/{{application}}", tags=["terms"])
     router.post("/suspension", summary="Suspend the case until an instant")(suspend)
     router.post("/resumption", summary="Let a suspended case go on before the instant stated")(resume)

@@ -1,4 +1,4 @@
-"""The product's own Python files, read as syntax trees."""
+"""Reads the product's Python files as syntax trees, for the architecture tests."""
 
 import ast
 from collections.abc import Iterator
@@ -11,7 +11,7 @@ ROOT = Path(__file__).parents[2]
 
 @dataclass(frozen=True)
 class Source:
-    """One module."""
+    """One Python module of the product, with its text and syntax tree."""
 
     path: Path
 
@@ -31,7 +31,7 @@ class Source:
         return ".".join(self.path.relative_to(ROOT).with_suffix("").parts)
 
     def imports(self) -> set[str]:
-        """Every module named in an import, with what is taken from it: `shared.kernel.store.event_store.EventStore`."""
+        """Return the dotted names of everything that the module imports, such as `pathlib.Path`."""
         names = set()
         for node in ast.walk(self.tree):
             if isinstance(node, ast.Import):
@@ -46,14 +46,14 @@ class Source:
                 yield node
 
     def compared_strings(self) -> set[str]:
-        """Every text that something is compared with, looked up by, or matched against."""
+        """Return every string literal that is used in a comparison, a lookup, a dictionary or a match."""
         places = (ast.Compare, ast.MatchValue, ast.Subscript, ast.Dict)
         inner = [ast.walk(node) for node in ast.walk(self.tree) if isinstance(node, places)]
         constants = (n for nodes in inner for n in nodes if isinstance(n, ast.Constant))
         return {n.value for n in constants if isinstance(n.value, str)}
 
     def declared_events(self) -> set[str]:
-        """`Contract.Signed` for each event class that an aggregate declares."""
+        """Return a name such as `Contract.Signed` for each event class that an aggregate declares."""
         outer = (node for node in self.tree.body if isinstance(node, ast.ClassDef))
         return {
             f"{cls.name}.{n.name}"
@@ -73,11 +73,11 @@ def list_sources(*folders: str) -> list[Source]:
 
 
 FRONTENDS = ("portal",)
-"""They stand on the public interfaces alone: no store, no topic, no facts of their own."""
+"""Services that use only the public API. They have no event store, topics or events of their own."""
 
 
 def list_services() -> list[str]:
-    """Those that own facts."""
+    """Return the names of the services that publish events."""
     candidates = (p.name for p in (ROOT / "services").iterdir() if p.is_dir() and p.name != "__pycache__")
     return sorted(name for name in candidates if name not in FRONTENDS)
 

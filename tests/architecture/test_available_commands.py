@@ -1,4 +1,4 @@
-"""Every command can be found: a page is told of it by an offer, or it is known why no page is."""
+"""Tests that every command is discoverable as an available command, or has a documented reason not to be."""
 
 import ast
 import importlib
@@ -31,14 +31,14 @@ UNLISTED_COMMANDS = {
     r"scoring/v1/evaluations(/{evaluation}/organisations/{bin})?": "pages open a whole year, and report by a row of the table",
     r"scoring/v1/.*/effects": "it asks what would be, and changes nothing",
 }
-"""Addresses of commands that no offer names, and why."""
+"""Path patterns of commands that are never listed as available, each with the reason."""
 PREFILLED_FIELDS = {"procedure", "digest", "party", "papers", "role", "password", "must_be_new", "seat"}
-"""Fields that are never asked: the offer knows them."""
+"""Fields that the user never fills in, because the available command supplies them."""
 NamedEndpoint = tuple[str, Callable[..., Any]]
 
 
 def find_offers() -> Iterator[NamedEndpoint]:
-    """The name and the route of each `Offer(…)` in the sources."""
+    """Yield the name and the route function of each `Offer(…)` call in the sources."""
     for source in list_sources("services", "shared"):
         for node in ast.walk(source.tree):
             if isinstance(node, ast.Call) and ast.unparse(node.func) == "Offer":
@@ -96,7 +96,9 @@ class TestCommandTexts:
         assert form_fields - set(load_command_texts().fields) == set()
 
     def test_command_texts_contain_no_technical_jargon(self) -> None:
-        """No name of a field, and Latin letters in English alone; but for formats of files and examples."""
+        """Texts must not contain field names, and only English may use Latin letters, except for file formats and
+        examples.
+        """
         allowed_latin_words = {
             "PDF",
             "JPEG",

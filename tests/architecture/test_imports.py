@@ -1,4 +1,4 @@
-"""Who may import whom."""
+"""Tests of the import rules between packages."""
 
 import sys
 
@@ -7,7 +7,7 @@ import pytest
 from tests.architecture.sources import FRONTENDS, Source, is_within_packages, list_services, list_sources
 
 IO_MODULES = ("asyncpg", "asyncio", "httpx", "fastapi", "starlette", "aiokafka", "faststream", "os", "pathlib", "time")
-"""What reaches out of the process, or asks it the time."""
+"""Modules that do I/O or read the clock."""
 PURE_SHARED_MODULES = (
     "kernel.commands.aggregate",
     "contracts",
@@ -18,7 +18,7 @@ PURE_SHARED_MODULES = (
     "refusal",
     "texts.languages",
 )
-"""What a domain may take of the shared code."""
+"""The shared modules that a domain module may import."""
 
 
 def forbidden_imports(source: Source, *forbidden: str, allowed: tuple[str, ...] = ()) -> set[str]:
@@ -54,7 +54,7 @@ def test_services_import_nothing_of_the_command_line_or_the_deployment() -> None
 
 @pytest.mark.parametrize("frontend", FRONTENDS)
 def test_frontend_imports_only_text_date_and_digest_helpers_from_shared(frontend: str) -> None:
-    """Whatever else it shows comes over the public interfaces."""
+    """Everything else that a frontend shows must come from the public API."""
     forbidden = ("shared", "services", "asyncpg", "aiokafka", "faststream", "eventsourcing")
     allowed = (f"services.{frontend}", "shared.texts", "shared.calendar.reason", "shared.identity.digests")
     violations = {

@@ -1,4 +1,4 @@
-"""Names, numbers and sizes of files."""
+"""Tests of the repository's layout: READMEs, migration numbers, topics, and the length of modules and functions."""
 
 import re
 from pathlib import Path
@@ -46,15 +46,15 @@ class TestTopics:
 
 
 def regulation_codes() -> set[str]:
-    """What the regulations' files call acts and procedures."""
+    """Return the codes and file names of the built-in acts and procedures."""
     names = set()
     for path in (ROOT / "shared" / "regulations").glob("*/*.yaml"):
         names |= {yaml.safe_load(path.read_text())["code"], path.stem} - {"act"}
-    return names - {"grants"}  # what an account is granted has this name too
+    return names - {"grants"}  # "grants" also means an account's roles.
 
 
 def test_no_code_branches_on_a_procedure_name() -> None:
-    """Procedures are data: what runs them knows none by its name."""
+    """Procedures are data, so the code that runs them must not know any by name."""
     names = regulation_codes()
     assert "new-business-ideas" in names
     violations = {

@@ -1,4 +1,4 @@
-"""One dialect: a file is called after what is in it, in every service, and no two folders import each other."""
+"""Tests that all services use the same file names for the same kinds of code, and that there are no import cycles."""
 
 import importlib
 import inspect
@@ -30,11 +30,11 @@ FILE_ROLES = {
     "schemas": "what a reader sees: its models, and how they are made",
     "projections": "a read model's table, fold and queries",
 }
-"""What a file of a service is called where there is such a thing. Rules that need several files keep the field's names."""
+"""The standard file names in a service, and what each holds. Rules that need several files use domain names instead."""
 
 
 def defined_in(source: Source) -> dict[str, Any]:
-    """What a module defines itself."""
+    """Return the classes and values that a module defines itself, by name."""
     module = importlib.import_module(source.module.removesuffix(".__init__"))
     assigned = {name for name in vars(module) if f"\n{name} = " in source.text or f"\n{name}: " in source.text}
     return {
@@ -45,7 +45,7 @@ def defined_in(source: Source) -> dict[str, Any]:
 
 
 def find_misplaced(service: str, base_type: type, *file_roles: str) -> list[str]:
-    """Subclasses or instances that stand in a file of another name."""
+    """Return the subclasses and instances of `base_type` that are defined outside the files meant for them."""
     assert set(file_roles) <= set(FILE_ROLES)
     return [
         f"{source}: {name}"
@@ -86,7 +86,7 @@ PRODUCT_MODULES = {
 
 
 def imported_modules(source: Source) -> set[str]:
-    """The modules of the product that this one imports."""
+    """Return the product's modules that this module imports."""
     modules = set()
     for name in source.imports():
         while name and name not in PRODUCT_MODULES:
@@ -108,7 +108,7 @@ def test_modules_have_no_import_cycle() -> None:
 
 
 def package_folders() -> list[Path]:
-    """Those that hold several folders."""
+    """Return the folders that hold more than one module or subpackage."""
     tops = (ROOT / name for name in ("services", "shared", "reglament", "deploy"))
     all_folders = [folder for top in tops for folder in (top, *top.rglob("*")) if folder.is_dir()]
     return [f for f in all_folders if len({s.path.relative_to(f).parts[0] for s in list_sources(str(f))}) > 1]

@@ -1,4 +1,4 @@
-"""What every service has to say of itself: names for its facts, roles and keys for its routes."""
+"""Tests that every service declares stored names for its events, and roles and idempotency keys for its routes."""
 
 import importlib
 import inspect
@@ -29,7 +29,7 @@ def service_definition(service: str) -> ServiceDefinition:
 
 
 def build_all_apps() -> Iterator[tuple[str, FastAPI]]:
-    """Every app that a service's wiring makes: `app`, or `<name>_app` where it makes several."""
+    """Yield the name and the app of every function in a service's main module that returns a FastAPI app."""
     pool: Any = None
     key = Ed25519PrivateKey.generate()
     for service in list_services():
@@ -48,7 +48,7 @@ APPS = list(build_all_apps())
 
 
 def declared_event_classes(service: str) -> set[type[Any]]:
-    """The event classes of all its aggregates."""
+    """Return the event classes of all aggregates of a service."""
     events = [
         (s.module, *event.split(".")) for s in list_sources(f"services/{service}") for event in s.declared_events()
     ]
@@ -61,7 +61,7 @@ class TestServiceDefinition:
         assert service_definition(service).name == service
 
     def test_projection_functions_can_be_pickled(self, service: str) -> None:
-        """A rebuild sends them there by name."""
+        """A rebuild sends them to worker processes."""
         node = import_main(service).build(EventStore(service, "postgresql:///nowhere"), NoVault(), FixedClock())
         assert [view.name for view in node.projections if pickle.loads(pickle.dumps(view.fold)) is not view.fold] == []
 
@@ -79,7 +79,7 @@ class TestServiceDefinition:
         assert len(events.names) == len(events.classes)
 
     def test_no_stream_prefix_equals_a_service_name(self, service: str) -> None:
-        """`intake:…` is where intake's public facts stand."""
+        """Streams such as `intake:…` are reserved for a service's integration events."""
         kinds = {name.split(".")[0] for name in service_definition(service).event_registry.classes}
         assert kinds & set(list_services()) == set()
 

@@ -1,4 +1,7 @@
-"""`python -m tests.benchmarks [--only append,steps] [--beside COMMIT] [--quick]`: measure, and write it into RESULTS.md."""
+"""Run the benchmarks and update RESULTS.md.
+
+Usage: `python -m tests.benchmarks [--only append,steps] [--beside COMMIT] [--quick]`.
+"""
 
 import argparse
 import asyncio
@@ -61,11 +64,11 @@ def _parse_arguments() -> argparse.Namespace:
 
 
 def _run_benchmark(name: str, scale: RunOptions) -> Report | str:
-    """A row that fails is told as failed, and the others are measured."""
+    """Run one benchmark and return its report. On failure return a message instead, so that the others still run."""
     print(f"{time.strftime('%H:%M:%S')} {name} …", file=sys.stderr, flush=True)
     try:
         measure = import_module(f"tests.benchmarks.{name}").measure
-        tune_after_startup()  # as in the product's processes
+        tune_after_startup()  # Use the same interpreter settings as the product's processes.
         started_at, before = time.monotonic(), read_steal_seconds()
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
             report: Report = runner.run(measure(scale))

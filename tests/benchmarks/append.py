@@ -1,4 +1,4 @@
-"""Append one private and one public fact, checked, by many writers of one process."""
+"""Benchmark: append one domain event and one integration event, with many concurrent writers in one process."""
 
 import asyncio
 import gc
@@ -22,12 +22,12 @@ from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, run_alt
 from tests.benchmarks.postgres import baseline_database, create_empty_store, run_pgbench, server
 
 MAX_EXPECTED_RATE = 40_000
-"""Commands a second that facts are got ready for."""
+"""Commands per second for which event batches are prepared in advance."""
 GOAL_BY_WRITERS = {1: Goal(0.6, 0.8), 16: Goal(1.0, 1.3), 64: Goal(1.2, 1.6)}
 
 
 class SampleApplication(Aggregate):
-    """What one command is about."""
+    """Minimal aggregate that each benchmark command creates."""
 
     class Admitted(Aggregate.Created):
         application: UUID
@@ -65,21 +65,21 @@ SERVICE = ServiceDefinition(
 
 
 async def prepare_command(store: EventStore, vault: Vault) -> UnitOfWork:
-    """A new application is checked: its own fact and the one for others."""
+    """Return a unit of work that admits a new application, with its domain event and integration event."""
     work = UnitOfWork(store, SERVICE, vault, await SystemClock().now(), SYSTEM_ACTOR, correlation=str(uuid4()))
     work.save(SampleApplication(uuid4(), "check", datetime.now(UTC)))
     return work
 
 
 def clone_batch(sample: AppendBatch) -> AppendBatch:
-    """The same two facts in streams of their own."""
+    """Return a copy of the batch with new event ids and new streams."""
     name = str(uuid4())
     rows = (row._replace(id=uuid4(), stream=f"{row.stream.partition(':')[0]}:{name}") for row in sample.rows)
     return AppendBatch(tuple(row._replace(subject=name) if row.subject else row for row in rows))
 
 
 async def measure_rate(writers: int, seconds: float, write_one: Callable[[], Awaitable[None]]) -> float:
-    """Commands in a second."""
+    """Run concurrent writers for the given time and return the commands per second."""
     deadline, done = time.perf_counter() + seconds, 0
 
     async def write() -> None:

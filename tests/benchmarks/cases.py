@@ -1,7 +1,8 @@
-"""A case of nine commands again and again, in a process of its own: `python -m tests.benchmarks.cases`, of the release that
-PYTHONPATH names. Says how many bytes a command writes; then, for each line `AT-ONCE CASES`, how many cases a second it did.
+"""Benchmark worker that repeatedly runs a case of nine commands, using the release in PYTHONPATH.
 
-It must go on working with earlier releases: it needs no more of them than their own benchmark of the same commands.
+It first prints the bytes written per command. For each input line `AT-ONCE CASES`, it then prints the cases per second.
+
+It also runs against earlier releases, so the benchmark helpers that it uses must keep their old names.
 """
 
 import asyncio
@@ -26,7 +27,7 @@ async def main() -> None:
             before = await written(system)
             await cases(system, bodies, 16, 16)
             print((await written(system) - before) // 16 // COMMITS, flush=True)
-            gc.freeze()  # as the product's processes do, whatever the release calls it
+            gc.freeze()  # Tune the collector as the product does. That helper's name differs between releases.
             gc.set_threshold(10_000)
             while line := await asyncio.to_thread(sys.stdin.readline):
                 print(await cases(system, bodies, *map(int, line.split())), flush=True)

@@ -1,4 +1,4 @@
-"""From nothing to the first finished case, and what memory each process then has."""
+"""Benchmark: time from a cold start to the first finished case, and each process's memory at that point."""
 
 import asyncio
 import json
@@ -22,7 +22,7 @@ KAFKA_STARTUP_GOAL = Goal(15, 8, lower_is_better=True)
 
 
 async def measure(scale: RunOptions) -> Report:
-    """The jars and their class archive are there; homes are new each time."""
+    """Measure with a new data folder each time. Kafka's jars and their class archive are already installed."""
     lines = [
         Metric("`run --demo`", "s"),
         Metric("`run --demo --mode kafka`", "s", KAFKA_STARTUP_GOAL),
@@ -99,7 +99,7 @@ async def _wait_until(started: asyncio.subprocess.Process, condition: Any) -> No
 
 
 def _measure_memory(pids: Iterable[int], names_by_pid: dict[int, str] | None = None) -> dict[str, float]:
-    """Megabytes by name: each page shared out among those who share it."""
+    """Return megabytes by process name. Shared pages are divided among the processes that share them (PSS)."""
     used: dict[str, float] = {}
     for pid in pids:
         try:

@@ -1,4 +1,4 @@
-"""What a command costs all processes that work for it, where cases are done one after another or many at once."""
+"""Measure the CPU time per command across all processes, with cases run one at a time or concurrently."""
 
 import asyncio
 import time
@@ -9,9 +9,9 @@ from tests.benchmarks.processes import read_cpu_milliseconds
 
 CONCURRENCY_LEVELS = 1, 16
 COMMANDS_PER_CASE = 9
-"""Of each case."""
+
 CaseRunner = Callable[[int, int], Awaitable[float]]
-"""So many cases at once, so many in all; gives how many a second."""
+"""Function that takes the concurrency and the number of cases, runs them, and returns cases per second."""
 
 
 async def run_cases(case: Callable[[], Awaitable[None]], concurrency: int, count: int) -> float:
@@ -27,7 +27,7 @@ async def run_cases(case: Callable[[], Awaitable[None]], concurrency: int, count
 
 
 def make_cpu_measurer(pid: int, run: CaseRunner, count: int) -> RoundRunner:
-    """So many cases by this process and all that it has started."""
+    """Return a function that runs `count` cases and measures the rate and the CPU time of a process tree."""
 
     async def measure_round() -> dict[str, float]:
         values = {}
@@ -43,7 +43,7 @@ def make_cpu_measurer(pid: int, run: CaseRunner, count: int) -> RoundRunner:
 def build_cost_metrics(
     scale: RunOptions, baseline_name: str, *goals: Goal, earlier: Goal | None = None
 ) -> list[Metric]:
-    """The lines of what a command costs, beside that and beside the earlier release that was asked for."""
+    """Return the CPU-per-command metrics, compared with the named baseline and with any requested earlier release."""
     lines = [
         Metric(_get_cost_metric_name(n), "ms", goal, beside=baseline_name)
         for n, goal in zip(CONCURRENCY_LEVELS, goals, strict=True)

@@ -1,8 +1,9 @@
-"""Thousands of readers of a WebSocket in a process of their own, as cheap as they can be, so that the server is measured.
+"""Load generator: thousands of minimal WebSocket clients in a separate process, so that the server is the bottleneck.
 
-`python -m tests.benchmarks.crowd PORT PATH FILE`: the file holds one first message a line. Told on its input `open`, all
-connect at once and each waits for a frame; `expect`, then `next`: until each has one frame more; `drop`: all go without a
-word; `forget`: they come without cursors the next time. It answers each with a line of JSON.
+Run as `python -m tests.benchmarks.crowd PORT PATH FILE`, where the file has one first message per line. It reads
+commands from standard input and answers each with a line of JSON. `open` connects all clients and waits for a frame
+each. `expect` and then `next` wait for one more frame each. `drop` aborts all connections. `forget` discards the
+clients' cursors.
 """
 
 import asyncio
@@ -34,7 +35,7 @@ MAX_RECONNECTS = 20
 
 
 def encode_client_frame(opcode: int, content: bytes) -> bytes:
-    """A client's frame; with a mask of zeros the content stays as it is."""
+    """Encode a client's WebSocket frame. The mask is all zeros, so the content is unchanged."""
     size = len(content)
     length = bytes([0x80 | size]) if size < 126 else bytes([0x80 | 126]) + size.to_bytes(2, "big")
     return bytes([0x80 | opcode]) + length + bytes(4) + content
@@ -42,7 +43,7 @@ def encode_client_frame(opcode: int, content: bytes) -> bytes:
 
 @dataclass(eq=False)
 class RawSocketClient(asyncio.Protocol):
-    """One socket. `frames`: how many states came; `closed`: how often the server sent it away."""
+    """One minimal WebSocket client. `frames` counts state frames; `closed` counts refusals by the server."""
 
     hello: dict[str, Any]
     upgrade: bytes
@@ -117,14 +118,14 @@ class RawSocketClient(asyncio.Protocol):
 
 
 class ClientPool:
-    """All readers, and what they are told to do."""
+    """All clients of the load generator. Its public methods are the commands read from standard input."""
 
     def __init__(self, port: int, path: str, hellos: list[dict[str, Any]]) -> None:
         upgrade = UPGRADE_REQUEST.format(path=path).encode()
         self.port, self.readers = port, [RawSocketClient(hello, upgrade) for hello in hellos]
 
     async def open(self) -> dict[str, float]:
-        """Seconds until each has its first frame. Whoever is sent away comes again."""
+        """Connect all clients and return the seconds until each has its first frame. Refused clients reconnect."""
         started_at = time.perf_counter()
         for reader in self.readers:
             reader.expect_frames(1)
@@ -147,7 +148,7 @@ class ClientPool:
                     raise RuntimeError(reader.close_reason) from None
 
     def forget(self) -> dict[str, float]:
-        """As if nobody had been here before."""
+        """Discard all cursors, so that the clients connect as if for the first time."""
         for reader in self.readers:
             reader.hello.pop("cursor", None)
         return {}
@@ -158,7 +159,7 @@ class ClientPool:
         return {}
 
     async def next(self, timeout_seconds: float = 60) -> dict[str, float]:
-        """How many of the expected frames are missing when all have come, or none comes any more; and when the last came."""
+        """Wait for the expected frames, and return the elapsed seconds and how many frames did not arrive in time."""
         started_at = time.perf_counter()
         waiting = asyncio.gather(*(reader.target_reached.wait() for reader in self.readers))
         try:
@@ -186,7 +187,7 @@ async def serve_commands(port: int, path: str, hellos: list[dict[str, Any]]) -> 
 
 @dataclass
 class LoadGeneratorHandle:
-    """The crowd, from the process that measures."""
+    """The benchmark's handle for sending commands to the load generator process."""
 
     process: asyncio.subprocess.Process
 

@@ -1,4 +1,7 @@
-"""What every benchmark is: a piece of work against its floor, in rounds that take turns, told as medians and spreads."""
+"""Benchmark framework: measure the product against a baseline in alternating rounds, and report medians and ranges.
+
+RESULTS.md calls the baseline the "floor" and the product the "subject".
+"""
 
 import os
 from collections.abc import Awaitable, Callable, Mapping
@@ -7,14 +10,16 @@ from datetime import UTC, datetime
 from statistics import median
 
 RoundRunner = Callable[[], Awaitable[Mapping[str, float]]]
-"""One round of one side: a value for each measure."""
+"""Function that runs one round of the baseline or the product and returns a value for each metric name."""
 FIRST_RELEASE_COMMIT = "d7efafa"
 
 
 @dataclass(frozen=True, slots=True)
 class RunOptions:
-    """How much of it: a whole run, or a quick one that only shows that everything works. `beside`: an earlier release, by
-    its commit, that is measured too where a row can."""
+    """Options of a benchmark run: full size, or a `quick` smoke test.
+
+    `beside` is the commit of an earlier release to compare with, where a benchmark supports it.
+    """
 
     quick: bool
     beside: str = ""
@@ -30,14 +35,15 @@ class RunOptions:
         return quick if self.quick else full
 
     def goal_if_first_release(self, goal: "Goal") -> "Goal":
-        """Goals beside an earlier release were set beside the first one."""
+        """Return the goal only when comparing with the first release, because release goals were set against that
+        one.
+        """
         return goal if self.beside == FIRST_RELEASE_COMMIT else Goal()
 
 
 @dataclass(frozen=True, slots=True)
 class Goal:
-    """How the subject is to stand to its floor (its share, or with `fewer` how many times as much it may take); without
-    a floor, the value itself."""
+    """Minimum and stretch targets for a metric's ratio to its baseline, or for its value if it has no baseline."""
 
     at_least: float | None = None
     aim: float | None = None
@@ -54,7 +60,7 @@ DEFAULT_BASELINE_NAME = "baseline"
 
 @dataclass(slots=True)
 class Metric:
-    """One measure over all rounds. `beside`: what its subject is compared with."""
+    """One metric's values over all rounds, for the baseline and the product. `beside` names the baseline."""
 
     name: str
     unit: str
@@ -65,7 +71,7 @@ class Metric:
 
     @property
     def ratios(self) -> list[float]:
-        """Each round's subject by the floor of the same round."""
+        """The product's value divided by the baseline's value, for each round."""
         return (
             [s / f for s, f in zip(self.product_values, self.baseline_values, strict=True)]
             if self.baseline_values
@@ -74,7 +80,7 @@ class Metric:
 
     @property
     def value(self) -> float:
-        """What the goal is about."""
+        """The figure compared with the goal: the median ratio, or the median value if there is no baseline."""
         return median(self.ratios) if self.baseline_values else median(self.product_values)
 
 
@@ -84,7 +90,9 @@ def _describe_measurement_time() -> str:
 
 @dataclass(slots=True)
 class Report:
-    """One row of the table: its lines, what the two sides did, and what is to be known with the figures."""
+    """Result of one benchmark: its metrics, descriptions of the baseline (`floor`) and product (`subject`), and
+    notes.
+    """
 
     title: str
     floor: str
@@ -97,8 +105,10 @@ class Report:
 async def run_alternating_rounds(
     rounds: int, lines: list[Metric], floor: RoundRunner, subject: RoundRunner, **others: RoundRunner
 ) -> None:
-    """Rounds of floor and subject by turns, so that whatever else the machine does befalls both; every second round
-    begins with the other side. Values go to the lines of their names; `others` are floors of the lines beside them."""
+    """Run the baseline and the product in turns, so that background load affects both. Every second round is reversed.
+
+    Values are recorded in the metrics of the same name. `others` are additional baselines, by name.
+    """
     sides = [(DEFAULT_BASELINE_NAME, floor), *others.items(), ("", subject)]
     for number in range(rounds):
         for beside, side in sides[:: 1 if number % 2 == 0 else -1]:
@@ -113,6 +123,6 @@ def record_values(lines: list[Metric], values: Mapping[str, float], *, is_baseli
 
 
 def percentile(values: list[float], share: float) -> float:
-    """The value below which this share of them lies."""
+    """Return the value below which the given share (0 to 1) of the values lies."""
     ordered = sorted(values)
     return ordered[min(len(ordered) - 1, int(share * len(ordered)))]

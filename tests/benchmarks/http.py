@@ -1,4 +1,4 @@
-"""A step over HTTP: log-in checked, body validated, once under its key, who did it written with it."""
+"""Benchmark: one step over HTTP, including authentication, validation, idempotency and the audit record."""
 
 import asyncio
 import json
@@ -31,7 +31,7 @@ def encode_post_request(path: str, body: object, *headers: str) -> bytes:
 
 
 async def measure_request_rate(port: int, concurrency: int, amount: int, request: RequestFactory) -> float:
-    """Requests in a second, each connection one after another; every answer has to be a success."""
+    """Send requests over `concurrency` connections and return requests per second. Every response must be a success."""
     remaining = iter(range(amount))
 
     async def client() -> None:
@@ -51,7 +51,7 @@ async def measure_request_rate(port: int, concurrency: int, amount: int, request
 
 
 def make_admission_factory(cases: Iterator[int], bearer: str) -> RequestFactory:
-    """The executor admits one registered case after another."""
+    """Return a function that builds the request to admit the next registered case."""
 
     def request() -> bytes:
         path = f"/api/intake/v1/applications/{derive_clone_id(next(cases), 'application')}/admission"
@@ -61,7 +61,7 @@ def make_admission_factory(cases: Iterator[int], bearer: str) -> RequestFactory:
 
 
 async def get_admission_bytes(system: InProcessSystem) -> int:
-    """Bytes of the facts that an admission writes."""
+    """Return the size in bytes of the events that one admission writes."""
     query = f"{TOTAL_EVENT_BYTES_SQL} where type in ('application.admitted', 'ApplicationAdmitted')"
     return int(await system.get_store("intake").pool.fetchval(query))
 

@@ -1,4 +1,4 @@
-"""An installation of many processes over Kafka for which nobody does anything."""
+"""Benchmark: CPU use of an idle multi-process installation with Kafka."""
 
 import asyncio
 from asyncio.subprocess import DEVNULL
@@ -14,7 +14,7 @@ METRIC_NAME = "CPU of all processes"
 
 
 async def _start_idle_stack(stack: AsyncExitStack, release: Path) -> int:
-    """Its first process, once everything in it is ready."""
+    """Start `reglament stack`, wait until it is ready, and return the supervisor's process id."""
     folder = stack.enter_context(temporary_folder())
     environment = {"REGLAMENT_HOME": str(folder), "PORT": "0", "DEMO": "0"}
     process = await stack.enter_async_context(

@@ -1,4 +1,4 @@
-"""Kafka's own measuring tools, from the jars that the broker runs from."""
+"""Run Kafka's own performance tools from the broker's jars, as baselines."""
 
 import asyncio
 import re
@@ -30,7 +30,7 @@ async def create_topic(bootstrap: str, name: str, partitions: int = 3) -> None:
 
 
 async def measure_producer_rate(bootstrap: str, name: str, records: int, size: int) -> float:
-    """Records in a second that one producer sends, each acknowledged."""
+    """Return the records per second that one producer sends with acknowledgements."""
     output = await _run_tool(
         "ProducerPerformance",
         f"--topic {name} --num-records {records} --record-size {size} --throughput -1",
@@ -40,7 +40,7 @@ async def measure_producer_rate(bootstrap: str, name: str, records: int, size: i
 
 
 async def measure_consumer_rate(bootstrap: str, name: str, records: int) -> float:
-    """Records in a second that one consumer fetches."""
+    """Return the records per second that one consumer fetches."""
     output = await _run_tool(
         "ConsumerPerformance", f"--bootstrap-server {bootstrap} --topic {name} --num-records {records}"
     )
@@ -48,7 +48,7 @@ async def measure_consumer_rate(bootstrap: str, name: str, records: int) -> floa
 
 
 async def measure_end_to_end_latency(bootstrap: str, name: str, records: int, size: int) -> tuple[float, float]:
-    """Milliseconds from the sending of a record to its receipt, one after another: on the average, and the 99th of 100."""
+    """Return the average and 99th percentile of the milliseconds from sending a record to receiving it."""
     output = await _run_tool(
         "EndToEndLatency",
         f"--bootstrap-server {bootstrap} --topic {name} --num-records {records} --producer-acks all --record-size {size}",

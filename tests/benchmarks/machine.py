@@ -1,4 +1,4 @@
-"""What was measured on."""
+"""Describe the hardware and software on which the benchmarks run."""
 
 import os
 import platform
@@ -18,7 +18,7 @@ PACKAGES = ("asyncpg", "aiokafka", "fastapi", "uvicorn", "pydantic", "faststream
 
 
 def read_steal_seconds() -> float:
-    """Seconds for which the host of a virtual machine has given each of its cores to others since it began."""
+    """Return the seconds per core that the hypervisor has given to other guests since boot."""
     ticks = int(Path("/proc/stat").read_text().split()[8])
     return ticks / os.sysconf("SC_CLK_TCK") / (os.cpu_count() or 1)
 
@@ -37,7 +37,7 @@ def describe_machine() -> dict[str, str]:
 
 
 def measure_fsync_seconds(tries: int = 200) -> float:
-    """Seconds until a page is on the disk where the databases lie: the median."""
+    """Return the median seconds needed to sync one 8 KB page to the disk that holds the databases."""
     durations = []
     with tempfile.NamedTemporaryFile() as file:
         for _ in range(tries):
@@ -50,7 +50,10 @@ def measure_fsync_seconds(tries: int = 200) -> float:
 
 
 def _describe_python_build() -> str:
-    """Debian's has its profile by rules of its own, past the option that others are configured with."""
+    """Describe Python's compiler and optimisation.
+
+    Debian's build is profile-optimised without the usual configure flag.
+    """
     distribution = sys.base_prefix == "/usr" and Path("/etc/debian_version").exists()
     profiled = distribution or "--enable-optimizations" in (sysconfig.get_config_var("CONFIG_ARGS") or "")
     vendor = "Debian's, " if distribution else ""

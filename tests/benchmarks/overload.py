@@ -1,5 +1,4 @@
-"""Five times as much as a process bears, in callers or in requests: how much of its best it still does, and what becomes of
-the rest."""
+"""Benchmark: throughput of an API process under five times its capacity, and what happens to the excess requests."""
 
 import asyncio
 import os
@@ -32,7 +31,7 @@ COUNT_ADMITTED_SQL = (
 
 @dataclass
 class AdmissionLoad:
-    """An executor who admits cases; one that was turned away is asked again later. `acknowledged`: the cases admitted."""
+    """Load generator that admits cases, retrying shed requests later. `acknowledged` lists the admitted cases."""
 
     port: int
     bearer: str
@@ -41,11 +40,13 @@ class AdmissionLoad:
     status_counts: Counter[int] = field(default_factory=Counter)
 
     async def run_closed_loop(self, callers: int, amount: int) -> float:
-        """Admissions done in a second, each caller's one after another, whatever is answered."""
+        """Return successful admissions per second when each caller sends its next request after the previous
+        response.
+        """
         return await self._send_requests(callers, amount, rate=None)
 
     async def run_at_rate(self, rate: float, seconds: float) -> float:
-        """Admissions done in a second while so many a second are asked for, whatever is answered."""
+        """Return successful admissions per second when requests are sent at a fixed rate."""
         return await self._send_requests(OVERLOAD_CONNECTIONS, int(rate * seconds), rate)
 
     async def _send_requests(self, connections: int, amount: int, rate: float | None) -> float:
@@ -142,7 +143,7 @@ async def measure(scale: RunOptions) -> Report:
 
 
 def _read_api_memory_megabytes() -> float:
-    """Of the process under load, in megabytes."""
+    """Return the resident memory of the API process under load."""
     children = Path(f"/proc/self/task/{os.getpid()}/children").read_text().split()
     (api,) = [c for c in children if b"tests.benchmarks.serve" in Path(f"/proc/{c}/cmdline").read_bytes()]
     pages = int(Path(f"/proc/{api}/statm").read_text().split()[1])

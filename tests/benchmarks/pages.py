@@ -1,4 +1,4 @@
-"""An official's pages against the interface calls that they are made of."""
+"""Benchmark: the time of an official's portal pages, compared with the API calls that they make."""
 
 import time
 from typing import Any
@@ -23,7 +23,7 @@ IIN_BY_HANDLE = {person.handle: person.number for person in OFFICIALS}
 
 
 class TimedClient(httpx.AsyncClient):
-    """What pages ask the interfaces by. `busy`: seconds in which at least one answer was awaited."""
+    """The portal's API client, with timing. `busy` sums the seconds during which at least one request was pending."""
 
     busy = 0.0
     _awaited = 0
@@ -54,7 +54,7 @@ async def measure(scale: RunOptions) -> Report:
                     name: await measure_page(page_locations[name], transport, interface, scale) for name in PAGE_TITLES
                 }
                 if number < 0:
-                    continue  # what is made at the first visit alone
+                    continue  # The first round only warms up caches.
                 for name, (api_ms, total_ms) in timings.items():
                     record_values([lines[name]], {lines[name].name: api_ms}, is_baseline=True)
                     record_values([lines[name]], {lines[name].name: total_ms}, is_baseline=False)
@@ -72,7 +72,7 @@ async def measure(scale: RunOptions) -> Report:
 async def measure_page(
     place: SamplePage, transport: httpx.ASGITransport, interface: TimedClient, scale: RunOptions
 ) -> tuple[float, float]:
-    """Milliseconds of one visit, on average: those under it, and all."""
+    """Return the average milliseconds of one page visit: the time spent in API calls, and the total."""
     visit_count = scale.pick_int(20, 3)
     async with httpx.AsyncClient(base_url="http://pages", transport=transport, timeout=60) as browser:
         login = await browser.post("/login", data={"number": IIN_BY_HANDLE[place.visitor], "password": DEMO_PASSWORD})

@@ -1,4 +1,4 @@
-"""A list of fifty thousand people: taken in from its table, granted, its pay list drawn, paid; and cases that go on meanwhile."""
+"""Benchmark: import, grant and pay a list of 50,000 beneficiaries while other applications are being registered."""
 
 import asyncio
 import json
@@ -68,7 +68,7 @@ async def _wait_for_url(folder: Path) -> str:
 
 
 async def _run_list_case(http: httpx.AsyncClient, operator: Client, count: int) -> list[float]:
-    """Seconds of each part."""
+    """Run the list case and return the seconds of each phase: import, grant, pay list and visibility."""
     published, worked = load_worked_case(LIST_PROCEDURE, "granted")
     stage = await DemoEnvironment(http, operator, published).prepare(
         parse_local_time(worked.acts[0].at, published.edition.act.zone)
@@ -106,7 +106,7 @@ async def _time_awaitable(work: Any) -> float:
 
 
 async def _register_continuously(http: httpx.AsyncClient, operator: Client, durations: list[float]) -> None:
-    """Until it is cancelled, on the day of the list."""
+    """Register applications on the list's date and record each duration, until cancelled."""
     (published, worked), (_, listed) = (
         load_worked_case(BACKGROUND_PROCEDURE, "granted"),
         load_worked_case(LIST_PROCEDURE, "granted"),
@@ -119,7 +119,7 @@ async def _register_continuously(http: httpx.AsyncClient, operator: Client, dura
 
 
 def _generate_people(count: int) -> Iterator[tuple[str, str]]:
-    """Five thousand born in each year from 1940 on: the numbers of one day don't last for more."""
+    """Yield (IIN, name) pairs, 5,000 per birth year from 1940, because one birth date has too few IINs for more."""
     number = ""
     for index in range(count):
         number = make_valid_number(str(int(number[:11]) + 1) if index % 5000 else f"{40 + index // 5000}010130000")

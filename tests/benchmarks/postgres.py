@@ -1,4 +1,4 @@
-"""PostgreSQL as an installation has it, in a folder of its own, and its own measuring tool against it."""
+"""A temporary PostgreSQL configured as in an installation, and pgbench as a baseline."""
 
 import asyncio
 import re
@@ -29,7 +29,7 @@ DIGITS_TO_LETTERS = str.maketrans("0123456789", "ghijklmnop")
 
 @contextmanager
 def temporary_folder() -> Iterator[Path]:
-    """A folder on the disk that is thrown away."""
+    """Yield a temporary folder on disk and delete it afterwards."""
     folder_path = Path(tempfile.mkdtemp(prefix="reglament-bench-"))
     try:
         yield folder_path
@@ -39,12 +39,13 @@ def temporary_folder() -> Iterator[Path]:
 
 @contextmanager
 def server() -> Iterator[EmbeddedPostgres]:
+    """Yield a running PostgreSQL in a temporary folder. cases.py needs this name in earlier releases too."""
     with temporary_folder() as folder, EmbeddedPostgres(folder) as started:
         yield started
 
 
 async def create_empty_store(postgres: EmbeddedPostgres, service: str) -> EventStore:
-    """A service's open, empty log, in a database of its own; whoever asks closes it."""
+    """Create and open an empty event store for a service in a new database. The caller must close it."""
     name = uuid4().hex.translate(DIGITS_TO_LETTERS)
     admin = await asyncpg.connect(postgres.dsn("postgres"))
     try:
@@ -62,7 +63,7 @@ async def create_empty_store(postgres: EmbeddedPostgres, service: str) -> EventS
 
 @asynccontextmanager
 async def baseline_database(postgres: EmbeddedPostgres) -> AsyncIterator[str]:
-    """The DSN of a database with the least that can hold a fact."""
+    """Yield the DSN of a database with the simplest table that can hold an event."""
     admin = await asyncpg.connect(postgres.dsn("postgres"))
     await admin.execute(f"create database {BASELINE_DATABASE}")
     await admin.close()
@@ -73,7 +74,7 @@ async def baseline_database(postgres: EmbeddedPostgres) -> AsyncIterator[str]:
 
 
 async def run_pgbench(postgres: EmbeddedPostgres, clients: int, seconds: float, payload: int) -> float:
-    """Durable one-row inserts in a second, `payload` bytes each, by this many clients of one process."""
+    """Return pgbench's durable single-row inserts per second, for this many clients and `payload` bytes per row."""
     with tempfile.NamedTemporaryFile("w", suffix=".sql") as script:
         script.write(PGBENCH_SCRIPT)
         script.flush()

@@ -1,4 +1,4 @@
-"""Processes that are measured as wholes: each with all that it has started."""
+"""Start processes and measure the CPU time of whole process trees."""
 
 import asyncio
 import os
@@ -19,7 +19,7 @@ TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 async def start_process(
     *command: str | Path, release: Path, stdout: int = asyncio.subprocess.PIPE, **environment: str
 ) -> AsyncIterator[asyncio.subprocess.Process]:
-    """This command of the interpreter's environment, with that release's files; told to stop at the end."""
+    """Run a program of this virtual environment with the given release's code, and stop it when the block ends."""
     inherited = {name: value for name, value in os.environ.items() if name != "KAFKA_BOOTSTRAP"}
     process = await asyncio.create_subprocess_exec(
         Path(sys.executable).parent / command[0],
@@ -38,23 +38,23 @@ async def start_process(
 
 
 def list_process_tree(pid: int) -> list[int]:
-    """A process and all that it has started."""
+    """Return the ids of a process and all its descendants."""
     children = list[int]()
-    with suppress(OSError):  # ended just now
+    with suppress(OSError):  # The process has just exited.
         children = [int(c) for task in Path(f"/proc/{pid}/task").glob("*/children") for c in task.read_text().split()]
     return [pid, *(p for child in children for p in list_process_tree(child))]
 
 
 def read_cpu_milliseconds(pid: int) -> float:
-    """Milliseconds of all cores that it has used, the system's work for it and those that have ended included."""
+    """Return the total CPU time of a process tree, including system time and children that have exited."""
     return sum(read_cpu_by_name(pid).values())
 
 
 def read_cpu_by_name(pid: int) -> Counter[str]:
-    """The same for each name of a process."""
+    """Return the CPU milliseconds of a process tree, by process name."""
     used = Counter[str]()
     for member_pid in list_process_tree(pid):
-        with suppress(OSError):  # ended just now: its parent has it
+        with suppress(OSError):  # The process has just exited; its time now counts for its parent.
             _, name, fields = re.split(r" \((.*)\) ", Path(f"/proc/{member_pid}/stat").read_text())
             used[name] += 1000 * sum(map(int, fields.split()[11:15])) / TICKS_PER_SECOND
     return used

@@ -1,4 +1,4 @@
-"""The cabinet built anew from a million facts, against one SQL statement that groups them by case."""
+"""Benchmark: rebuild the cabinet read model from a million events, compared with one SQL statement that groups them."""
 
 import time
 from collections.abc import Awaitable, Callable

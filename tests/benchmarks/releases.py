@@ -1,4 +1,4 @@
-"""The files of another release, to be measured beside today's."""
+"""Extract an earlier release from git, to compare it with the current code."""
 
 import subprocess
 from collections.abc import Iterator
@@ -12,7 +12,7 @@ CHECKOUT = Path(__file__).parents[2]
 
 @contextmanager
 def extract_release(commit: str) -> Iterator[Path]:
-    """Its files, in a folder that is thrown away."""
+    """Yield a temporary folder with the files of this commit."""
     packed = subprocess.run(["git", "archive", commit], cwd=CHECKOUT, check=True, capture_output=True).stdout
     with temporary_folder() as folder:
         subprocess.run(["tar", "x", "-C", folder], input=packed, check=True)

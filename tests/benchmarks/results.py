@@ -1,4 +1,4 @@
-"""The figures as a page of Markdown."""
+"""Render benchmark reports as the Markdown page RESULTS.md."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from statistics import median
@@ -24,7 +24,7 @@ MACHINE_SECTION_TITLE = "Machine"
 
 
 def render_results_page(machine: Mapping[str, str], reports: Sequence[Report | str], before: str = "") -> str:
-    """The page with these sections, the others as they were `before`. A report that is a text is one that failed."""
+    """Render these reports, keeping the other sections of the page `before`. A report given as a string has failed."""
     sections = (
         dict(_split_sections(before))
         | {MACHINE_SECTION_TITLE: _render_machine_table(machine)}

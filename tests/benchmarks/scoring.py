@@ -1,4 +1,4 @@
-"""The sheet of a body with a million organisations, from the read model's rows, against one SQL aggregate over them."""
+"""Benchmark: count the sheet of a million organisations from the read model, compared with one SQL aggregate."""
 
 import gc
 import json
@@ -62,7 +62,7 @@ SEED_EVENTS_SQL = """insert into events(id, stream, version, type, data, meta, a
 
 
 def generate_random_standings(edition: ScaleEdition) -> Iterator[tuple[str, str]]:
-    """How random organisations stand of which every fact is there, and the digests of these facts."""
+    """Yield (standings, digest of facts) for random organisations that have no missing facts."""
     for part, body in generate_bodies(SEED, RANDOM_BODY_COUNT):
         facts = Facts.model_validate_json(json.dumps(body))
         result = judge_organisations(edition, PART, facts) if part == PART else {}
@@ -73,7 +73,9 @@ def generate_random_standings(edition: ScaleEdition) -> Iterator[tuple[str, str]
 
 
 async def seed_organisations(store: EventStore, evaluation: UUID, wanted: int, samples: list[tuple[str, str]]) -> None:
-    """So many rows of the read model, and of the log what it compares them with: streams and versions, no facts."""
+    """Insert `wanted` read model records, and empty events with the streams and versions that they are checked
+    against.
+    """
     standings, digests = [w[0] for w in samples], [w[1] for w in samples]
     connection = await asyncpg.connect(store.dsn, user="postgres", command_timeout=1800)
     try:
@@ -116,13 +118,13 @@ def make_round_runners(
 
 
 async def count_live_sheet(store: EventStore, edition: ScaleEdition, evaluation: Evaluation) -> CountedSheet:
-    """What is counted for whoever looks at it."""
+    """Count the sheet as a read request does."""
     async with read_snapshot(store.pool) as connection:
         return await count_sheet(connection, edition, evaluation)
 
 
 async def compute_signed_figures(store: EventStore, edition: ScaleEdition, evaluation: Evaluation) -> Figures:
-    """What the command `compute` writes."""
+    """Compute the figures as the computation command does."""
     async with read_snapshot(store.pool) as connection:
         await require_up_to_date(connection, evaluation.evaluation)
         result = await count_sheet(connection, edition, evaluation, MAX_SIGNED_ORGANISATIONS)
@@ -136,7 +138,7 @@ async def time_awaitable(work: Awaitable[object]) -> float:
 
 
 def reset_peak_memory() -> float:
-    """What the process has, once it has given back what it doesn't use; from here on its peak is counted anew."""
+    """Release unused memory, reset the peak counter, and return the current resident megabytes."""
     gc.collect()
     CDLL(None).malloc_trim(0)
     CLEAR_REFS_FILE.write_text("5")
@@ -144,19 +146,19 @@ def reset_peak_memory() -> float:
 
 
 def read_memory_megabytes(field_name: str) -> float:
-    """Megabytes of this process: VmRSS now, VmHWM at most since it was last set back."""
+    """Return one memory figure of this process: VmRSS (current) or VmHWM (peak since the last reset)."""
     line = next(line for line in PROCESS_STATUS_FILE.read_text().splitlines() if line.startswith(f"{field_name}:"))
     return int(line.split()[1]) / 1024
 
 
 def make_rare_failure_standings() -> list[tuple[str, str]]:
-    """One of ten thousand fails, in every row."""
+    """Return standings in which one organisation in 10,000 fails every row."""
     passing = "+" + "+." + "+.." * 10
     return [*[(passing, "0" * 64)] * 9_999, ("-" + "+." + "-.." * 10, "0" * 64)]
 
 
 def make_distinct_standings(count: int) -> list[tuple[str, str]]:
-    """Hardly two stand alike: every row, and whether by an assumption, at random."""
+    """Return random standings, so that hardly any two organisations are alike."""
     rng = Random(SEED)
 
     def make_standings() -> str:

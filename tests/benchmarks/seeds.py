@@ -1,6 +1,7 @@
-"""Many cases out of a real one: its rows again and again under other ids, written by SQL alone, so that every row is valid.
+"""Seed many cases by cloning the event rows of one real case in SQL, with new ids, so that every event is valid.
 
-Hash chains aren't: nothing that is measured reads them. Personal values stay sealed under the first case's key.
+The clones' hash chains are invalid, but no benchmark reads them. Personal data stays encrypted with the original case's
+key.
 """
 
 from collections.abc import Mapping, Sequence
@@ -28,18 +29,18 @@ CASE_NUMBER_SQL = "'KRG/2019/' || lpad((900000 + g)::text, 7, '0')"
 
 
 def build_uuid_sql(label: str) -> str:
-    """The SQL of an id that is another one in each case."""
+    """Return an SQL expression for a UUID that differs for each cloned case."""
     return f"md5('{label}:' || g)::uuid"
 
 
 def build_digest_sql(label: str) -> str:
-    """The SQL of 64 hexadecimal digits that are others in each case."""
+    """Return an SQL expression for 64 hexadecimal digits that differ for each cloned case."""
     return f"(md5('{label}:1:' || g) || md5('{label}:2:' || g))"
 
 
 @dataclass(frozen=True)
 class CaseTemplate:
-    """Rows of one case. `other`: texts within them that are others in each case, with the SQL of what they become."""
+    """Event rows of one case, for cloning. `substitutions` maps texts in them to the SQL that varies them per clone."""
 
     rows: Sequence[EventRow]
     substitutions: Mapping[str, str] = field(default_factory=dict)
@@ -50,8 +51,11 @@ class CaseTemplate:
         return {**ids, **self.substitutions}
 
     async def insert_clones(self, dsn: str, first: int, last: int) -> None:
-        """Write cases number `first` to `last` in one transaction, kind of fact by kind of fact, as interleaved as they can
-        be. `dsn`: of the administrator. A great many are indexed at the end."""
+        """Insert cases `first` to `last` in one transaction, one event type at a time, so that the cases are
+        interleaved.
+
+        `dsn` must connect as the administrator. For large inserts, indexes are dropped and rebuilt afterwards.
+        """
         connection = await asyncpg.connect(dsn, command_timeout=1800)
         try:
             await connection.execute("set transaction_timeout = 0")
@@ -68,7 +72,7 @@ class CaseTemplate:
 
     @staticmethod
     async def vacuum_and_checkpoint(dsn: str) -> None:
-        """Let the database do at once what it otherwise does some time after so many rows."""
+        """Run the maintenance that follows a bulk insert now, so that it does not disturb the measurement."""
         connection = await asyncpg.connect(dsn, command_timeout=1800)
         await connection.execute("vacuum analyze")
         await connection.execute("checkpoint")
@@ -95,12 +99,12 @@ class CaseTemplate:
 
 
 def derive_clone_id(case: int, label: str) -> str:
-    """The same id as SQL makes it."""
+    """Return the id that `build_uuid_sql` generates for this clone number."""
     return str(UUID(md5(f"{label}:{case}".encode()).hexdigest()))
 
 
 async def load_registered_template(store: EventStore, application: UUID) -> CaseTemplate:
-    """A case as intake has it once it is registered: application, package and account."""
+    """Return a template of a newly registered case in intake: its application, package and account."""
     package = await store.pool.fetchval(
         "select stream from events where type = 'package.taken' and data::jsonb ->> 'application' = $1",
         str(application),
@@ -126,7 +130,9 @@ async def load_registered_template(store: EventStore, application: UUID) -> Case
 
 
 async def load_public_template(store: EventStore, application: UUID, *types: str, owner: str = "") -> CaseTemplate:
-    """The public facts about a case, as this service has them: all, or one owner's, of these types."""
+    """Return a template of a case's integration events in this store, optionally filtered by type and owning
+    service.
+    """
     rows = await store.pool.fetch(SELECT_SUBJECT_SQL, str(application))
     rows = [r for r in rows if (not types or r.type in types) and r.source.startswith(owner)]
     return CaseTemplate(rows, {str(application): f"{build_uuid_sql('application')}::text"})

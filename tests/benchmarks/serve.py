@@ -1,7 +1,7 @@
-"""The processes that are measured from outside: `python -m tests.benchmarks.serve WHAT ARGUMENTS-AS-JSON`.
+"""Server processes for the benchmarks: `python -m tests.benchmarks.serve KIND ARGUMENTS-AS-JSON`.
 
-Each says its port on a line of its own once it answers. Subjects are the product's own apps over its own server; floors are
-the least that the same server can do.
+Each prints its port once it is ready. Some run the product's apps; the baselines are minimal apps on the same HTTP
+server.
 """
 
 import asyncio
@@ -53,7 +53,7 @@ class BaselineRequest(BaseModel):
 
 
 async def serve_baseline_http(dsn: str, payload: int) -> None:
-    """A body of one field, checked, and one durable insert."""
+    """Serve the HTTP baseline: validate a body with one field and make one durable insert."""
     pool = await asyncpg.create_pool(dsn, min_size=8, max_size=8)
     app, data = FastAPI(), "x" * payload
 
@@ -66,7 +66,7 @@ async def serve_baseline_http(dsn: str, payload: int) -> None:
 
 
 async def serve_baseline_socket(payload: int) -> None:
-    """Whoever says hello is sent a frame of this size, and another one each time that anybody says go."""
+    """Serve the WebSocket baseline: send one frame to each new client, and one to all whenever a client sends "go"."""
     frame, watching = "x" * payload, set[WebSocket]()
 
     async def live(websocket: WebSocket) -> None:
@@ -88,7 +88,7 @@ async def serve_baseline_socket(payload: int) -> None:
 
 
 async def serve_api(service: str, home: str) -> None:
-    """One service's interfaces, as its API process has them."""
+    """Serve one service's API, as its API process does."""
     opened, postgres = Home(Path(home), demonstration=False), EmbeddedPostgres(Path(home))
     async with _open_node(service, postgres) as node:
         node.start_loops({"bells": partial(exchange_notifications, node.store)})
@@ -98,13 +98,13 @@ async def serve_api(service: str, home: str) -> None:
 
 
 async def run_outbox_only(service: str, home: str, bootstrap: str) -> None:
-    """A worker of which only the relay runs."""
+    """Run only the outbox relay of a service."""
     async with _open_node(service, EmbeddedPostgres(Path(home))) as node:
         await _announce_and_run(run_relay(node.store, KafkaCluster(bootstrap)))
 
 
 async def run_consumer(service: str, home: str, bootstrap: str, reacting: bool) -> None:
-    """A worker of which only the receiver runs, and the reactions where they are wanted."""
+    """Run only the Kafka consumer of a service and, if `reacting`, its reactions."""
     async with _open_node(service, EmbeddedPostgres(Path(home))) as node:
         if reacting:
             node.start_loops({"reactions": node.reactor.run})
@@ -112,7 +112,7 @@ async def run_consumer(service: str, home: str, bootstrap: str, reacting: bool) 
 
 
 async def run_worker(service: str, home: str, bootstrap: str) -> None:
-    """One service's worker, as its process is."""
+    """Run a service's complete worker, as its worker process does."""
     async with _open_node(service, EmbeddedPostgres(Path(home))) as node:
         node.loops["bells"] = partial(exchange_notifications, node.store)
         node.loops["relay"] = partial(run_relay, node.store, KafkaCluster(bootstrap))
@@ -122,7 +122,7 @@ async def run_worker(service: str, home: str, bootstrap: str) -> None:
 
 
 async def run_sweep(home: str, at: str) -> None:
-    """Notification's worker at this legal instant, of which only the queue's view and the sweep run."""
+    """Run only the queue projection and deadline sweep of the notification service, at a fixed legal time."""
     async with _open_node("notification", EmbeddedPostgres(Path(home))) as node:
         node.clock, node.projections, node.reactions = ManualClock(datetime.fromisoformat(at)), (QUEUE,), {}
         node.loops = {"sweep": node.loops["sweep"]}
@@ -162,7 +162,7 @@ SERVERS_BY_KIND |= {"relaying": run_outbox_only, "receiving": run_consumer, "wor
 
 @asynccontextmanager
 async def start_server_process(kind: str, **arguments: Any) -> AsyncIterator[int]:
-    """Such a process; gives its port."""
+    """Start a server process of this kind and yield its port."""
     command = [sys.executable, "-m", "tests.benchmarks.serve", kind, json.dumps(arguments)]
     started = await asyncio.create_subprocess_exec(
         *command, stdout=asyncio.subprocess.PIPE, preexec_fn=exit_with_parent(signal.SIGKILL)
@@ -176,7 +176,7 @@ async def start_server_process(kind: str, **arguments: Any) -> AsyncIterator[int
 
 
 def raise_open_file_limit() -> None:
-    """As many sockets as the system allows."""
+    """Raise the limit on open files to the system's maximum."""
     resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
 
 

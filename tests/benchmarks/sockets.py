@@ -1,4 +1,4 @@
-"""Eight thousand open sockets of the live cabinet: opened, told a change each, dropped, and all back at once."""
+"""Benchmark: 8,000 cabinet WebSockets that connect, each receive a change, drop, and all reconnect at once."""
 
 import json
 import time
@@ -37,14 +37,14 @@ ChangeTrigger = Callable[[], Awaitable[None]]
 
 @dataclass
 class SocketScenario:
-    """The crowd before one server, and how that server is made to have news for each of them."""
+    """The load generator for one server, and the function that makes that server send a change to every client."""
 
     generator: LoadGeneratorHandle
     change: ChangeTrigger
     amount: int
 
     async def run_round(self) -> dict[str, float]:
-        """Sockets, or frames, in a second; and how many frames never came."""
+        """Return the rates of connecting, receiving and reconnecting, and the numbers of missed frames and refusals."""
         await self.generator.send_command("forget")
         opened = await self.generator.send_command("open")
         await self.generator.send_command("expect")
@@ -105,7 +105,7 @@ async def measure(scale: RunOptions) -> Report:
 
 
 async def _seed_cabinets(system: InProcessSystem, amount: int) -> Path:
-    """So many applications in the cabinet, each of another account; their first messages."""
+    """Seed applications of distinct accounts, and return the file with each client's first message."""
     application = await system.run_worked_case()
     await system.quiet()
     store, dsn = system.get_store("notification"), system.postgres.dsn("reglament_notification")
@@ -123,7 +123,7 @@ async def _seed_cabinets(system: InProcessSystem, amount: int) -> Path:
 
 
 async def _measure_frame_bytes(system: InProcessSystem) -> int:
-    """Bytes of a state as it is sent."""
+    """Return the size in bytes of one state frame."""
     store = system.get_store("notification")
     cabinet = await projections.find_application(
         store, await store.pool.fetchval("select max(subject)::uuid from views.cabinet")

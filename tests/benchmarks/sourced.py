@@ -1,5 +1,8 @@
-"""The same nine commands by the eventsourcing library alone, on its own PostgreSQL recorder: the aggregate that a team would
-write first. Nothing is checked but whose turn it is. Asked for cases as `cases.py` is."""
+"""Baseline: the same nine commands with only the eventsourcing library and its own PostgreSQL recorder.
+
+It is the simplest aggregate that a team would write, and checks only the order of steps. It speaks the same protocol as
+`cases.py`.
+"""
 
 import os
 import sys
@@ -29,7 +32,7 @@ class Case(Aggregate):
 
 
 def run_case(app: Application) -> None:
-    """One case; each step reads it and saves one event, durable before the next."""
+    """Run one case. Each step loads the aggregate and durably saves one event."""
     case = Case(package=build_registration(next_unused_iin()).model_dump(mode="json"), by="clerk", due=_make_deadline())
     app.save(case)
     for number, step in enumerate(STEPS):

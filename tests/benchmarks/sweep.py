@@ -1,4 +1,4 @@
-"""A million armed deadlines, a tenth of them due at once: escalated by workers of which one is killed half-way."""
+"""Benchmark: escalate 100,000 due deadlines out of a million, with the worker killed halfway and restarted."""
 
 import asyncio
 import time
@@ -23,7 +23,8 @@ from tests.benchmarks.seeds import CaseTemplate, build_uuid_sql, derive_clone_id
 from tests.benchmarks.serve import start_server_process
 from tests.benchmarks.town import InProcessSystem, town
 
-# The seed's check is due on Wednesday 27 November 2019, 18:30; that of the others, registered a day later, on Thursday.
+# The template case's check is due on Wednesday 27 November 2019 at 18:30. Cases registered a day later are due on
+# Thursday.
 REGISTRATION_DAY = "2019-11-25T"
 NEXT_DAY = "2019-11-26T"
 SEED_QUEUE_SQL = (
@@ -38,7 +39,7 @@ MOVE_QUEUE_CHECKPOINT_SQL = "update cursors set tx = $1, position = $2 where nam
 COUNT_ESCALATIONS_SQL = (
     "select count(*) from events where subject is not null and origin is null and type = 'ActionEscalated'"
 )
-"""By the index of own facts: to look through the million again and again would take a core from the sweep."""
+"""Count escalations through the index of own events. Scanning a million rows repeatedly would slow the sweep."""
 CHECK_ESCALATIONS_SQL = (
     "select count(*) as told, count(distinct subject) as cases, count(*) filter (where"
     " (data::jsonb ->> 'happened_at')::timestamptz <= (data::jsonb ->> 'due')::timestamptz + $1::interval"
@@ -50,7 +51,7 @@ IDLE_SWEEP_COUNT = 5
 
 @dataclass
 class SeededDeadlines:
-    """Notification's store with so many deadlines armed, of which `due` are over first."""
+    """The notification service's store with `total` pending deadlines, of which `due` expire first."""
 
     postgres: EmbeddedPostgres
     system: InProcessSystem
@@ -83,7 +84,7 @@ class SeededDeadlines:
         return deadlines
 
     async def _fill_queue(self, dsn: str) -> None:
-        """What the view would show of each, written by SQL from one that the view has folded."""
+        """Fill the queue read model in SQL, by cloning records that the real projection produced."""
         connection = await asyncpg.connect(dsn, command_timeout=1800)
         try:
             await connection.execute("set transaction_timeout = 0")
@@ -102,7 +103,7 @@ class SeededDeadlines:
         return to_json(row, fallback=str).decode()
 
     async def measure_idle_sweeps(self, at: datetime) -> list[float]:
-        """Milliseconds of each look by legal time `at`, when nothing is to be told."""
+        """Return the milliseconds of each sweep at legal time `at`, when nothing is due."""
         self.system.hands.at = at
         elapsed = []
         for _ in range(IDLE_SWEEP_COUNT):
@@ -112,7 +113,10 @@ class SeededDeadlines:
         return elapsed
 
     async def measure_escalation(self, at: datetime) -> float:
-        """Seconds until all that is over by legal time `at` is told. The worker is killed when half of it is."""
+        """Return the seconds until all deadlines due at `at` are escalated.
+
+        The worker is killed and restarted halfway.
+        """
         started_at = time.perf_counter()
         for target in (self.due // 2, self.due):
             async with start_server_process("sweeping", home=str(self.postgres.home), at=at.isoformat()):
@@ -120,11 +124,11 @@ class SeededDeadlines:
                     await asyncio.sleep(0.5)
                 elapsed = time.perf_counter() - started_at
                 if target == self.due:
-                    await asyncio.sleep(5)  # whatever else it would tell
+                    await asyncio.sleep(5)  # Allow time for any wrong extra escalations.
         return elapsed
 
     async def count_errors(self) -> dict[str, int]:
-        """How many were told early, not at all, or more than once."""
+        """Return how many deadlines were escalated early, missed or escalated more than once."""
         [(escalated, cases, early)] = await self.store.pool.fetch(
             CHECK_ESCALATIONS_SQL, load_escalation_rules().grace, FIRST_DEADLINE
         )

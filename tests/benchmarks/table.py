@@ -1,6 +1,6 @@
-"""What a team writes by hand for the same case: FastAPI and SQLAlchemy, a row of the case, and a row of the journal a step.
+"""Baseline: a conventional FastAPI and SQLAlchemy app with one row per case and one journal row per step.
 
-`python -m tests.benchmarks.table` serves it, with a PostgreSQL of its own, and says its port.
+`python -m tests.benchmarks.table` serves it on its own PostgreSQL and prints its port.
 """
 
 import asyncio
@@ -77,7 +77,7 @@ class Step(BaseModel):
 
 
 def authenticate_official(authorization: Annotated[str, Header()]) -> str:
-    """Whose token it is."""
+    """Return the subject of the bearer token, or respond with 401."""
     try:
         return str(jwt.decode(authorization.removeprefix("Bearer "), SECRET, algorithms=["HS256"])["sub"])
     except jwt.InvalidTokenError as error:
@@ -107,6 +107,7 @@ async def register(given: Package, by: Official, session: Session) -> dict[str, 
 
 @app.post("/cases/{id}/{step}")
 async def do(id: UUID, step: str, given: Step, by: Official, session: Session) -> dict[str, Any]:
+    """Perform the next step of a case under a row lock, and add it to the journal."""
     case = await session.get(Case, id, with_for_update=True)
     if case is None:
         raise HTTPException(404)

@@ -1,4 +1,7 @@
-"""An installation's services within this process, on stores of their own, with officials, a body, and a clock that is set."""
+"""An in-process installation for benchmarks (the "town"): all services, officials, a body and a settable clock.
+
+`town`, `hands`, `bodies` and `quiet` keep their names, because cases.py also uses them in earlier releases.
+"""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -40,7 +43,7 @@ PROVIDER = "karaganda-region"
 
 @dataclass
 class ManualClock:
-    """Legal time that stands until it is set; as cheap to read as the machine's."""
+    """A legal clock that stands still until it is set. Reading it is as cheap as reading the system clock."""
 
     at: datetime
 
@@ -58,7 +61,7 @@ class BenchmarkKeys:
         return self.private_key.public_key()
 
     def save_to(self, home: Home) -> None:
-        """Where other processes of the installation read them."""
+        """Write the keys into the data folder, where the installation's other processes read them."""
         pem = self.private_key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
         (home.path / "signing-key.pem").write_bytes(pem)
         (home.path / "secret").write_text(self.secret.hex())
@@ -66,7 +69,7 @@ class BenchmarkKeys:
 
 @dataclass
 class BenchmarkEnvironment(DemoEnvironment):
-    """Its clock is set past HTTP."""
+    """Demo environment that sets its clock directly instead of over HTTP."""
 
     hands: ManualClock = field(default_factory=lambda: ManualClock(datetime.now().astimezone()))
 
@@ -76,7 +79,7 @@ class BenchmarkEnvironment(DemoEnvironment):
 
 @dataclass
 class InProcessSystem:
-    """The services with their loops running, and whoever acts."""
+    """All services running in this process, with the demo users. `hands` is the legal clock."""
 
     postgres: EmbeddedPostgres
     hands: ManualClock
@@ -91,13 +94,13 @@ class InProcessSystem:
         return self.nodes[service].store
 
     async def run_worked_case(self) -> UUID:
-        """One worked case from its registration to the signed contract, over the interfaces."""
+        """Run one worked case through the APIs, from registration to the signed contract, and return its id."""
         driver = CaseDriver(self.stage, self.worked)
         await driver.play()
         return UUID(driver.application)
 
     async def bodies(self, count: int) -> list[UUID]:
-        """More bodies of the same people, so that not all sittings stand in one calendar."""
+        """Create more bodies with the same members, so that the sittings are spread over several calendars."""
         return [await self._create_body() for _ in range(count)]
 
     async def _create_body(self) -> UUID:
@@ -114,12 +117,12 @@ class InProcessSystem:
         return UUID(body)
 
     async def quiet(self) -> None:
-        """Stop every loop: from now on only commands do anything."""
+        """Stop all background loops, so that only commands cause work."""
         for node in self.nodes.values():
             await node.stop()
 
     def make_caller(self, handle: str) -> Caller:
-        """An official as their token says it."""
+        """Return a demo official as an authenticated caller."""
         roles = next(p.roles for p in OFFICIALS if p.handle == handle)
         grants = tuple(Grant(role=role, provider=PROVIDER) for role in roles)
         return Caller(account=UUID(self.stage.accounts[handle]), grants=grants, language="kk", expires_at=self.hands.at)
@@ -127,7 +130,7 @@ class InProcessSystem:
 
 @asynccontextmanager
 async def town(postgres: EmbeddedPostgres) -> AsyncIterator[InProcessSystem]:
-    """Facts are copied log to log; it is 25 November 2019, 9:00 in Karaganda."""
+    """Start all services in this process without Kafka. The clock shows 25 November 2019, 09:00 in Karaganda."""
     published, worked = load_worked_case(PROCEDURE, "granted")
     keys, hands = BenchmarkKeys(), ManualClock(datetime.fromisoformat("2019-11-25T09:00:00+06:00"))
     await stores.prepare_databases(postgres, demonstration=False)

@@ -1,4 +1,4 @@
-"""A whole case over HTTP: nine commands, then the cabinet that has come as far; with all that an installation does for it."""
+"""Benchmark: a whole case over HTTP on a real installation, with nine commands and a read of the updated cabinet."""
 
 import asyncio
 import json
@@ -51,15 +51,14 @@ def minutes_ago(minutes: float) -> str:
 
 
 def build_registration_json() -> dict[str, Any]:
-    """What a clerk types in today."""
-    payload = build_registration(next_unused_iin()).model_dump(
-        mode="json", exclude_unset=True
-    )  # earlier releases lack newer fields
+    """Return a registration request dated today."""
+    # Earlier releases do not know the newer fields.
+    payload = build_registration(next_unused_iin()).model_dump(mode="json", exclude_unset=True)
     return payload | {"procedure": f"{ACT_CODE}/{PROCEDURE}", "receipt": minutes_ago(15), "at": minutes_ago(12)}
 
 
 def write_act(release: Path, folder: Path) -> None:
-    """The release's act of Karaganda as one that is in force today: a real installation takes nothing under others."""
+    """Write a copy of the release's Karaganda act that is in force today, since a real installation requires that."""
     source_folder = release / "shared" / "regulations" / "karaganda-2019"
     act, procedure = (yaml.safe_load((source_folder / f"{name}.yaml").read_text()) for name in ("act", PROCEDURE))
     act |= {"code": ACT_CODE, "in_force": {"since": "2020-01-01", "assumed": True}}
@@ -72,7 +71,7 @@ def write_act(release: Path, folder: Path) -> None:
 
 
 class Installation:
-    """Officials of a running installation, who take one case after another."""
+    """The officials of a running installation, as clients that process whole cases."""
 
     def __init__(self, http: httpx.AsyncClient, home: Home) -> None:
         self.http, self.home = http, home
@@ -121,7 +120,7 @@ class Installation:
 
 
 async def run_baseline_case(http: httpx.AsyncClient) -> None:
-    """The same at the case table."""
+    """Run the same case against the conventional baseline app."""
     package, officials = build_registration_json(), [f"official {number}" for number in range(len(table.STEPS))]
     headers = [{"Authorization": f"Bearer {jwt.encode({'sub': who}, table.SECRET)}"} for who in officials]
     registered = (await http.post("/cases", json=package, headers=headers[0])).raise_for_status()

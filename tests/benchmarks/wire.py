@@ -1,4 +1,4 @@
-"""From the own log over Kafka into another service's log, sustained; and with a reaction to each fact."""
+"""Benchmark: sustained event throughput from one service's store via Kafka to another's, with and without reactions."""
 
 import asyncio
 import time
@@ -18,7 +18,7 @@ from tests.benchmarks.serve import start_server_process
 from tests.benchmarks.town import InProcessSystem, town
 
 HEADER_BYTES = 300
-"""Bytes that a record has beside body and meta: what CloudEvents asks for."""
+"""Size of a Kafka record's CloudEvents headers, in addition to the event's data and metadata."""
 AVERAGE_EVENT_SIZE_SQL = (
     "select avg(length(data) + length(meta))::int from events where subject is not null and origin is null"
 )
@@ -29,18 +29,18 @@ BASELINE_COPY_SQL = "copy facts from stdin"
 
 @dataclass
 class EventRoute:
-    """From one log to another. `last`: the number of the last case that was sown."""
+    """The route of events from a source service to a subscriber. `last` is the number of the last seeded case."""
 
     town: InProcessSystem
     source: str
     reader: str
     seed: CaseTemplate
     reaction_events: int
-    """Own facts, private and public, that the reactions write about one case."""
+    """Number of domain and integration events that the subscriber's reactions write per case."""
     last: int = 0
 
     async def measure_throughput(self, cases: int) -> float:
-        """Facts in a second, from the commit of them all until the last is there and, where it is reacted to, done."""
+        """Seed cases and return events per second, from their commit until all have arrived and been reacted to."""
         dsn = self.town.postgres.dsn(f"reglament_{self.source}")
         copies_before, own_before, position = (
             await self._count_copies(),
@@ -50,9 +50,8 @@ class EventRoute:
         await self.seed.insert_clones(dsn, self.last + 1, self.last + cases)
         started_at, events = time.perf_counter(), cases * len(self.seed.rows)
         self.last += cases
-        while (
-            await self.store.get_head_position()
-        ).position < position + events + cases * self.reaction_events:  # counting all would cost much
+        # Polling the head is cheaper than counting.
+        while (await self.store.get_head_position()).position < position + events + cases * self.reaction_events:
             await asyncio.sleep(0.05)
         while (
             await self._count_copies() < copies_before + events
@@ -93,7 +92,7 @@ async def measure(scale: RunOptions) -> Report:
 async def _measure_route(
     scale: RunOptions, line: Metric, source: str, reader: str, *, cases: int, reaction_events: int = 0
 ) -> tuple[int, int]:
-    """On stores and a broker of its own: bytes of a record, and facts of a case."""
+    """Measure one route on fresh stores and a fresh broker. Return the record size and the events per case."""
     with server() as postgres, temporary_broker() as kafka:
         await create_topics(KafkaCluster(kafka.bootstrap))
         async with town(postgres) as system, baseline_database(postgres) as dsn:
@@ -131,7 +130,7 @@ async def _measure_baseline(bootstrap: str, dsn: str, size: int, records: int) -
 
 
 async def _time_bulk_copy(dsn: str, size: int, records: int) -> float:
-    """Seconds."""
+    """Return the seconds that PostgreSQL's COPY needs for this many rows."""
     rows = [(f"{time.monotonic_ns()}:{n}", 1, "x" * size) for n in range(records)]
     connection = await asyncpg.connect(dsn)
     started_at = time.perf_counter()

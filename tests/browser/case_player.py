@@ -1,4 +1,4 @@
-"""A worked case, clicked: at each of its moments those who act look into their own work and do what stands there."""
+"""Play a worked case in the browser: at each step, the actors open their work list and do what it offers."""
 
 from dataclasses import dataclass, field
 from itertools import chain, repeat
@@ -19,13 +19,13 @@ ACTORS_BY_GROUP_STEP = {
     "decide": (*VOTING_ORDER, "secretary"),
     "sign-protocol": (*VOTING_ORDER, "secretary"),
 }
-"""What several do, in the order in which they come to it."""
+"""The steps that several people perform, with those people in the order in which they act."""
 NAME_BY_HANDLE = {person.handle: person.name for person in OFFICIALS}
 
 
 @dataclass
 class BrowserCasePlayer:
-    """One case under way. `driver` knows the stage, and moments in the act's zone."""
+    """Plays one worked case through the web pages. `driver` supplies the stage and the times in the act's time zone."""
 
     town: Installation
     stage: DemoEnvironment
@@ -44,7 +44,7 @@ class BrowserCasePlayer:
         self.walker.answers["decimal"] = "3000000"
 
     async def play(self) -> dict[str, Any]:
-        """Every act at its moment; returns the state of the case."""
+        """Perform each act of the worked case at its time, and return the final state of the case."""
         for act in self.worked.acts:
             await self.stage.move_clock(self.driver.parse_local_time(act.at))
             self.prepare_answers(act)
@@ -57,7 +57,7 @@ class BrowserCasePlayer:
         return self.walker.case.rsplit("/", 1)[-1]
 
     def prepare_answers(self, act: CaseAct) -> None:
-        """What people know at that moment who never read the procedure."""
+        """Tell the page walker what a user who has never read the procedure would know at this point."""
         present_members = [NAME_BY_HANDLE[member] for member in MEMBER_HANDLES[: len(MEMBER_HANDLES) - act.absent]]
         self.walker.preferred_choices = tuple(filter(None, (act.ground, act.what, self.application, *present_members)))
         self.walker.is_backdated = act.stated is not None
@@ -81,7 +81,7 @@ class BrowserCasePlayer:
             )
 
     async def register(self) -> None:
-        """At the counter, from the list of services."""
+        """Register the application at the counter, starting from the list of services."""
         code = self.stage.published.edition.code
         receipt = await self.walker.do_task("clerk", f"/services/{code}")
         self.walker.case = receipt.removesuffix("/receipt")
@@ -90,9 +90,9 @@ class BrowserCasePlayer:
             await self.walker.run_named_command("clerk", "propose-people")
 
     async def perform_step(self, act: CaseAct, *people: str) -> None:
-        """Until none of them has anything left to do of it."""
+        """Let these people work on a step until none of them has anything left to do for it."""
         votes = chain(["for"] * act.in_favour, ["against"] * act.against, repeat("abstain"))
-        if act.do == "pay":  # once the system has given it to everybody on the list
+        if act.do == "pay":  # wait until the system has granted the benefit to everyone on the list
             await eventually(lambda: self.find_next_task(act.do, people))
         task_count, preferences = 0, self.walker.preferred_choices
         while task := await self.find_next_task(act.do, people):
@@ -113,7 +113,7 @@ class BrowserCasePlayer:
         return are_overdue_steps_escalated(await self.get_state(), self.driver.parse_local_time(act.at))
 
     async def open_cabinet(self) -> None:
-        """At home, with the code of the receipt."""
+        """Open the applicant's cabinet with the code on the receipt."""
         visitors, look = self.walker.visitors, self.walker.look
         async with visitors.page("clerk", look) as page:
             await page.goto(f"{self.walker.case}/receipt")
@@ -134,7 +134,7 @@ class BrowserCasePlayer:
             await page.context.clear_cookies()
 
     async def get_state(self) -> dict[str, Any]:
-        """As officials see it."""
+        """Return the state of the case as officials see it."""
         head = await self.stage.get_client("head")
         data: dict[str, Any] = await head.get(f"/api/notification/v1/applications/{self.application}")
         return data

@@ -11,18 +11,18 @@ from playwright.async_api import Browser, async_playwright
 
 DEBIAN_PACKAGE = "chromium-headless-shell"
 EXECUTABLE_NAMES = (DEBIAN_PACKAGE, "chromium", "chromium-browser", "google-chrome")
-"""The first draws no windows that nobody sees, and is three times as quick as the others."""
+"""Executables in order of preference. The headless shell draws no hidden windows and is three times as fast."""
 OFFLINE_FLAGS = (
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
     "--disable-domain-reliability",
     "--disable-quic",
     "--no-pings",
 )
-"""Beside what Playwright switches off by itself: it calls nobody, and finds nobody but this machine."""
+"""Flags, in addition to Playwright's own, that stop the browser from contacting or resolving any host but this one."""
 
 
 def find_chromium() -> str | None:
-    """Where CHROMIUM says, else the first that is on PATH."""
+    """Return the path in the CHROMIUM variable, or else the first known browser on PATH, or None."""
     return os.environ.get("CHROMIUM") or next(filter(None, map(shutil.which, EXECUTABLE_NAMES)), None)
 
 

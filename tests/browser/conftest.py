@@ -1,4 +1,4 @@
-"""One browser for a worker, and one installation whose pages all tests but the worked cases look at."""
+"""Fixtures for the browser tests: one browser per worker, and one installation shared by all but the worked cases."""
 
 from collections.abc import AsyncIterator
 

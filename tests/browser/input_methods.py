@@ -1,4 +1,4 @@
-"""How somebody uses a page: with a mouse or a finger, or with the keyboard alone."""
+"""The ways in which a test user operates a page: with a mouse or finger, or with the keyboard only."""
 
 from playwright.async_api import Locator
 
@@ -7,7 +7,7 @@ SAME_RADIO_GROUP_JS = "e => e.type === 'radio' && document.activeElement.name ==
 
 
 class PointerInput:
-    """By pointing at things."""
+    """Operates a page with a mouse or a finger."""
 
     async def press(self, target: Locator) -> None:
         await target.click()
@@ -23,7 +23,7 @@ class PointerInput:
 
 
 class KeyboardInput(PointerInput):
-    """By the keyboard alone: Tab goes on until it is there."""
+    """Operates a page with the keyboard only, pressing Tab until the target has the focus."""
 
     async def press(self, target: Locator) -> None:
         await self._move_focus_to(target)
@@ -38,7 +38,9 @@ class KeyboardInput(PointerInput):
             await target.page.keyboard.type(text)
 
     async def _type_datetime(self, target: Locator, text: str) -> None:
-        """In the order of the browser's own language: some write the month first, and halves of the day."""
+        """Type a date and time in the order of the browser's locale, which may put the month first and use AM and
+        PM.
+        """
         day, hour = text.split("T")
         (year, month, date), half = day.split("-"), "a" if hour < "12" else "p"
         for order in ((month, date), (date, month)):
@@ -61,7 +63,7 @@ class KeyboardInput(PointerInput):
             await target.page.keyboard.press("ArrowDown")
 
     async def _move_focus_to(self, target: Locator) -> None:
-        """Among radio buttons of one question arrows lead on."""
+        """Move the focus to the target with Tab, or with the arrow keys inside a group of radio buttons."""
         for _ in range(200):
             if await target.evaluate(IS_FOCUSED_JS):
                 return

@@ -1,4 +1,4 @@
-"""Evaluations for people to look at: one approved, one that the body objects to, one that waits for facts."""
+"""Sample evaluations for the page tests: one approved, one with an objection, and one that waits for facts."""
 
 from reglament.demo.evaluation import SCORING_API_PATH, EvaluationScenario, load_sample_evaluations
 from reglament.demo.people import DEMO_PASSWORD, make_valid_number
@@ -14,7 +14,10 @@ CLINIC_BIN = "050140000011"
 
 
 async def create_sample_evaluations(town: Installation) -> dict[str, str]:
-    """Their ids. It is April 2023 meanwhile: the order came into force in 2022, and a year is evaluated once it is over."""
+    """Create the sample evaluations and return their ids.
+
+    The clock is moved to April 2023, because the order came into force in 2022 and a year is evaluated after it ends.
+    """
     tables = load_sample_evaluations()
     story_result = await EvaluationScenario(
         town.operator, tables["evaluation-2022/state-institutions"], lambda _: None

@@ -1,4 +1,4 @@
-"""One of every kind of page, each with something on it: what there is to see while a body sits."""
+"""A list of every kind of portal page, and the sample data that fills them while a commission is sitting."""
 
 import re
 from dataclasses import dataclass, replace
@@ -24,7 +24,7 @@ AUDITOR_IIN = make_valid_number("70010130199")
 
 @dataclass(frozen=True)
 class SamplePage:
-    """A page as a person sees it; "" is somebody who isn't logged in."""
+    """A portal page and the user who visits it. An empty `visitor` is a user who is not logged in."""
 
     name: str
     visitor: str
@@ -94,17 +94,19 @@ SAMPLE_PAGES = (
     SamplePage("act-taken-over", "operator", f"/services/{PROCEDURE}/take-over-act"),
     SamplePage("not-found", "", "/nowhere"),
     SamplePage("no-such-case", "executor", "/cases?number=KRG%2F2019%2F999999"),
-    SamplePage(
-        "demonstration", "", "/demonstration"
-    ),  # has all bodies formed: no page above can offer to form one then
+    # must be last: it forms all bodies, and then no page offers to form one
+    SamplePage("demonstration", "", "/demonstration"),
 )
 
 
 async def prepare_sample_pages(
     town: Installation, numbers: dict[str, str], user_text: str = "Наубайхана"
 ) -> dict[str, SamplePage]:
-    """By name, while members vote on one application and another has waited for its check too long. `words`: what people
-    call their projects and themselves. Whoever is to visit them and isn't an official is added to the `numbers`."""
+    """Create the sample data and return the pages by name, with their addresses filled in.
+
+    Members are voting on one application, and the check of another is overdue. `user_text` is used as project title and
+    applicant name. Visitors who are not officials are added to `numbers`.
+    """
     published, list_case = town.stage.published, await create_paid_list_case(town)
     evaluations = await create_sample_evaluations(town)
     late, voted = await create_waiting_case(town, user_text), await create_waiting_case(town, user_text, acts=4)
@@ -142,14 +144,14 @@ async def prepare_sample_pages(
 
 
 async def _get_verification_code(town: Installation, case: CaseDriver) -> str:
-    """At the foot of its receipt."""
+    """Return the verification code printed at the bottom of the case's receipt."""
     clerk = await town.stage.get_client("clerk")
     _, pdf = await clerk.file(f"/api/intake/v1/applications/{case.application}/receipt/paper")
     return re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", words_on(pdf))[0]
 
 
 async def create_paid_list_case(town: Installation) -> CaseDriver:
-    """Paid, so that whoever is on it has a letter."""
+    """Play a case for a list of people until it is paid, so that everyone on the list has a letter."""
     published, worked = load_worked_case(LIST_PROCEDURE, "granted")
     case = CaseDriver(
         await town.get_stage(LIST_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)), worked
@@ -159,7 +161,10 @@ async def create_paid_list_case(town: Installation) -> CaseDriver:
 
 
 async def _create_returned_payment(list_case: CaseDriver) -> str:
-    """The share of the first on the list, which is due again; the second had died."""
+    """Record that the first person's payment came back and that the second person has died.
+
+    Return the first one's entitlement id.
+    """
     executor, (first, _), (second, _) = await list_case.stage.get_client("executor"), *list_case.applicant.people[:2]
     dead, base_url = {"number": second, "ground": "death", "since": "2016-04-17"}, "/api/commission/v1"
     await executor.command(f"{base_url}/payments/sozak-social/circumstances", dead)
@@ -170,7 +175,7 @@ async def _create_returned_payment(list_case: CaseDriver) -> str:
 
 
 async def create_waiting_case(town: Installation, user_text: str = "Наубайхана", acts: int = 1) -> CaseDriver:
-    """A case after so many acts of the worked one: registered, it waits for its check."""
+    """Play the first `acts` acts of the worked case. By default the case is registered and waits for its check."""
     _, worked = load_worked_case(PROCEDURE, "granted")
     case = CaseDriver(town.stage, worked.model_copy(update={"acts": worked.acts[:acts]}))
     project = {**case.applicant.project, "title": user_text}
@@ -180,7 +185,7 @@ async def create_waiting_case(town: Installation, user_text: str = "Наубай
 
 
 async def fill_refusal_form(page: Page, application: str) -> None:
-    """The form of its refusal, filled."""
+    """Open an application's refusal form and fill it in."""
     await page.goto(f"/cases/{application}/refuse")
     await page.check("[name=ground][value=incomplete-package]")
     await page.fill("[name=reasons]", REFUSAL_REASONS)

@@ -1,4 +1,4 @@
-"""Pictures of every kind of page, for people to look at: python -m tests.browser.shots FOLDER [--language ru]."""
+"""Take a screenshot of every kind of page: python -m tests.browser.shots FOLDER [--language ru]."""
 
 import argparse
 import asyncio

@@ -1,5 +1,6 @@
-"""A command is done once, by whoever filled its form, however they press, go back, read the page again or come from
-elsewhere."""
+"""Browser tests that a form's command runs exactly once despite repeated clicks or reloads, and never from another
+site.
+"""
 
 from playwright.async_api import Route
 
@@ -13,7 +14,7 @@ READ_FORM_DATA_JS = "() => Object.fromEntries(new FormData(document.querySelecto
 
 
 async def count_refusals(town: Installation, case: CaseDriver) -> int:
-    """How often it was refused."""
+    """Return how many refusal events the case has."""
     await town.wait_until_consistent(case.application)
     state = await town.get("executor", f"/api/notification/v1/applications/{case.application}")
     return sum(entry["event"] == "ApplicationRefused" for entry in state["timeline"])
@@ -48,7 +49,7 @@ class TestCommandRunsOnce:
     async def test_command_runs_once_when_the_same_form_is_posted_again(
         self, town: Installation, visitors: Visitors
     ) -> None:
-        """As a browser without our script sends it whose reader asks for the answer again."""
+        """A browser without the portal's script does this when the user reloads the response."""
         case = await create_waiting_case(town)
         async with visitors.page("executor", DisplaySettings()) as page:
             await fill_refusal_form(page, case.application)
@@ -58,7 +59,7 @@ class TestCommandRunsOnce:
         assert await count_refusals(town, case) == 1
 
     async def test_command_runs_once_when_its_response_is_lost(self, town: Installation, visitors: Visitors) -> None:
-        """The page says so, sends the very same again, and goes on by itself."""
+        """The page reports the lost connection, resends the same request and continues by itself."""
         case, fetched = await create_waiting_case(town), []
 
         async def drop_first_response(route: Route) -> None:
@@ -75,7 +76,7 @@ class TestCommandRunsOnce:
 
 
 async def test_form_posted_from_another_site_is_refused(town: Installation, visitors: Visitors) -> None:
-    """Even one that was copied whole, in the browser of whoever may give it."""
+    """This holds even for an exact copy of the form, in the browser of a user who may run the command."""
     case = await create_waiting_case(town)
     async with visitors.page("executor", DisplaySettings()) as page:
         await fill_refusal_form(page, case.application)

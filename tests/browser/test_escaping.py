@@ -1,4 +1,4 @@
-"""What people write stays text on every page that shows it."""
+"""A browser test that user input is escaped on every page that shows it."""
 
 from tests.browser.sample_pages import prepare_sample_pages
 from tests.browser.visitors import DisplaySettings, Visitors

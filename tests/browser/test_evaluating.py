@@ -1,4 +1,4 @@
-"""An evaluator's year, clicked on a phone without JavaScript: from a new body to its place in the comparison."""
+"""A browser test of an evaluator's year, on a phone without JavaScript: from adding a body to comparing its result."""
 
 from playwright.async_api import Browser, Page, expect
 
@@ -58,7 +58,9 @@ async def add_body_and_open_year(page: Page) -> None:
 
 
 async def import_facts_table(page: Page) -> None:
-    """With a wrong cell, then with an empty one, which is told in the organisation's form."""
+    """Import a table with an invalid cell, then with an empty cell, and enter the missing fact in the organisation's
+    form.
+    """
     table = load_sample_evaluations()["evaluation-2022/state-institutions"].table.read_text().replace("2022", "2023")
     await click_link(page, "Import a table")
     for cell, selector, expected in (("much", ".mistakes dt", "I4"), ("", ".lacking", "спорт бөлімі")):

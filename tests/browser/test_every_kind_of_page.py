@@ -1,4 +1,4 @@
-"""What holds for each kind of page, in every language, on a phone and on a desk."""
+"""Checks that apply to every kind of page, in every language, on a phone and on a desktop."""
 
 import re
 from uuid import uuid4
@@ -24,7 +24,7 @@ FIND_OVERFLOW_JS = """() => {
     || e.getBoundingClientRect().right > innerWidth + 1));
   return wide.map(e => `${e.tagName} ${e.className}: ${e.textContent.trim().slice(0, 60)}`);
 }"""
-"""What is wider than its box or than the screen."""
+"""A script that lists the elements that are wider than their box or than the screen."""
 
 
 NON_PAGE_ROUTE_SUFFIXES = (
@@ -76,6 +76,6 @@ class TestEveryPage:
 
 
 async def find_accessibility_violations(page: Page) -> list[str]:
-    """What axe-core finds against WCAG 2.2 AA."""
+    """Return the violations of WCAG 2.2 AA that axe-core finds on the page."""
     violations = (await Axe().run(page, options=AXE_OPTIONS)).response["violations"]
     return [f"{v['id']}: {node['target']} {node['html'][:120]}" for v in violations for node in v["nodes"]]

@@ -1,4 +1,4 @@
-"""An application from home: on a phone, in Kazakh, with an electronic signature."""
+"""Browser tests of online filing: on a phone, in Kazakh, with a digital signature."""
 
 from collections import Counter
 
@@ -19,7 +19,7 @@ DRAFT_SECTIONS = ("give-own-data", "give-project", "give-documents")
 
 
 async def log_in(page: Page, number: str) -> None:
-    """From the service's page, and back to it."""
+    """Log in by certificate, starting from the service's page and returning to it."""
     await page.goto(f"/services/{PROCEDURE}")
     await page.get_by_text("Өтінім беру").click()
     await page.fill("[name=number]", number)
@@ -28,7 +28,7 @@ async def log_in(page: Page, number: str) -> None:
 
 
 async def fill_draft(page: Page, visitors: Visitors, number: str) -> None:
-    """To a draft in which nothing lacks."""
+    """Start a draft and fill in all its required sections."""
     answers = {"tel": "+77015550123", "email": "aliya@example.kz", "decimal": "3000000"}
     walker = PageWalker(visitors, PHONE, PointerInput(), answers, case=number)
     await page.get_by_role("button", name="Өтінім беру").click()
@@ -38,7 +38,7 @@ async def fill_draft(page: Page, visitors: Visitors, number: str) -> None:
 
 
 async def sign_and_file(page: Page) -> str:
-    """The whole is read and signed; returns the application."""
+    """Review the draft, sign it and return the application's id."""
     await page.click("[data-command=file-application]")
     await page.check("[name=consent]")
     await page.press("[name=consent]", "Enter")

@@ -47,7 +47,7 @@ async def test_new_operator_gets_from_the_printed_code_to_a_first_receipt(browse
 
 
 async def adopt_procedure(page: Page) -> None:
-    """Shymkent's grant, which takes applications only during a call."""
+    """Copy Shymkent's grant procedure for the region and announce a call, which it needs to accept applications."""
     before, ahead = (datetime.now(UTC).date() + timedelta(days=days) for days in (-7, 7))
     await click_link(page, "Choose a regulation")
     await click_link(page, "Shymkent")
@@ -60,7 +60,7 @@ async def adopt_procedure(page: Page) -> None:
 
 
 async def add_clerk(page: Page) -> str:
-    """Somebody for the chancellery; their one-time code."""
+    """Open an account for a chancellery clerk and return their one-time code."""
     await click_link(page, "Roles that nobody holds")
     await click_link(page, "chancellery")
     await submit_form(page, number=CLERK_IIN, name="Сәуле Ахметова")

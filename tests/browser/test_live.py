@@ -1,4 +1,4 @@
-"""An open page changes when the case does, or the sitting."""
+"""Browser tests that an open page updates when its case or sitting changes."""
 
 from reglament.demo.driver import MEMBER_HANDLES
 from reglament.demo.worked_cases import load_worked_case

@@ -1,5 +1,7 @@
-"""The real NCALayer listens on the visitor's own machine, and the page comes from elsewhere by https. So here somebody answers
-where NCALayer would, and the browser takes the page for one from the internet."""
+"""Browser tests of signing with NCALayer, which listens on the user's machine while the page comes over HTTPS.
+
+A fake server listens on NCALayer's port, and the browser treats the page as coming from the internet.
+"""
 
 import json
 import ssl
@@ -26,7 +28,7 @@ MessageHandler = Callable[[Any], Any]
 
 
 class PublicSite(NamedTuple):
-    """A browser, and the pages as if they came from the internet."""
+    """A browser, and the portal served over TLS as if it were on the internet."""
 
     browser: Browser
     address: str
@@ -45,7 +47,7 @@ async def public_site(town: Installation, tmp_path_factory: pytest.TempPathFacto
 
 @asynccontextmanager
 async def open_login_page(public_site: PublicSite, *permissions: str) -> AsyncIterator[tuple[BrowserContext, Page]]:
-    """`allowed`: to this site by the visitor."""
+    """Open the login page. `permissions` are those that the user has granted to the site."""
     context = await public_site.browser.new_context(base_url=public_site.address, ignore_https_errors=True, locale="ru")
     await context.grant_permissions([*permissions])
     page = await context.new_page()
@@ -60,7 +62,7 @@ async def open_login_page(public_site: PublicSite, *permissions: str) -> AsyncIt
 
 @asynccontextmanager
 async def fake_ncalayer(public_site: PublicSite, handler: MessageHandler) -> AsyncIterator[None]:
-    """Somebody where NCALayer would be."""
+    """Run a fake NCALayer server that answers each message with the handler's result."""
 
     async def serve_socket(socket: Any) -> None:
         await socket.send(json.dumps(GREETING))
@@ -93,7 +95,7 @@ class TestNcalayerErrorMessages:
             await page.get_by_text("NCALayer не отвечает. Запустите программу").wait_for()
 
     async def test_page_explains_that_the_browser_blocks_ncalayer(self, public_site: PublicSite) -> None:
-        """Somebody listens, so it is the browser that stands between them."""
+        """NCALayer is running, so only the browser's denied permission blocks the connection."""
 
         async def cancel_signing(_: Any) -> Any:
             return {"status": True, "body": {}}

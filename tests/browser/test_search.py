@@ -1,4 +1,4 @@
-"""Officials find an application by what somebody tells them, and their own work as it comes."""
+"""Browser tests of searching for applications, and of new work appearing on an official's open page."""
 
 from urllib.parse import unquote
 
@@ -53,6 +53,6 @@ async def test_new_work_appears_on_the_open_page(town: Installation, visitors: V
 
 
 async def wait_until_listed(town: Installation, *cases: CaseDriver) -> None:
-    """The register tells of them."""
+    """Wait until the register lists these cases."""
     for case in cases:
         await town.wait_until_consistent(case.application)

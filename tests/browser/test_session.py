@@ -1,4 +1,4 @@
-"""What a session leaves in a browser, and what its end takes away: nothing that was typed."""
+"""Browser tests of where session secrets are stored, and that an expired session loses no typed input."""
 
 from tests.browser.sample_pages import REFUSAL_REASONS, SamplePage, create_waiting_case, fill_refusal_form
 from tests.browser.visitors import DisplaySettings, Visitors

@@ -1,4 +1,4 @@
-"""The cases worked by hand beside each procedure's data, clicked in a browser, come out as worked."""
+"""Play each procedure's hand-calculated worked cases in a browser and compare the results with the expected ones."""
 
 from collections.abc import AsyncIterator, Iterator
 from datetime import UTC, datetime
@@ -30,7 +30,7 @@ ALL_COUNTER_CASES = [
     for name in sorted(find_case_files(code))
     if not name.startswith("portal-")
 ]
-"""From the counter on; test_filing.py has the way from home."""
+"""All worked cases that start at the counter. Online filing is covered by test_filing.py."""
 CASE_WITH_EXPERTISE = ("karaganda-2019/innovation-projects", "granted")
 CASE_WITHOUT_JAVASCRIPT = ("karaganda-2019/new-business-ideas", "granted")
 CASE_BY_KEYBOARD = ("shymkent-2019/new-business-ideas", "granted")
@@ -53,7 +53,7 @@ def with_display_settings(sample: list[tuple[str, str]]) -> list[Any]:
 
 @pytest.fixture(scope="module")
 def slow_time() -> Iterator[None]:
-    """Legal time goes on a hundred times slower than the machine's: however busy that is, an act is done in its minute."""
+    """Make legal time run a hundred times slower, so that each act happens within its minute even on a busy machine."""
     moved = {"to": datetime.now(UTC), "since": datetime.now(UTC)}
 
     async def now(_: DemonstrationClock) -> datetime:
@@ -72,14 +72,14 @@ def slow_time() -> Iterator[None]:
 async def town(
     mode: str, bootstrap: str | None, slow_time: None, tmp_path_factory: pytest.TempPathFactory
 ) -> AsyncIterator[Installation]:
-    """One whose clock the cases alone move."""
+    """An installation whose clock is moved only by the worked cases."""
     async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("clicked")) as town:
         yield town
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def visitors(town: Installation, browser: Browser) -> AsyncIterator[Visitors]:
-    """They log in once, with the roles that they have for every procedure."""
+    """Browser users who log in once, after they have been granted their roles for every procedure."""
     for code in load_all_editions():
         await town.get_stage(
             code, parse_local_time("2015-01-05 09:00", "Asia/Almaty")

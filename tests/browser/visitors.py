@@ -1,4 +1,4 @@
-"""People at their browsers: each logs in once, then opens pages in any language and width."""
+"""Browser sessions of test users. Each user logs in once and then opens pages in any language and width."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -13,12 +13,12 @@ from shared.texts.languages import Language
 
 VIEWPORT_HEIGHT_BY_WIDTH = {360: 740, 1280: 900}
 PAGE_CLOSE_TIMEOUT_SECONDS = 10
-"""Seconds. Once in some hundred times Chromium never says that a page is closed; it then goes with its browser context."""
+"""Chromium occasionally never confirms that a page closed. Such a page is closed later with its browser context."""
 
 
 @dataclass(frozen=True)
 class DisplaySettings:
-    """How somebody sees the pages."""
+    """The language and screen width with which a user views the pages."""
 
     language: Language = "kk"
     width: int = 1280
@@ -29,7 +29,11 @@ class DisplaySettings:
 
 @dataclass
 class Visitors:
-    """`numbers`: of those who have accounts, by handle; "" is somebody who isn't logged in. `options`: of their browsers."""
+    """The browser contexts of test users, one per user.
+
+    `numbers` maps each user's handle to their IIN; an empty handle is a user who is not logged in. `options` are passed
+    to each new context.
+    """
 
     browser: Browser
     url: str
@@ -38,7 +42,7 @@ class Visitors:
     _contexts: dict[str, BrowserContext] = field(default_factory=dict)
 
     async def get_context(self, handle: str) -> BrowserContext:
-        """The browser of this person, logged in."""
+        """Return the user's browser context, logging them in on first use."""
         number = self.numbers.get(handle, "")
         if number not in self._contexts:
             self._contexts[number] = context = await self.browser.new_context(base_url=self.url, **self.options)
@@ -55,7 +59,7 @@ class Visitors:
         await page.wait_for_url(lambda url: not url.endswith("/login"))
 
     async def submit_credentials(self, page: Page, handle: str) -> None:
-        """On a page that asks who is there."""
+        """Fill in and submit the login form on the current page."""
         await page.fill("[name=number]", self.numbers[handle])
         await page.fill("[name=password]", DEMO_PASSWORD)
         await page.press("[name=password]", "Enter")

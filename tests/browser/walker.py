@@ -1,7 +1,6 @@
-"""Somebody who knows no procedure: opens what their own work lists, presses the button there, fills each field by what it
-looks like.
+"""A simulated user who knows no procedure: opens their work list, presses the offered button and fills in the form.
 
-Only pages are read. Whatever a page offers must work, so a procedure that nobody has seen is played to its end too.
+It reads only the pages. Everything that a page offers must work, so it can also play an unknown procedure to its end.
 """
 
 import re
@@ -15,27 +14,30 @@ from tests.browser.input_methods import PointerInput
 from tests.browser.visitors import DisplaySettings, Visitors
 
 ACTION_BUTTON_PATTERN = re.compile(r'class="(button|ballot)\b')
-"""What waits for others too stands in one's work, with nothing to press yet."""
+"""Matches a button or ballot. A work list also shows items that wait for other people, and those have neither."""
 READ_FORM_FIELDS_JS = """form => [...form.querySelectorAll('input, select, textarea')].filter(e => e.checkVisibility()).map(e => ({
   name: e.name, value: e.value, ticked: e.checked, needed: e.required, label: e.closest('label')?.innerText ?? '',
   kind: e.type === 'text' ? e.inputMode || 'text' : e.type, options: [...e.options ?? []].map(o => o.value),
   paper: e.closest('.paper') && !e.closest('.paper').querySelector('.quiet') ? e.closest('.paper').innerText : null }))"""
-"""What a form asks, as it is seen. A paper without a quiet "if you have it" is needed."""
+"""A script that lists a form's visible fields. A document counts as required unless it has an "if you have it" note."""
 DEFAULT_ANSWERS = {"number": "2", "text": "Наубайхана", "textarea": "Жоба шарттарға сәйкес келеді."}
-"""By what a field looks like; who applies adds the own number, phone and address."""
+"""The value to type into each kind of field. An applicant adds their own IIN, phone and email address."""
 RESULT_SELECTOR = ".errors, [role=status]"
-"""What is wrong, or what was done."""
+"""Selects the error list or success message that appears after a form is submitted."""
 FormField = dict[str, Any]
 
 
 class WalkerStuck(AssertionError):
-    """A page refused what it had offered, or offered nothing where somebody's work was."""
+    """A page refused a command that it had offered, or offered nothing although the user had work to do."""
 
 
 @dataclass
 class PageWalker:
-    """`case`: the application that all of it is about. `minded`: what people have in mind, by the values or words of choices;
-    where nothing of it is offered they take the first."""
+    """A simulated user who completes tasks by reading the pages and filling in their forms.
+
+    `case` identifies the application. `preferred_choices` are the option values or labels to pick; if none is offered,
+    the first option is picked.
+    """
 
     visitors: Visitors
     look: DisplaySettings
@@ -43,15 +45,18 @@ class PageWalker:
     answers: dict[str, str] = field(default_factory=dict)
     preferred_choices: tuple[str, ...] = ()
     is_backdated: bool = False
-    """Whether it was done on paper before, at the moment that they answer."""
+    """Whether the step was done on paper earlier, so that the user enters that earlier time."""
     table: bytes = b""
-    """The list of people that an organisation brought."""
+    """The content of the table of people to upload."""
     case: str = ""
     pressed_buttons: list[str] = field(default_factory=list)
-    """What was pressed, in its order."""
+    """The labels of the buttons pressed so far, in order."""
 
     async def find_task(self, handle: str, kind: str) -> str | None:
-        """Where this person's own work leads for a step of this kind: to the application, or to a sitting about it."""
+        """Return the URL at which this user can do a step of this kind for the case, or None.
+
+        It may be a sitting's page.
+        """
         request = (await self.visitors.get_context(handle)).request
         start = await (await request.get("/")).text()
         rows: list[str] = re.findall(rf'href="([^"]+)"[^>]*data-kind="{kind}"', start)
@@ -62,7 +67,10 @@ class PageWalker:
         return None
 
     async def do_task(self, handle: str, url: str, button: int = 0) -> str:
-        """Does what is offered first there, or the alternative beside it; returns the page that it leads to."""
+        """Run the command that the page offers first, or the alternative at index `button`.
+
+        Return the resulting page's path.
+        """
         async with self.visitors.page(handle, self.look) as page:
             await page.goto(url)
             if not await (form := page.locator(".now form")).count():
@@ -75,7 +83,7 @@ class PageWalker:
             return urlsplit(page.url).path
 
     async def run_named_command(self, handle: str, command: str) -> None:
-        """What isn't a step but may be done: it is found by its name."""
+        """Run an optional command that is not a step, finding it by name on the case's page."""
         async with self.visitors.page(handle, self.look) as page:
             await page.goto(self.case)
             await self.input_method.press(page.locator(f'[data-command^="{command}"]').first)
@@ -92,7 +100,7 @@ class PageWalker:
         self.pressed_buttons.append(name)
 
     async def fill(self, form: Locator) -> None:
-        """What has to be answered and isn't; a moment as they know it."""
+        """Fill in the form's required empty fields, its choices, and its date and time fields."""
         if self.is_backdated:
             await self.input_method.press(form.locator("details:not([open]) > summary").first)
         form_fields: list[FormField] = await form.evaluate(READ_FORM_FIELDS_JS)

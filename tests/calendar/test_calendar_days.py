@@ -1,4 +1,4 @@
-"""The calendar against official days off that are known from the Government's resolutions and the law on holidays."""
+"""Tests the calendar against the official days off in government resolutions and the law on holidays."""
 
 from datetime import UTC, date, datetime
 from importlib.metadata import version
@@ -40,7 +40,7 @@ class TestYear2019:
             return reason.code, reason.params.get("holiday") or reason.params.get("worked")
 
         assert reason_for(3, 22) == ("holiday", "nauryz")
-        assert reason_for(3, 23) == ("holiday", "nauryz")  # a Saturday, but the holiday says more
+        assert reason_for(3, 23) == ("holiday", "nauryz")  # A Saturday, but the holiday takes priority.
         assert reason_for(3, 24) == ("weekend", None)
         assert reason_for(3, 25) == ("holiday-moved", "nauryz")
         assert reason_for(5, 10) == ("day-off-transferred", "2019-05-04")
@@ -48,7 +48,7 @@ class TestYear2019:
 
 
 class TestLatestConfirmedYears:
-    """From Monday to Friday, by the calendars on egov.kz."""
+    """Days off from Monday to Friday, according to the calendars on egov.kz."""
 
     def test_weekday_holidays_of_2025_match_the_official_calendar(self) -> None:
         # 8, 22 and 23 March, 6 July, 30 August and 25 October fell on weekends. Fri 3 January for Sun 5. Kurban Ait: 6 June.

@@ -19,7 +19,7 @@ Pool: TypeAlias = "asyncpg.Pool[asyncpg.Record]"
 
 @pytest.fixture
 async def pool(postgres: EmbeddedPostgres) -> AsyncIterator[Pool]:
-    """A database that holds nothing but the clock."""
+    """A connection pool for a new database that holds only the clock."""
     name = f"reglament_clock_{uuid4().hex}"
     admin = await asyncpg.connect(postgres.dsn("postgres"))
     await admin.execute(f"create database {name}")

@@ -1,4 +1,7 @@
-"""Due instants worked by hand. Asia/Almaty was +06 until 2024-03-01 and is +05 since; Asia/Atyrau is +05."""
+"""Tests of hand-calculated deadlines.
+
+Asia/Almaty was UTC+6 until 2024-03-01 and is UTC+5 since; Asia/Atyrau is UTC+5.
+"""
 
 from datetime import UTC, datetime
 
@@ -12,7 +15,7 @@ ALMATY = get_calendar("Asia/Almaty")
 
 
 def almaty_time(text: str) -> datetime:
-    """A civil time in Almaty."""
+    """Parse a local time in Almaty."""
     return datetime.fromisoformat(text).replace(tzinfo=ALMATY.zone)
 
 

@@ -1,4 +1,4 @@
-"""Laws of `due`, against counts that walk minute by minute and day by day and know nothing of its arithmetic."""
+"""Property tests of `compute_deadline`, checked against naive minute-by-minute and day-by-day counting."""
 
 from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
@@ -35,7 +35,7 @@ MOMENTS_AND_PAUSES = WHOLE_MINUTES.flatmap(lambda at: st.tuples(st.just(at), pau
 
 
 def is_working_minute(minute: datetime, zone: str) -> bool:
-    """Whether the minute that starts then is working time, said once more in plain words."""
+    """Return True if this minute is working time. It deliberately restates the default hours."""
     local = minute.astimezone(ZoneInfo(zone))
     return get_calendar(zone).is_working_day(local.date()) and (
         time(9) <= local.time() < time(13) or time(14, 30) <= local.time() < time(18, 30)
@@ -54,7 +54,7 @@ def count_minutes(moment: datetime, minutes: int, zone: str, pauses: list[Pause]
 
 
 def first_counted_day(moment: datetime, zone: str) -> date:
-    """The day that the term starts on: that of the moment, or the next working day."""
+    """Return the day on which a time limit starts: the moment's own day, or the next working day."""
     local = moment.astimezone(ZoneInfo(zone))
     day = local.date() + timedelta(days=local.time() >= time(18, 30))
     while not get_calendar(zone).is_working_day(day):
@@ -71,14 +71,14 @@ def count_days(moment: datetime, days: int, zone: str, pauses: list[Pause]) -> d
 
 
 def is_day_paused(day: date, zone: str, pauses: list[Pause]) -> bool:
-    """Whether any minute of working time of that day is paused; pauses here begin and end on whole minutes."""
+    """Return True if any working minute of this day is paused. Pauses in these tests start and end on whole minutes."""
     nine = datetime.combine(day, time(9), ZoneInfo(zone)).astimezone(UTC)
     minutes = (nine + n * MINUTE for n in range(570))
     return bool(pauses) and any(is_working_minute(at, zone) and is_paused(at, pauses) for at in minutes)
 
 
 def count_months(moment: datetime, months: int, zone: str) -> date:
-    """Day by day until the month and the day are the ones sought, or the month they were sought in is over."""
+    """Step day by day to the same day of the target month (or its last day), then on to a working day."""
     first = day = first_counted_day(moment, zone)
     target_month = (first.year * 12 + first.month - 1) + months
     while day.year * 12 + day.month - 1 < target_month or day.day < first.day:
@@ -191,7 +191,7 @@ class TestLimitInMonths:
 
 
 def calendar_with_hours(half_hours: list[int], week: set[int]) -> Calendar:
-    """Almaty's calendar with any working time, in half hours of the day."""
+    """Return the Almaty calendar with custom working hours, given as half hours since midnight."""
     begin, rest, back, end = (f"{n // 2:02}:{n % 2 * 30:02}" for n in sorted(half_hours))
     days = [("mon", "tue", "wed", "thu", "fri", "sat", "sun")[n] for n in sorted(week)]
     return get_calendar(

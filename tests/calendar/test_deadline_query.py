@@ -12,7 +12,7 @@ QUERY = {"zone": "Asia/Almaty", "from": "2019-03-07T05:00Z", "term": {"working_d
 
 
 def provider_calendar(code: str) -> Calendar:
-    """One provider is known, in the west of the country."""
+    """Return the calendar of the only known provider, which is in Atyrau."""
     if code != "atyrau-department":
         raise ValueError(f"no procedure has the provider {code!r}; known: atyrau-department")
     return get_calendar("Asia/Atyrau")

@@ -1,4 +1,4 @@
-"""What an operator says of the calendar in a file of their own, over the product's data."""
+"""Tests of the operator's calendar overlay file, which adds to the built-in calendar data."""
 
 from datetime import UTC, date, datetime
 from pathlib import Path
@@ -32,7 +32,7 @@ def calendar_with_overlay(tmp_path: Path, text: str) -> Calendar:
 
 
 def three_day_deadline(days: Calendar) -> Due:
-    """3 working days from Tuesday 8 June 2027, 11:00 (+05)."""
+    """Return the deadline of 3 working days from Tuesday 8 June 2027, 11:00 (+05)."""
     return compute_deadline(datetime(2027, 6, 8, 6, tzinfo=UTC), Term(working_days=3), days)
 
 

@@ -1,4 +1,6 @@
-"""Working time of a provider's own: from Monday to Saturday, 08:00 to 17:00, with a break from 12:00 to 13:00."""
+"""Tests deadlines under a provider's own hours: Monday to Saturday, 08:00 to 17:00, with a break from 12:00 to
+13:00.
+"""
 
 from datetime import UTC, datetime
 
@@ -21,7 +23,7 @@ PROVIDER_CALENDAR = get_calendar("Asia/Almaty", working_time=PROVIDER_HOURS)
 
 
 def september_time(day: int, hour: int, minute: int = 0) -> datetime:
-    """September 2019 in Almaty, +06; the 6th is a Friday."""
+    """Return a local time in Almaty (+06) in September 2019. The 6th is a Friday."""
     return datetime(2019, 9, day, hour - 6, minute, tzinfo=UTC)
 
 

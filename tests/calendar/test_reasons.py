@@ -14,7 +14,7 @@ LANGUAGES = {"kk", "ru", "en"}
 
 
 def render_plain(reason: Reason, locale: Locale) -> str:
-    """The sentence with plain spaces: Babel puts narrow ones that don't break before "г." and "ж."."""
+    """Render a reason with ordinary spaces. Babel puts narrow no-break spaces before "г." and "ж."."""
     return reason.render(locale, ALMATY).replace("\u202f", " ")
 
 

@@ -1,4 +1,4 @@
-"""A few lines in place of the whole account."""
+"""Tests of the short explanation of a deadline."""
 
 from datetime import datetime
 from zoneinfo import ZoneInfo

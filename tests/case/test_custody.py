@@ -1,4 +1,4 @@
-"""Who has a case, and what a service writes after it has handed the case over."""
+"""Custody of a case, and events that a service writes after it has handed the case over."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""A term that the text gives for one outcome only."""
+"""A time limit that the act sets for only one outcome of a step."""
 
 from typing import cast
 from uuid import UUID
@@ -10,12 +10,15 @@ from tests.procedure.builders import EventBuilder
 
 
 def build_assigned_case() -> Case:
-    """Shymkent, registered and assigned: the check is next, of which only a refusal is timed."""
+    """Build a Shymkent case that is registered and assigned.
+
+    Its next step, the check, has a time limit only for a refusal.
+    """
     history = EventBuilder()
     registered = history.complete_step("intake", "register")
     history.complete_step("intake", "assign", rests_on=[registered])
     published = load_all_editions()["shymkent-2019/innovation-projects"]
-    registration = cast("ApplicationRegistered", None)  # a deadline asks nothing of it
+    registration = cast("ApplicationRegistered", None)  # the deadline does not use the registration
     return Case("intake", str(UUID(int=1)), history.events, registration, published)
 
 

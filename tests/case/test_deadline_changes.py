@@ -1,4 +1,4 @@
-"""Terms that stand still or are given more time: what the facts say of a deadline, worked by hand."""
+"""Pauses and extensions of time limits, checked against deadlines calculated by hand."""
 
 from datetime import UTC, datetime
 from typing import cast
@@ -20,12 +20,14 @@ PUBLISHED = load_all_editions()[KARAGANDA]
 
 
 def almaty_time(day: int, hour: int, minute: int = 0) -> datetime:
-    """September 2019 in Almaty."""
+    """Return the given day and time of September 2019 in Almaty, as UTC."""
     return datetime(2019, 9, day, hour - 6, minute, tzinfo=UTC)
 
 
 class CaseUnderCheck(EventBuilder):
-    """Registered on Monday 9 September 10:00: the check is open, 2 working days from then (000 §5.2)."""
+    """A case registered on Monday 9 September at 10:00. Its check step is open for 2 working days (Karaganda act,
+    §5.2).
+    """
 
     def __init__(self) -> None:
         super().__init__()
@@ -48,7 +50,7 @@ class CaseUnderCheck(EventBuilder):
 
     @property
     def case(self) -> Case:
-        unread = cast("ApplicationRegistered", None)  # a deadline asks nothing of it
+        unread = cast("ApplicationRegistered", None)  # the deadline does not use the registration
         return Case("intake", str(UUID(int=1)), self.events, unread, PUBLISHED)
 
     def get_deadline(self) -> datetime:
@@ -67,7 +69,9 @@ class CaseUnderCheck(EventBuilder):
 
 
 class TestPausedClock:
-    """From Tuesday 10 September 11:00 until Monday 16 September 18:30, unless it is started before."""
+    """The clock is paused from Tuesday 10 September 11:00 until Monday 16 September 18:30, unless it is restarted
+    earlier.
+    """
 
     def build_paused_case(self) -> tuple[CaseUnderCheck, CaseEvent]:
         history = CaseUnderCheck()

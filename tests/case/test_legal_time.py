@@ -1,4 +1,4 @@
-"""A case's own facts never go back in legal time, whatever the clock of a demonstration does."""
+"""The events of a case never go back in legal time, even if a demo's clock does."""
 
 from datetime import timedelta
 

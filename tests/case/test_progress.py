@@ -1,4 +1,4 @@
-"""The rules of `progress`, each on the smallest case that shows it. Whole cases of real acts are in tests/histories."""
+"""The rules of the progress calculation, each on a minimal case. Complete cases of real acts are in tests/histories."""
 
 from datetime import timedelta
 
@@ -256,7 +256,7 @@ TWO_REPORTS_PROCEDURE = build_procedure(
 
 class TestTimeLimitFromLastPrerequisite:
     def build_history(self) -> EventBuilder:
-        """The income at minute 1, the inspection at minute 2."""
+        """Build a history with the income report at minute 1 and the inspection at minute 2."""
         case = EventBuilder()
         self.registered = case.complete_step("intake", "register")
         self.income = case.complete_step("expertise", "income", "negative", [self.registered])

@@ -1,11 +1,12 @@
-"""Steps that are for some cases only: passed over in the others, which go on with whoever comes next."""
+"""Steps that apply only to some cases. Other cases skip them and continue with the next step."""
 
 from shared.case.progress import Progress, calculate_progress
 from shared.case.timeline import is_unreachable
 from tests.procedure.builders import EventBuilder, build_action, build_procedure, done_and_open_codes
 
 FEE_STEP = {"code": "fee", "kind": "bring", "role": "applicant", "documents": ["receipt"]}
-# Two services concur side by side; only where both do, a fee is paid, and only once it is paid, the house is looked at.
+# Two authorities give consent in parallel. A fee is paid only if both consent, and the site is visited only after the
+# fee.
 PERMIT_PROCEDURE = build_procedure(
     [
         build_action("register", {"kind": "register", "role": "chancellery"}),

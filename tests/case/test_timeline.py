@@ -1,4 +1,4 @@
-"""A case's way as people see it: what was done, whose turn it is and until when, what is still to come."""
+"""The timeline of a case: completed actions, the open action with its deadline, and actions still ahead."""
 
 import pytest
 
@@ -12,7 +12,7 @@ BUSINESS_IDEAS_PROCEDURE = "karaganda-2019/new-business-ideas"
 def build_worked_timeline(
     name: str, act_count: int | None = None, code: str = BUSINESS_IDEAS_PROCEDURE
 ) -> list[dict[str, object]]:
-    """After so many acts of a worked case; after all of them, if none are named."""
+    """Return the timeline of a worked example after its first `act_count` acts, or after all of them."""
     published, worked = load_worked_case(code, name)
     return build_action_timeline(
         SimulatedCase(published, worked.model_copy(update={"acts": worked.acts[:act_count]})).case

@@ -1,4 +1,4 @@
-"""The act's total while it is the applicant's turn."""
+"""The act's total time limit pauses while the case waits for the applicant."""
 
 from datetime import UTC, datetime
 from types import SimpleNamespace

@@ -1,4 +1,4 @@
-"""The commission at work."""
+"""Fixtures that run the commission service."""
 
 from collections.abc import AsyncIterator
 from datetime import timedelta
@@ -14,6 +14,7 @@ from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
 
 @pytest.fixture(scope="session")
 async def shared_office(postgres: EmbeddedPostgres) -> AsyncIterator[CommissionDriver]:
+    """One commission service with its own database, shared by the whole test session."""
     store, vault = await open_empty_store(postgres, "commission"), await open_empty_vault(postgres)
     node = build(store, vault, FixedClock())
     await node.start()
@@ -29,7 +30,7 @@ async def shared_office(postgres: EmbeddedPostgres) -> AsyncIterator[CommissionD
 
 @pytest.fixture
 async def office(shared_office: CommissionDriver) -> CommissionDriver:
-    """A day after the receipt, with a body of its own."""
+    """The shared commission service with a new body, and its clock set to a day after the application's receipt."""
     shared_office.clock.at = RECEIVED_AT + timedelta(days=1, hours=1)
     shared_office.grants.clear()
     await shared_office.form_body()

@@ -1,4 +1,4 @@
-"""A district that pays: by lists, and month by month to applicants. People are known by their places among `NUMBERS`."""
+"""A test district that pays benefits, both by lists and monthly to applicants. A person is an index into `IINS`."""
 
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
@@ -30,8 +30,10 @@ IINS = sorted({make_valid_number(f"900101{place:05d}") for place in range(40_000
 
 
 def _build_edition(provider: str, for_lists: bool, **gives: Any) -> PublishedEdition:
-    """The procedure for memorial days, or one like it that gives an applicant 1 000 tenge a month, to the end of the year or
-    for two years, or 5 000 once."""
+    """Build the memorial-days edition or, without `for_lists`, a variant for individual applicants.
+
+    The variant grants 1,000 tenge a month (until the end of the year, or for two years), or 5,000 tenge once.
+    """
     edition = build_memorial_days_edition().edition.model_dump(mode="json", exclude_unset=True, by_alias=True)
     definition = edition["procedure"]
     definition["provider"]["code"] = provider
@@ -50,7 +52,10 @@ def _build_edition(provider: str, for_lists: bool, **gives: Any) -> PublishedEdi
 
 @dataclass
 class District:
-    """All is applied for on 11 April 2016 and granted on the 20th, from a budget of 1 000 000."""
+    """A provider that pays benefits.
+
+    Applications arrive on 11 April 2016 and are granted on the 20th; the budget is 1,000,000.
+    """
 
     office: CommissionDriver
     code: str = field(default_factory=lambda: f"district-{uuid4().hex[:8]}")
@@ -99,7 +104,7 @@ class District:
         return application
 
     async def propose_list(self, *parts: list[int], **overrides: Any) -> UUID:
-        """For 9 May: 5 × 2 121 = 10 605 each."""
+        """Register and admit a list for 9 May, which grants 5 × 2 121 = 10 605 tenge to each person."""
         application, people = uuid4(), sum(map(len, parts))
         registered = build_list_registration(application, self.code, self.editions[True]).model_copy(update=overrides)
         await self._register_and_admit(application, registered, people)
@@ -134,7 +139,7 @@ class District:
         )
 
     async def lift_circumstance(self, person_index: int, why: str, ground: str = "death") -> str | None:
-        """Why it is refused, if it is."""
+        """Lift a circumstance and return the error code, or None if the command is accepted."""
         fields: dict[str, Any] = {"number": IINS[person_index], "ground": ground, "why": why, "reason": "-"}
         refused: str | None = (
             (await self.office.post(EXECUTOR, f"{self.payments_path}/circumstances/lifted", **fields))
@@ -144,7 +149,7 @@ class District:
         return refused
 
     async def issue_pay_list(self, **fields: Any) -> list[tuple[int, str]]:
-        """A new one; empty where nothing is due."""
+        """Issue a new pay list and return its (person, sum) rows, which are empty if nothing is due."""
         await self.office.wait_until_processed()
         response = (await self.office.post(EXECUTOR, f"{self.payments_path}/pay-lists", **fields)).json()
         return (
@@ -158,14 +163,14 @@ class District:
         return await self.read_paid_sums(f"/lists/{application}/pay-list.xlsx")
 
     async def read_paid_sums(self, path: str) -> list[tuple[int, str]]:
-        """Who is paid how much by the bank's table there."""
+        """Return the (person, sum) rows of the bank table at this path."""
         return sorted((IINS.index(row[1]), f"{row[4]:.2f}") for row in await self.read_table_rows(path))
 
     async def read_table_rows(self, path: str) -> list[Any]:
         return list(load_workbook(BytesIO((await self.office.get_ok(EXECUTOR, path)).content)).worksheets[0].values)[1:]
 
     async def get_reserved_and_owed(self) -> tuple[str, str]:
-        """What the budget holds, and what is to be given back."""
+        """Return the amount reserved in the 2016 budget and the amount that recipients owe."""
         await self.office.wait_until_processed()
         payments = await self.office.get_json(EXECUTOR, self.payments_path)
         return payments["budgets"]["2016"]["reserved"], payments["owed"]

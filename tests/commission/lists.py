@@ -1,4 +1,4 @@
-"""Lists of people before the commission: what intake says of one, in whatever order it comes."""
+"""Test helpers that deliver the intake events of a list of people to the commission, in any order."""
 
 import json
 from dataclasses import dataclass
@@ -23,7 +23,7 @@ VICTORY_DAY = datetime(2016, 5, 8, 18, tzinfo=UTC)
 
 
 def build_memorial_days_edition(**changed: Any) -> PublishedEdition:
-    """The edition in use, or one whose act gives otherwise."""
+    """Return the memorial-days edition, with these fields of its benefit rules changed."""
     edition = load_all_editions()[MEMORIAL_DAYS_PROCEDURE].edition
     gives = edition.procedure.gives
     assert gives
@@ -35,7 +35,7 @@ def build_memorial_days_edition(**changed: Any) -> PublishedEdition:
 
 @dataclass
 class PeopleList:
-    """People proposed to a provider, by their names; the same name is the same person there."""
+    """A list of people proposed to a provider. Within one provider, the same name means the same person."""
 
     office: CommissionDriver
     provider: str
@@ -47,7 +47,7 @@ class PeopleList:
     async def register(
         cls, office: CommissionDriver, provider: str, *names: str, edition: PublishedEdition | None = None
     ) -> "PeopleList":
-        """Five MCI for everybody on 9 May 2016."""
+        """Register a list that grants five MCI (monthly calculation index) to each person for 9 May 2016."""
         published, application = edition or build_memorial_days_edition(), uuid4()
         intake_event = intake.EditionPublished(
             happened_at=RECEIVED_AT, procedure=MEMORIAL_DAYS_PROCEDURE, edition=published.text
@@ -82,13 +82,13 @@ class PeopleList:
         await self.office.deliver_event("intake", str(self.application), intake_event)
 
     async def approve(self) -> None:
-        """By the head of the akimat."""
+        """Approve the list as the head of the akimat (local administration)."""
         self.office.clock.at = APPROVED_AT
         self.office.grants[HEAD] = (Grant(role=Role.HEAD, provider="akimat"),)
         await self.office.post_ok(HEAD, f"/determinations/{self.application}/grant")
 
     async def get_granted_names(self) -> set[str] | None:
-        """Who was granted it; None while nobody knows."""
+        """Return the names of the people who were granted the benefit, or None if the list has not been granted yet."""
         await self.office.wait_until_processed()
         rows = await self.office.store.read_stream(f"commission:{part_of(self.application, 1)}")
         granted = json.loads(rows[0].data)["granted"] if rows else []

@@ -1,4 +1,6 @@
-"""The commission over HTTP and real PostgreSQL; what other services say is told into its log."""
+"""A test driver for the commission service over HTTP and real PostgreSQL. Other services' events are written to its
+store.
+"""
 
 import json
 from collections.abc import Callable
@@ -54,7 +56,7 @@ ROLES = {
 
 @dataclass
 class CommissionDriver:
-    """The service at work, and those who use it; applicants act in the account of their application."""
+    """Drives the running commission service as its users. An applicant's account id equals the application id."""
 
     store: EventStore
     vault: Vault
@@ -79,13 +81,13 @@ class CommissionDriver:
         return await self.client.put(PREFIX + path, json=_to_json_value(body), headers=headers)
 
     async def post_ok(self, sender: UUID, path: str, **body: Any) -> str:
-        """A command that is accepted; the id of its result."""
+        """Send a command that must be accepted, and return the id of its result."""
         response = await self.post(sender, path, **body)
         assert response.is_success, response.text
         return str(response.json()["id"])
 
     async def post_refused(self, sender: UUID, path: str, **body: Any) -> str:
-        """A command that isn't; the code of the problem."""
+        """Send a command that must be refused, and return the error code."""
         response = await self.post(sender, path, **body)
         assert response.is_client_error, response.text
         return str(response.json()["code"])
@@ -99,7 +101,7 @@ class CommissionDriver:
         return response
 
     async def get_refused(self, account: UUID, path: str) -> str:
-        """A reading that is refused; the code of the problem."""
+        """Send a GET request that must be refused, and return the error code."""
         response = await self.client.get(PREFIX + path, headers=self._headers(account))
         assert response.is_client_error, response.text
         return str(response.json()["code"])
@@ -117,10 +119,10 @@ class CommissionDriver:
             "Authorization": f"Bearer {issue_token(TOKEN_SIGNING_KEY, account=account, grants=grants, language='en', lifetime=lifetime)}"
         }
 
-    # -- what others say
+    # -- events from other services
 
     async def prepare(self) -> None:
-        """The edition is known, and the members have keys."""
+        """Publish the edition and create the members' encryption keys."""
         published = load_test_edition()
         edition = intake.EditionPublished(happened_at=RECEIVED_AT, procedure=PROCEDURE, edition=published.text)
         await self.deliver_event("intake", published.digest, edition)
@@ -128,7 +130,7 @@ class CommissionDriver:
             await self.vault.create_key(account)
 
     async def form_body(self) -> None:
-        """A body with Asel as chair, Bolat as deputy and Farida as secretary."""
+        """Form a body with Asel as chair, Bolat as deputy and Farida as secretary."""
         self.body = await self.post_ok(OPERATOR, "/bodies", kind="competition-commission", provider=PROVIDER)
         for account, seat in zip((*MEMBERS, FARIDA), ("chair", "deputy", *["member"] * 3, "secretary"), strict=True):
             await self.appoint(account, seat)
@@ -139,7 +141,9 @@ class CommissionDriver:
         )
 
     async def create_registered_application(self, channel: str = "paper") -> UUID:
-        """An application that intake has registered; its applicant's account is its id."""
+        """Deliver intake's registration of a new application and return its id, which is also the applicant's
+        account.
+        """
         application = uuid4()
         await self.vault.create_key(application)
         await self.deliver_event("intake", str(application), _build_registration(application, channel))
@@ -157,7 +161,7 @@ class CommissionDriver:
         await self.deliver_event(source, str(application), build_event(await self.load_case(application, source)))
 
     async def notify_applicant(self, application: UUID, outcome: str) -> None:
-        """The chancellery tells the applicant of the decision."""
+        """Deliver the event that says the applicant was notified of the decision."""
 
         def build_notified_event(case: Case) -> ApplicantNotified:
             at = self.clock.at
@@ -176,16 +180,18 @@ class CommissionDriver:
         return build_case(service, str(application), rows, keys, await load_editions_for_rows(self.store, rows))
 
     async def get_event_names(self, application: UUID) -> list[str]:
-        """The commission's own facts about the application, in order."""
+        """Return the names of the commission's integration events about the application, in order."""
         return [row.type for row in await self.store.read_stream(f"commission:{application}")]
 
     async def get_last_event_metadata(self, application: UUID) -> dict[str, Any]:
-        """What is written beside the commission's newest fact about the application."""
+        """Return the metadata of the commission's latest event about the application."""
         metadata: dict[str, Any] = json.loads((await self.store.read_stream(f"commission:{application}"))[-1].meta)
         return metadata
 
     async def wait_until_processed(self) -> None:
-        """Every reader of the log has come to its end, rows that an older transaction still hides included."""
+        """Wait until every subscription has reached the end of the event store, including rows that an older
+        transaction hides.
+        """
         readers = [*(v.name for v in self.node.projections), self.node.reactor.name]
 
         async def is_caught_up() -> bool:
@@ -197,7 +203,10 @@ class CommissionDriver:
         await eventually(is_caught_up)
 
     async def deliver_event(self, source: str, subject: str, event: PublicFact, *persons: UUID) -> None:
-        """`persons`: whom it is about, where the subject isn't one of them."""
+        """Write another service's event into the store.
+
+        `persons` are the people it is about, if they are not its subject.
+        """
         keys = await self.vault.load_keys(
             persons or [UUID(subject) if len(subject) == 36 else derive_provider_key_id(PROVIDER)]
         )
@@ -218,7 +227,7 @@ class CommissionDriver:
             await insert_copies(connection, [row])
         self.store.notify_commit()
 
-    # -- the way of a case
+    # -- the steps of a case
 
     async def convene_sitting(self, *applications: UUID) -> str:
         return await self.post_ok(
@@ -239,7 +248,7 @@ class CommissionDriver:
         await self.post_ok(FARIDA, f"/sittings/{sitting}/items/{application}/decision", reasons="feasible plan")
 
     async def draft_protocol(self, sitting: str) -> str:
-        """The digest of the protocol just drawn."""
+        """Draft the sitting's protocol and return its digest."""
         await self.post_ok(FARIDA, f"/sittings/{sitting}/protocol")
         return str((await self.get_json(FARIDA, f"/sittings/{sitting}/protocol"))["digest"])
 
@@ -254,7 +263,7 @@ class CommissionDriver:
         await self.post_ok(ASEL, f"/sittings/{sitting}/protocol/approval", digest=digest)
 
     async def create_granted_application(self, channel: str = "portal") -> UUID:
-        """An application whose grant was decided, approved and told: its contract can be signed."""
+        """Create an application that is granted, approved and notified, so that its contract can be signed."""
         application = await self.create_admitted_application(channel)
         sitting = await self.convene_sitting(application)
         await self.begin_sitting(sitting)

@@ -1,4 +1,7 @@
-"""Sittings as tests begin with them: chair Asel, deputy Bolat, members Chingiz, Dana, Erlan; secretary Farida."""
+"""Builders of sittings for tests.
+
+Asel chairs, Bolat is deputy, Chingiz, Dana and Erlan are members, Farida is secretary.
+"""
 
 from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
@@ -89,7 +92,7 @@ def build_decided_sitting(
     present: tuple[UUID, ...] = MEMBERS,
     terms: SittingTerms | None = None,
 ) -> Sitting:
-    """Votes in the order of those present: by default 3 for, 1 against, 1 abstained, so granted."""
+    """Build a sitting with all items decided. `votes` follow the order of `present`; the default grants with 3 to 1."""
     sitting = build_discussed_sitting(*applications, present=present, terms=terms)
     for item in sitting.active_items:
         for member, choice in zip(present, votes, strict=True):
@@ -124,5 +127,5 @@ def build_approved_sitting(*applications: UUID) -> Sitting:
 
 
 def collect_event_names(sitting: Sitting) -> list[str]:
-    """What was written since the last time, by name."""
+    """Return the class names of the events that the sitting has recorded since the last call."""
     return [type(e).__name__ for e in sitting.collect_events()]

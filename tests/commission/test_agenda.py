@@ -1,4 +1,4 @@
-"""A sitting before it begins."""
+"""The rules of a sitting before it begins: convening, the agenda, postponing, cancelling and convocations."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""Who convenes where the head has named the executor: the named one, or who acts for them."""
+"""When the head has assigned an executor, only that executor or a deputy can convene a sitting for the application."""
 
 from datetime import date
 from uuid import UUID
@@ -12,7 +12,7 @@ GULNAR = UUID(int=21)
 
 
 async def create_assigned_application(office: CommissionDriver, executor: UUID) -> UUID:
-    """An admitted application that the head has given to this executor."""
+    """Create an admitted application that the head has assigned to this executor."""
     application = await office.create_admitted_application()
     assignment = ExecutorAssigned(happened_at=office.clock.at, executor=executor)
     await office.deliver_case_event("intake", application, lambda _: assignment)

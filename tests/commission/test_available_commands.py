@@ -1,4 +1,7 @@
-"""What each is offered from the admission to the contract. Whether it is then taken, the worked cases show."""
+"""The commands available to each participant, from admission to contract.
+
+The worked cases test that they are accepted.
+"""
 
 from datetime import timedelta
 from typing import Any
@@ -20,7 +23,7 @@ from tests.commission.office import (
 
 
 async def get_available_commands(office: CommissionDriver, account: UUID, path: str) -> dict[str, Any]:
-    """By name; what isn't possible yet comes with its reason."""
+    """Return the account's available commands by name. A command that is not possible yet comes with its reason."""
     await office.wait_until_processed()
     return {c["name"]: c for c in await office.get_json(account, f"{path}/commands")}
 

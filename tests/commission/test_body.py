@@ -1,4 +1,4 @@
-"""A body's membership, day by day."""
+"""The membership and calendar of a deciding body over time."""
 
 from datetime import date
 from uuid import UUID

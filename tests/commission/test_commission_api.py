@@ -1,4 +1,4 @@
-"""The commission from the agenda to the contract, over HTTP and a real store, with its refusals."""
+"""The commission service from agenda to contract, over HTTP and a real event store, including its errors."""
 
 import asyncio
 import hashlib
@@ -199,7 +199,7 @@ class TestRescheduling:
         await office.post_ok(OPERATOR, f"/bodies/{office.body}/reliefs", **relief)
         later = STARTS_AT + timedelta(days=2)
         await office.post_ok(EXECUTOR, f"/sittings/{sitting}/postponement", starts_at=later, reason="no heating")
-        # the list may still know the sitting from before
+        # the read model may still list the sitting for this member
         listed = (await office.get_json(CHINGIZ, "/convocations?limit=200"))["items"]
         assert sitting not in {c["sitting"] for c in listed}
 
@@ -583,7 +583,7 @@ class TestWithdrawal:
         sitting = await office.convene_sitting(application)
         await office.begin_sitting(sitting)
         await office.decide_item(sitting, application, *[choice] * 5)
-        await office.ask_to_withdraw(application)  # at the very instant of the decision, and known after it
+        await office.ask_to_withdraw(application)  # requested at the instant of the decision, but received after it
         await office.wait_until_processed()
         declined = (await office.load_case(application)).get_latest_event(WithdrawalDeclined)
         assert declined is not None

@@ -1,4 +1,4 @@
-"""The contract: three parties, one text, any order."""
+"""The grant contract: three parties sign one text, in any order."""
 
 from datetime import UTC, datetime, timedelta
 from itertools import permutations

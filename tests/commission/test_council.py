@@ -1,4 +1,4 @@
-"""A council's protocol: signed by the members and its secretary, approved by nobody, where the data say so."""
+"""A council's protocol, which members and secretary sign and nobody approves, and the expert conclusion before it."""
 
 import pytest
 
@@ -75,7 +75,7 @@ class TestExpertConclusionAtSitting:
         sitting.add_item(
             AgendaEntry(application=BAKERY, person=OWNER_OF[BAKERY], conclusion="c" * 64), build_terms(), DRAWN_AT
         )
-        assert sitting.get_item(BAKERY).conclusion is None  # it stood on the agenda already
+        assert sitting.get_item(BAKERY).conclusion is None  # it was already on the agenda
 
     def test_the_decision_and_the_protocol_name_the_version_that_was_seen(self) -> None:
         sitting = self.build_voted_sitting("c" * 64)

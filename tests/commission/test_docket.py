@@ -1,4 +1,4 @@
-"""The docket: what each case is called and what is open in it, from the log of an installation as old as it may be."""
+"""The docket read model: each case's title and open steps, also when rebuilt from an old installation's events."""
 
 from typing import Any
 from uuid import UUID
@@ -56,7 +56,7 @@ class TestDocketEntry:
 
 class TestDocketRebuild:
     async def test_rebuilt_docket_has_the_same_rows(self, office: CommissionDriver) -> None:
-        """As at the first start of a release that has it, over all that was written before."""
+        """The first start of a release with a new docket rebuilds it like this, from all earlier events."""
         await office.convene_sitting(await office.create_admitted_application())
         await office.create_registered_application()
         await office.wait_until_processed()

@@ -1,4 +1,4 @@
-"""What the commission gives on paper."""
+"""The commission's printable documents: protocols, annexes and contracts."""
 
 import httpx
 
@@ -38,7 +38,7 @@ class TestProtocolDocument:
         assert "Членов – 5, присутствуют – 4. Кворум имеется." in pdf_text
         assert "4 желтоқсан, 10:05" in pdf_text
         assert "KRG/2019/000001 Берілсін Предоставить 3 1 0" in pdf_text
-        assert "feasible plan" not in pdf_text  # what concerns one applicant stands in their annex
+        assert "feasible plan" not in pdf_text  # details about one applicant are in that applicant's annex
 
     async def test_protocol_has_an_annex_for_each_application(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()
@@ -120,10 +120,10 @@ class TestActWithOwnTemplates:
 
 
 class TestVerificationCode:
-    """Whoever holds a paper sees what stands, without an account."""
+    """The holder of a printed document can open its current version by its code, without an account."""
 
     async def open_by_code(self, office: CommissionDriver, place: str, print_path: str) -> httpx.Response:
-        """By the code of the paper that an official has printed."""
+        """Print a document as an official, then request it anonymously by its verification code."""
         await office.get_ok(HEAD, print_path)
         return await office.client.get(f"{PREFIX}/papers/codes/{derive_document_code(SECRET, place)}/file")
 

@@ -1,4 +1,4 @@
-"""What is given, to the tiyn: worked out, paid once a month, stopped, given back, within the budget; and rights for a time."""
+"""Benefits, exact to the tiyn: calculation, monthly payments, stops, repayments, budgets and time-limited rights."""
 
 from datetime import UTC, date, datetime
 from decimal import Decimal
@@ -102,7 +102,7 @@ class TestBenefitDescription:
 
 
 def build_monthly_entitlement() -> Entitlement:
-    """21.9 MCI a month from January 2016 on."""
+    """Build an entitlement of 21.9 MCI (monthly calculation index) a month from January 2016."""
     return Entitlement(uuid4(), calculate_hardship_benefit("hiv", None, date(2016, 1, 11), date(2016, 1, 20)), NOW)
 
 
@@ -115,7 +115,9 @@ class TestPayments:
             entitlement.pay(date(2016, 3, 31), OFFICIAL, NOW)
 
     def test_payments_stop_from_the_grounds_month_and_overpayment_is_repaid(self) -> None:
-        """Paid to May; left on 17 April, known on 20 May: April and May were too much, 2 × 46 449.90."""
+        """Paid until May. The recipient left on 17 April, which was learned on 20 May, so 2 × 46 449.90 was
+        overpaid.
+        """
         entitlement = build_monthly_entitlement()
         entitlement.pay(date(2016, 5, 20), OFFICIAL, NOW)
         entitlement.stop("moved-away", date(2016, 4, 17), OFFICIAL, NOW, UTC)
@@ -135,7 +137,7 @@ class TestPayments:
         assert entitlement.get_due_months(date(2016, 2, 29)) == (date(2016, 1, 1),)
 
     def test_payment_cannot_be_both_sent_back_and_repaid(self) -> None:
-        """Paid for January and February, stopped from February: 46 449.90 were too much, of which 40 000 came back."""
+        """January and February were paid and February was stopped. Of the overpaid 46 449.90, 40 000 was repaid."""
         entitlement = build_monthly_entitlement()
         entitlement.pay(date(2016, 2, 1), OFFICIAL, NOW)
         entitlement.stop("death", date(2016, 2, 1), OFFICIAL, NOW, UTC)
@@ -167,7 +169,7 @@ class TestPayments:
 
 
 def build_certificate_benefit(valid: dict[str, int], decided: date) -> Giving:
-    """Of a kind that can be renewed in its last 30 days."""
+    """Build a right (a certificate) that can be renewed in its last 30 days."""
     names = dict.fromkeys(("kk", "ru", "en"), "-")
     what = {"code": "certificate", "title": names, "assumed": True, "valid": valid, "renew": {"days": 30}}
     gives = Gives.model_validate({"what": [what]})
@@ -223,7 +225,7 @@ class TestLateApplication:
         [("01.03.2016", date(2016, 4, 1)), ("11.04.2016", None), ("31.02.2016", None)],  # there was no 31 February
     )
     def test_late_application_reports_the_missed_deadline(self, happened: str, last: date | None) -> None:
-        """Received on 11 April 2016; within a month of the event."""
+        """The application was received on 11 April 2016 and had to be filed within a month of the event."""
         published = load_all_editions()["sozak-2015/hardship"]
         registered = build_list_registration(uuid4(), "sozak-social", published.digest)
         project = registered.project.model_copy(update={"other": {"happened_on": happened}})

@@ -1,4 +1,4 @@
-"""A sitting for one's own calendar."""
+"""The iCalendar file of a sitting."""
 
 from dataclasses import replace
 

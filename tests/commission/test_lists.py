@@ -1,4 +1,4 @@
-"""A list that was approved is given to those it is for, whatever order its facts come in, and from the right budget."""
+"""An approved list is granted to its people from the right budget, in whatever order its events arrive."""
 
 from io import BytesIO
 from uuid import uuid4
@@ -20,7 +20,7 @@ from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 
 @pytest.fixture
 async def provider(shared_office: CommissionDriver) -> str:
-    """With a budget of 100 000 tenge."""
+    """A new provider with a budget of 100,000 tenge."""
     shared_office.grants.clear()
     name = f"district-{uuid4().hex[:8]}"
     await set_budget(shared_office, name, "100000.00")
@@ -71,7 +71,10 @@ async def test_person_whose_strike_out_arrives_after_the_approval_gets_nothing(
 async def test_duplicate_person_releases_no_money_if_the_act_has_no_budget(
     shared_office: CommissionDriver, provider: str
 ) -> None:
-    """Another procedure's money lies in the same provider's budget: 5 × 2 121 = 10 605 would be given twice."""
+    """The provider's budget belongs to another procedure.
+
+    Releasing 5 × 2 121 = 10 605 would let it be granted twice.
+    """
     edition = build_memorial_days_edition(budget=None)
     for _ in range(2):
         people = await PeopleList.register(shared_office, provider, "aigul", edition=edition)
@@ -112,7 +115,7 @@ async def test_approver_of_a_list_is_not_asked_to_choose_the_benefit(
 
 
 async def test_list_can_only_be_granted_its_own_benefit(shared_office: CommissionDriver, provider: str) -> None:
-    """Five MCI for those equated to participants of the war, which the head can repeat and not change."""
+    """The list is for five MCI to people equated to war veterans. The head can repeat that but cannot change it."""
     people = await PeopleList.register(shared_office, provider, "aigul")
     await people.admit(1)
     shared_office.clock.at = APPROVED_AT

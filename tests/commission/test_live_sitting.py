@@ -1,4 +1,4 @@
-"""A sitting over a socket: whoever may read it sees each step as it is taken."""
+"""The live sitting WebSocket: every reader of a sitting sees each step as it happens."""
 
 from datetime import timedelta
 from uuid import UUID, uuid4

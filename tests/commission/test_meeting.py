@@ -1,4 +1,4 @@
-"""The sitting itself: roll call, recusal, discussion, vote."""
+"""The rules of the meeting itself: roll call, recusal, discussion and vote."""
 
 from datetime import timedelta
 

@@ -1,4 +1,7 @@
-"""A district pays month by month and by lists, and hears that people died or left. April to December are nine months: 9 000."""
+"""A district pays monthly and by lists, and learns that people died or left.
+
+April to December is nine months: 9,000 tenge.
+"""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -102,7 +105,10 @@ class TestCircumstance:
     async def test_one_circumstance_stops_all_of_a_persons_benefits(
         self, shared_office: CommissionDriver, district: District
     ) -> None:
-        """Left on 25 April, known on 20 May: April, May and the list's 10 605 were too much; seven months are free again."""
+        """The person left on 25 April, learned on 20 May.
+
+        April, May and the list's 10 605 were overpaid; seven months are freed.
+        """
         own, listed = await district.create_grant(0), await district.create_approved_list([0, 1])
         district.set_date(5, 5)
         await district.issue_pay_list()
@@ -204,7 +210,7 @@ class TestCircumstance:
     async def test_circumstance_and_manual_stop_survive_each_others_cancellation(
         self, shared_office: CommissionDriver, district: District
     ) -> None:
-        """Both died in June, not in April; the budget has no more than their April and May."""
+        """Both people died in June, not in April. The budget covers only their April and May."""
         first, second = [f"/entitlements/{await district.create_grant(person_index)}" for person_index in (0, 1)]
         district.set_date(8, 1)
         await shared_office.post_ok(EXECUTOR, f"{first}/stop", ground="death", since="2016-04-15")
@@ -247,7 +253,7 @@ class TestNoMonthIsGrantedTwice:
     async def test_second_grant_starts_after_the_running_one(
         self, shared_office: CommissionDriver, district: District
     ) -> None:
-        """The first is for April 2016 to March 2018, the second from April 2018."""
+        """The first grant covers April 2016 to March 2018; the second starts in April 2018."""
         await district.create_grant(0, "long")
         await district.set_budget("24000.00", 2018)
         shared_office.clock.at = datetime(2018, 1, 9, 5, tzinfo=UTC)
@@ -439,7 +445,7 @@ async def test_mistyped_repayment_can_be_undone(shared_office: CommissionDriver,
 async def test_list_is_approved_only_for_the_total_that_was_shown(
     shared_office: CommissionDriver, district: District
 ) -> None:
-    """2 × 10 605 = 21 210."""
+    """The total for two people is 2 × 10 605 = 21 210."""
     listed = await district.propose_list([0, 1])
     grant, *_ = await shared_office.get_json(HEAD, f"/applications/{listed}/commands")
     assert grant["form"]["properties"]["total"] == {"const": "21210.00"}
@@ -463,7 +469,7 @@ async def test_blank_or_dash_is_refused_as_a_bank_account(shared_office: Commiss
 
 
 async def run_with_concurrent_commit(slow: Awaitable[Any], quick: Callable[[], Awaitable[Any]]) -> tuple[Any, Any]:
-    """The quick command comes and commits when the slow one has decided, and not yet written."""
+    """Run `slow`, and let `quick` commit after `slow` has decided but before it writes. Return both results."""
     commit, quick_results = UnitOfWork.commit, []
     with pytest.MonkeyPatch.context() as patch:
 

@@ -1,4 +1,4 @@
-"""The protocol: drawn, signed, approved last, and dropped by corrections until then."""
+"""A sitting's protocol: drafted, signed and finally approved. Until the approval, a correction voids it."""
 
 import hashlib
 import json
@@ -379,7 +379,7 @@ class TestReplay:
 
 
 class TestProtocolFormat1:
-    """What was signed once has to come out the same for ever, to the byte."""
+    """A text that was signed once must stay reproducible for ever, byte for byte."""
 
     MEMBER_ID_PREFIX = "00000000-0000-0000-0000-00000000000"
     EXPECTED_TEXT = (
@@ -405,7 +405,7 @@ class TestProtocolFormat1:
         assert hashlib.sha256(protocol_text.encode()).hexdigest() == digest
 
     def test_event_without_a_format_number_means_format_1(self) -> None:
-        # so were drawings written before there was a second form
+        # events had no format number before format 2 existed
         assert ProtocolSigning.ProtocolDrawn.model_fields["form"].default == 1
 
 

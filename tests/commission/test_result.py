@@ -1,4 +1,4 @@
-"""The papers of a result, by themselves."""
+"""Unit tests of a result's documents and their signed texts."""
 
 import hashlib
 import json
@@ -80,7 +80,7 @@ class TestSignedTexts:
 
 
 class TestResultFormat2:
-    """Since papers are kept, the texts name their files, and nobody's words."""
+    """Since documents are stored, the signed texts refer to their files and contain no personal text."""
 
     def test_format_2_refers_to_the_file_instead_of_the_reasons(self) -> None:
         files = {"extract": "e" * 64, "cover-letter": "c" * 64}

@@ -1,4 +1,4 @@
-"""What the operator is offered about bodies: to form those that procedures need, to fill their seats, to end them."""
+"""The operator's available commands on bodies: form a required body, fill its seats, and relieve members."""
 
 from typing import Any
 
@@ -31,7 +31,7 @@ def test_only_required_bodies_that_do_not_exist_are_offered() -> None:
 
 @pytest.fixture
 async def seat_commands(office: CommissionDriver) -> dict[str, dict[str, Any]]:
-    """By seat, and by seat and name."""
+    """The operator's available commands on the body, keyed by command name and seat."""
     await office.vault.create_key(OPERATOR)
     commands = await office.get_json(OPERATOR, f"/bodies/{office.body}/commands")
     return {f"{c['name']} {c['item'].partition('.')[0]}": c for c in commands}
@@ -40,7 +40,7 @@ async def seat_commands(office: CommissionDriver) -> dict[str, dict[str, Any]]:
 async def test_single_seat_is_offered_only_when_it_is_vacant(
     office: CommissionDriver, seat_commands: dict[str, dict[str, Any]]
 ) -> None:
-    """Chair, deputy and secretary sit already; there is always room for a member."""
+    """The chair, deputy and secretary are already appointed. Another member can always be added."""
     assert {name for name in seat_commands if name.startswith("appoint")} == {"appoint member"}
     await office.post_ok(OPERATOR, f"/bodies/{office.body}/reliefs", account=ASEL, seat="chair", until="2019-11-20")
     again = await office.get_json(OPERATOR, f"/bodies/{office.body}/commands")

@@ -1,4 +1,4 @@
-"""A sitting as it is told to those who sit there: names, projects, sums, and how each item stands."""
+"""The API response for a sitting: names, projects, amounts and the state of each item."""
 
 from typing import Any
 from uuid import UUID

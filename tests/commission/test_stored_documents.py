@@ -1,4 +1,6 @@
-"""What is signed names its papers by their SHA-256; they are kept as they were drawn, each under whom it concerns."""
+"""A signed text refers to its documents by SHA-256. Each is stored as rendered, under the key of the person
+concerned.
+"""
 
 import io
 import json
@@ -17,7 +19,7 @@ PDF_END_MARKER = b"%%EOF"
 
 
 def hash_unsigned_part(pdf: bytes) -> str:
-    """SHA-256 of the paper without its sheet of signatures and its seal."""
+    """Return the SHA-256 of a PDF without its signature sheet and digital seal."""
     return sha256(pdf[: pdf.index(PDF_END_MARKER) + len(PDF_END_MARKER)]).hexdigest()
 
 
@@ -27,7 +29,7 @@ def read_attached_text(pdf: bytes) -> str:
 
 
 class DecidedSitting:
-    """Of two applications, both granted."""
+    """A sitting that has granted two applications."""
 
     def __init__(self, office: CommissionDriver) -> None:
         self.office = office

@@ -1,4 +1,4 @@
-"""The body's laws: quorum and votes."""
+"""The rules for a body's quorum and for counting votes."""
 
 from collections.abc import Callable
 from decimal import Decimal
@@ -32,7 +32,7 @@ def build_rules(more_than: str = "0.5", *, recused_count: bool = True, tie: str 
 
 
 def build_votes(*choices: Choice) -> dict[UUID, Choice]:
-    """The chair's vote first."""
+    """Return these choices by member id. The first choice is the chair's."""
     return {UUID(int=n): choice for n, choice in enumerate(choices)}
 
 

@@ -1,4 +1,4 @@
-"""What waits for each of those who decide, from the convocation to the contract."""
+"""The pending tasks of each participant, from the convocation to the contract."""
 
 from datetime import timedelta
 from typing import Any
@@ -25,7 +25,7 @@ SITTING_START = "2019-12-04T10:00:00+06:00"
 
 
 async def get_pending_tasks(office: CommissionDriver, account: UUID, *applications: UUID) -> list[Any]:
-    """For this person, about these applications: other tests have left theirs."""
+    """Return the account's pending tasks for these applications only, because other tests leave tasks behind."""
     await office.wait_until_processed()
     application_ids = {str(a) for a in applications}
     return [

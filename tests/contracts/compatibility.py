@@ -1,4 +1,4 @@
-"""Whether two forms of one event understand each other, judged by JSON Schema alone."""
+"""Checks backward and forward compatibility of two versions of an event, using only their JSON Schemas."""
 
 import json
 from typing import Any, cast
@@ -9,7 +9,7 @@ Schema = dict[str, Any]
 
 
 def as_writer_schema(schema: Schema) -> Schema:
-    """What a writer of this form writes: every field, and no others. Readers ignore what they don't know."""
+    """Return the schema of what a producer writes: every field and no others. Consumers ignore unknown fields."""
 
     def make_strict(node: Any) -> Any:
         if isinstance(node, list):

@@ -1,4 +1,4 @@
-"""The AsyncAPI document of the topics."""
+"""Tests of the AsyncAPI document that describes the Kafka topics."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""The committed schemas and examples of public facts, against the code and against each other."""
+"""Tests that the committed schemas and examples of integration events match the code and each other."""
 
 import copy
 import json
@@ -34,7 +34,7 @@ def validate(instance: object, against: Schema) -> None:
 
 
 class _PassThroughKeys:
-    """Keys of nobody, which write back what stood there: an example's sealed values are invented."""
+    """Fake keys that leave values unchanged, because the examples' encrypted values are invented."""
 
     def __init__(self) -> None:
         self.seen: dict[str, str] = {}
@@ -82,7 +82,7 @@ class TestSchemaCompatibility:
 
 
 def schema_before_and_after(change: Mutation) -> tuple[Schema, Schema]:
-    """ContractSigned's schema, and as a change would leave it."""
+    """Return the schema of ContractSigned before and after this change."""
     old = next(load_committed_schema(event) for event in FACTS if event.name() == "ContractSigned")
     new = copy.deepcopy(old)
     change(new)
@@ -121,7 +121,7 @@ def narrow_field_type(s: Schema) -> None:
 
 
 class TestUnversionedChange:
-    """New code has to read old facts, and readers that haven't changed yet have to read new ones."""
+    """New code must read old events, and consumers that are not yet upgraded must read new ones."""
 
     def test_adding_a_field_with_a_default_is_compatible(self) -> None:
         old, new = schema_before_and_after(add_optional_field)

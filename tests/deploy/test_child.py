@@ -1,4 +1,4 @@
-"""To be told to stop just when a child is being started: nothing of it gets lost."""
+"""A stop signal that arrives while a child process is being started is not lost."""
 
 import os
 import signal
@@ -101,7 +101,7 @@ class TestDeferSignals:
 
 
 POSTGRES_FORKS = 4 if os.geteuid() == 0 else 2
-"""Of initdb and of the server, as root each after a try whether it may be nobody's."""
+"""The forks for initdb and the server. As root, each is preceded by a fork that tests user namespaces."""
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""The environment that `make` installs into, with stand-ins for the Pythons of a machine."""
+"""The script that creates the virtual environment for `make`, tested with fake Python interpreters."""
 
 import shutil
 import subprocess
@@ -15,11 +15,11 @@ case "$*" in
 *venv\\ --clear*) mkdir "$4" && echo {name} > "$4/made-by" ;;
 esac
 """
-"""Tells how long it took and what it is called, and makes an environment."""
+"""A fake Python that prints its benchmark time and path, and pretends to create a virtual environment."""
 
 
 def install_fake_python(folder: Path, name: str, text: str) -> str:
-    """Below a folder of its own, which is given for PATH."""
+    """Write a fake Python into its own folder, and return that folder for PATH."""
     (folder / name).mkdir()
     program = folder / name / ("python3" if name == "quick" else "python3.11")
     program.write_text(text)

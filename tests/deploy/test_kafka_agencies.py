@@ -1,4 +1,4 @@
-"""What agencies may read is data; a mistake in it is told with its place."""
+"""agencies.yaml lists the topics that agencies may read. An error in it is reported with its location."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""The broker from its Maven jars: serves, keeps over a kill, and dies with its owner."""
+"""The broker that runs from Maven jars serves clients, keeps its data after a kill, and exits with its parent."""
 
 import socket
 import subprocess
@@ -74,7 +74,7 @@ class TestKilledParent:
             assert owner.stdout is not None
             pid = int(owner.stdout.readline())
             owner.kill()
-        while Path(f"/proc/{pid}").exists():  # fails by the test's own time limit
+        while Path(f"/proc/{pid}").exists():  # the test's own timeout ends this loop on failure
             time.sleep(0.01)
 
 

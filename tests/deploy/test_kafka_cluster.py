@@ -1,4 +1,6 @@
-"""The secured cluster: what it keeps over a stop, what makes it a new one, and three brokers of which one dies."""
+"""The secured Kafka cluster: what survives a restart, when it counts as a new cluster, and losing one of three
+brokers.
+"""
 
 import shutil
 from pathlib import Path
@@ -81,7 +83,7 @@ class TestLeaderFailure:
             brokers.kill((leader + 1) % 3)
             await send(admin, "kept", b"three")
             assert await read_first_values(admin, "kept", 3) == [b"one", b"two", b"three"]
-            for broker in range(3):  # a clean stop of three takes its time
+            for broker in range(3):  # a clean stop of three brokers is slow
                 brokers.kill(broker)
 
 

@@ -1,4 +1,4 @@
-"""Where the broker's jars lie."""
+"""Choosing the folder for the Kafka broker's jars."""
 
 from hashlib import sha256
 from pathlib import Path
@@ -10,7 +10,7 @@ from deploy.kafka import jars
 
 @pytest.fixture(autouse=True)
 def local_jars_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """The folder beside the code, with the only jar that is wanted."""
+    """Create a `libs` folder next to the code that holds the only expected jar."""
     (tmp_path / "libs").mkdir()
     (tmp_path / "libs" / "kafka.jar").write_bytes(b"a jar")
     monkeypatch.setattr(jars, "KAFKA_DEPLOY_DIR", tmp_path)

@@ -1,4 +1,4 @@
-"""Reglament as people install it: from its wheel, in an environment of its own, far from the checkout."""
+"""Reglament as users install it: from its wheel, into its own environment, away from the checkout."""
 
 import json
 import os
@@ -19,14 +19,14 @@ from tests.architecture.test_layout import PRODUCT_FOLDERS
 
 @pytest.fixture(scope="module")
 def dist_dir(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The folder with the wheel and the source archive."""
+    """Build the wheel and the source archive, and return their folder."""
     folder = tmp_path_factory.mktemp("built")
     subprocess.run([sys.executable, "-m", "hatchling", "build", "-d", folder], cwd=ROOT, check=True)
     return folder
 
 
 def list_git_files(*folders: str) -> set[str]:
-    """Every file that is, or could be, committed."""
+    """Return every file that is committed or could be committed."""
     command = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", *folders]
     names = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout.split("\0")
     return {name for name in names if name and (ROOT / name).exists()}
@@ -45,7 +45,7 @@ def test_the_source_archive_holds_the_whole_checkout(dist_dir: Path) -> None:
 
 
 class InstalledWheel:
-    """The wheel in an environment of its own; what the product stands on is lent by the tests' environment."""
+    """The wheel installed into its own environment. Its dependencies come from the test environment."""
 
     def __init__(self, wheel: Path, folder: Path) -> None:
         self.environment, self.home, self.working_dir = (
@@ -58,9 +58,8 @@ class InstalledWheel:
         pip = [sys.executable, "-m", "pip", "--python", str(python), "install", "--quiet", "--no-deps"]
         subprocess.run([*pip, str(wheel)], check=True)
         pth_file = self.environment / "lib" / f"python{sysconfig.get_python_version()}" / "site-packages" / "lent.pth"
-        pth_file.write_text(
-            sysconfig.get_path("purelib")
-        )  # a path alone: what lies there about the checkout isn't read
+        # only adds the path, so that the .pth files there, which point to the checkout, are not read
+        pth_file.write_text(sysconfig.get_path("purelib"))
 
     def list_files(self) -> set[Path]:
         return set(self.environment.rglob("*"))

@@ -1,4 +1,4 @@
-"""The embedded PostgreSQL: starts, keeps, stops, and leaves nothing behind however its owner ends."""
+"""The embedded PostgreSQL starts, keeps its data, stops, and leaves nothing behind however its parent process ends."""
 
 import ctypes
 import os
@@ -54,14 +54,14 @@ def postgres(embedded_postgres: EmbeddedPostgres) -> EmbeddedPostgres:
 
 @pytest.fixture(scope="module")
 def home() -> Iterator[Path]:
-    """One home for all, started anew by each test."""
+    """Yield one home directory for all tests. Each test starts the server in it again."""
     with tempfile.TemporaryDirectory(prefix="a home ") as folder:
         yield Path(folder)
 
 
 @pytest.fixture
 def parent_process(home: Path) -> Iterator[subprocess.Popen[str]]:
-    """A process of its own, in a process group of its own, that has started the server."""
+    """Yield a separate process, in its own process group, that has started the server."""
     command = [sys.executable, "-c", PARENT_SCRIPT, str(home)]
     with subprocess.Popen(command, cwd=ROOT, stdout=subprocess.PIPE, text=True, start_new_session=True) as process:
         yield process
@@ -73,7 +73,7 @@ def raise_permission_error() -> None:
 
 
 def become_nameless_user() -> None:
-    """Where namespaces are forbidden it stays who it is."""
+    """Switch to a user id that has no name. If user namespaces are forbidden, the user stays the same."""
     user, group = os.geteuid(), os.getegid()
     if ctypes.CDLL(None).unshare(CLONE_NEWUSER) == 0:
         Path("/proc/self/setgroups").write_text("deny")
@@ -87,7 +87,7 @@ def read_server_pid(parent: subprocess.Popen[str]) -> int:
 
 
 def wait_until_gone(pid: int) -> None:
-    """Fails by the test's own time limit."""
+    """Wait until the process has exited. The test's own timeout ends the wait on failure."""
     while Path(f"/proc/{pid}").exists():
         time.sleep(0.01)
 
@@ -203,7 +203,7 @@ class TestHomeInUse:
         pid = read_server_pid(parent_process)
         parent_process.kill()
         parent_process.wait()
-        with EmbeddedPostgres(home) as server:  # its lock falls with the last process of the first server
+        with EmbeddedPostgres(home) as server:  # the lock is released when the first server's last process exits
             assert await run_sql(server, "select 1") == [1]
         wait_until_gone(pid)
 
@@ -219,7 +219,7 @@ class TestHomeInUse:
 
 
 class TestNamelessUser:
-    """As in a container that is told to run as some number."""
+    """This happens in a container that runs under an arbitrary user id."""
 
     def test_server_starts_for_a_user_without_a_name(self, tmp_path: Path) -> None:
         script = "import sys; from pathlib import Path; from deploy.postgres.embedded import EmbeddedPostgres as P\n"

@@ -1,4 +1,4 @@
-"""What an installation needs of a PostgreSQL that somebody else runs is seen before anything is done there."""
+"""The requirements on an external PostgreSQL server are checked before anything is changed there."""
 
 from datetime import timedelta
 
@@ -20,7 +20,7 @@ def postgres(embedded_postgres: EmbeddedPostgres) -> EmbeddedPostgres:
 
 
 class ServerAtPort:
-    """The run's server by another address, and as somebody else."""
+    """The test server, reached through a TCP port and as a given user."""
 
     prefix = ""
 

@@ -1,4 +1,4 @@
-"""What stands on a paper."""
+"""Extracts the text of a PDF for tests."""
 
 import re
 from io import BytesIO
@@ -7,6 +7,6 @@ from pypdf import PdfReader
 
 
 def extract_pdf_text(pdf: bytes | str) -> str:
-    """All of it, with single blanks; of a paper, or of the file with this path."""
+    """Return all text of a PDF, given as bytes or as a path, with whitespace collapsed."""
     pages = [page.extract_text() for page in PdfReader(BytesIO(pdf) if isinstance(pdf, bytes) else pdf).pages]
     return re.sub(r"\s+", " ", " ".join(pages))

@@ -1,4 +1,4 @@
-"""What a region and an operator write of their own for papers."""
+"""Tests of the document templates and requisites that a region or an operator provides."""
 
 from dataclasses import replace
 from datetime import date
@@ -21,7 +21,7 @@ CUSTOM_TEMPLATE = '#import "house.typ": *\n#show: paper.with("Шарт")\n= ӨЗ
 
 @pytest.fixture
 def act(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """An act of a region of its own, at hand."""
+    """The folder of a regional act, registered in REGLAMENT_REGULATIONS."""
     folder = copytree(REGIONAL_ACT_DIR, tmp_path / "region")
     (folder / "papers").mkdir()
     monkeypatch.setenv("REGLAMENT_REGULATIONS", str(folder))

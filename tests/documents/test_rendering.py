@@ -1,4 +1,4 @@
-"""Papers by themselves: drawn from values that nobody can turn into markup."""
+"""Tests of PDF rendering, including that user input is never interpreted as markup."""
 
 import os
 import subprocess
@@ -38,7 +38,7 @@ class TestEachDocumentKind:
         assert "ы" in text
 
     def test_user_text_is_not_interpreted_as_markup(self, kind: str) -> None:
-        """Whatever an applicant or an official writes stands there as written."""
+        """Text from an applicant or an official is printed exactly as written."""
         hostile = '#panic("x") *bold* $x$ @ref <label> \\ // "quoted"'
         document = build_sample(EDITION, kind)
         values = {**document.values, "reasons": hostile, "note": hostile, "place": hostile, "project": hostile}
@@ -48,7 +48,7 @@ class TestEachDocumentKind:
 
 
 def test_rendering_gives_the_same_bytes_in_another_environment() -> None:
-    """Another process, another zone, another language of the system."""
+    """Render in another process, with a different time zone and locale."""
     local_digests = [sha256(render_pdf(build_sample(EDITION, kind))).hexdigest() for kind in DOCUMENT_KINDS]
     environment = {
         **os.environ,
@@ -87,7 +87,7 @@ def test_only_characters_missing_from_the_fonts_are_replaced():
 
 
 def test_sample_decision_shows_the_benefit_of_its_procedure() -> None:
-    """50 × 2 525 tenge, the index of 2019."""
+    """The amount is 50 × 2 525 tenge, the monthly calculation index of 2019."""
     text = extract_pdf_text(render_pdf(build_sample(load_all_editions()["sozak-2015/hardship"].edition, "decision")))
     assert "SZK/2019/000003" in text
     assert "126 250 тенге" in text

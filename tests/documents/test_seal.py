@@ -1,4 +1,4 @@
-"""A paper's seal tells what an installation issued from what somebody changed or made."""
+"""Tests that the seal distinguishes documents issued by an installation from changed or forged ones."""
 
 import io
 import subprocess
@@ -33,7 +33,7 @@ def sealed_pdf() -> bytes:
 
 
 def resave_pdf(pdf: bytes) -> bytes:
-    """As an editor saves it."""
+    """Rewrite a PDF the way a PDF editor saves it."""
     buffer = io.BytesIO()
     PdfWriter(clone_from=io.BytesIO(pdf)).write(buffer)
     return buffer.getvalue()

@@ -1,4 +1,4 @@
-"""A signed paper: the pages as they were signed, behind them who signed, and within the file the signed text."""
+"""Tests of a signed PDF: the original pages, followed by a signature sheet, with the signed text embedded."""
 
 import io
 import json
@@ -38,7 +38,7 @@ def sample_contract(**changed: object) -> PdfDocument:
 
 
 def render_with_signatures(document: PdfDocument, text: str | None = None) -> tuple[bytes, bytes]:
-    """The pages, and what is given out. `text`: the digest of the pages unless given."""
+    """Return the unsigned pages and the issued PDF. By default the signed text holds the digest of the pages."""
     pages = render_pdf(replace(document, values={**document.values, "signed": ()}))
     signed_text = text or json.dumps({"file": sha256(pages).hexdigest()})
     return pages, append_signature_sheet(pages, replace(document, signed_text=signed_text))

@@ -1,4 +1,4 @@
-"""Days and sums as officials write them."""
+"""Tests of spelling out dates and amounts in the official style."""
 
 from datetime import date
 

@@ -1,4 +1,4 @@
-"""Keys of both kinds, and an authority of each with whom a test has to do."""
+"""RSA and GOST test keys, and a test certification authority for each kind."""
 
 import hashlib
 from dataclasses import dataclass, field
@@ -23,7 +23,7 @@ _rsa_key_cache: dict[str, rsa.RSAPrivateKey] = {}
 
 @dataclass(frozen=True)
 class RsaKey:
-    """The same for the same name, since making one takes longer than most tests."""
+    """An RSA test key. Keys are cached by name, because generating one takes longer than most tests."""
 
     name: str
     hashing: str = "sha256"
@@ -53,7 +53,7 @@ def get_test_key(kind: str, name: str) -> SigningKey:
 
 @dataclass(frozen=True)
 class FakeAuthority:
-    """An authority with people of its own."""
+    """A test certification authority that issues certificates to people."""
 
     kind: str
     name: str = "ҰКО"
@@ -63,7 +63,7 @@ class FakeAuthority:
         return create_root_authority("ҰКО", get_test_key(self.kind, self.name))
 
     def issue_person(self, iin: str = IIN, organisation: str | None = None, **options: Any) -> CertificateHolder:
-        """`organisation`: a BIN."""
+        """Issue a person's certificate. `organisation` is the BIN of their organisation, if any."""
         subject = {"common_name": "БЕЙСЕНОВ АСҚАР", "serial_number": f"IIN{iin}", "country_name": "KZ"}
         if organisation:
             subject |= {"organization_name": "«Тұмар» ЖШС", "organizational_unit_name": f"BIN{organisation}"}

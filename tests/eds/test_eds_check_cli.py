@@ -1,4 +1,4 @@
-"""`reglament eds check`: an operator's file tried before anybody signs by it."""
+"""Tests of `reglament eds check`, which verifies an operator's trust file before it is used."""
 
 import os
 import subprocess
@@ -24,7 +24,7 @@ ISSUER = make_issuer(AUTHORITY.root)
 
 
 class FakeOcspHandler(BaseHTTPRequestHandler):
-    """The authority's address, on this machine."""
+    """A local HTTP handler that plays the certification authority's OCSP responder."""
 
     def do_POST(self) -> None:
         ocsp_request = self.rfile.read(int(self.headers["Content-Length"]))

@@ -1,4 +1,4 @@
-"""What a demonstration has in NCALayer's place."""
+"""Tests of the NCALayer emulator that demonstrations use."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The hash by the examples of its standard, the signature by what another program made."""
+"""Tests of Streebog against its standard's example, and of GOST verification against another program's signature."""
 
 import pytest
 
@@ -17,7 +17,7 @@ TEXT = "Қол қойылған мәтін".encode()
 
 
 def test_streebog_matches_the_standards_first_example() -> None:
-    """RFC 6986, 10.1.1, read from its end as files have it."""
+    """The example is from RFC 6986, section 10.1.1, with its bytes reversed into file order."""
     assert streebog(b"0123456789" * 6 + b"012").hex() == (
         "1b54d01a4af5b9d5cc3d86d68d285462b19abc2475222f35c085122be4ba1ffa00ad30f8767b3a82384c6574f024c311e2a481332b08ef7f41797891c1646f48"
     )

@@ -1,4 +1,4 @@
-"""What is kept of a signature, by which anybody can judge it when its certificate is long gone."""
+"""Tests of the stored signature evidence, which must be verifiable long after the certificate has expired."""
 
 import os
 import signal
@@ -39,7 +39,7 @@ def sign_as_pem(person: CertificateHolder) -> str:
 
 @pytest.mark.parametrize("kind", ["rsa", "gost"])
 async def test_evidence_verifies_as_of_the_day_of_signing(kind: str) -> None:
-    """The certificate ended a month after it."""
+    """The certificate expires a month after the signature was made."""
     authority = FakeAuthority(kind)
     person = authority.issue_person(term=(NOW - timedelta(days=300), NOW + timedelta(days=30)))
     evidence = await verify_and_collect_evidence(make_trust_config(authority), sign_as_pem(person))
@@ -47,7 +47,7 @@ async def test_evidence_verifies_as_of_the_day_of_signing(kind: str) -> None:
     assert (signed.holder.name, at) == ("БЕЙСЕНОВ АСҚАР", NOW)
     with pytest.raises(SignatureBroken):
         evidence.verify_as_of_signing(TEXT + ".")
-    with pytest.raises(SignatureBroken):  # what was signed doesn't name the text beside which it lies
+    with pytest.raises(SignatureBroken):  # the signed cover text does not list the digest of the other text
         evidence.model_copy(update={"text": TEXT}).verify_as_of_signing("Шарт № 2")
 
 

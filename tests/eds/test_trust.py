@@ -1,4 +1,4 @@
-"""The operator's file: which authorities count, and what is said of one that can't."""
+"""Tests of the operator's trust file: which authorities are trusted, and the errors for an invalid file."""
 
 from base64 import encodebytes
 from codecs import BOM_UTF8
@@ -74,7 +74,7 @@ def test_personal_certificate_is_refused_as_an_issuer(tmp_path: Path) -> None:
 
 
 def test_a_demonstrations_authority_is_refused(tmp_path: Path) -> None:
-    """Its emulator signs for whoever is asked for."""
+    """A demonstration's emulator signs in any person's name."""
     demo_root = DemonstrationAuthority(b"somebody's", FixedClock()).root
     assert "belongs to a demonstration" in trust_file_error(write_trust_file(tmp_path, demo_root, demo_root))
 

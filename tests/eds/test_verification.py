@@ -1,4 +1,4 @@
-"""Whether a signature holds, and what is said where it doesn't: the same for RSA and for GOST."""
+"""Tests of signature verification and its refusals, for both RSA and GOST."""
 
 from datetime import timedelta
 
@@ -48,7 +48,7 @@ class TestSignatureVerification:
             sign_and_verify(authority, authority.issue_person(), TEXT + b" ")
 
     def test_flipped_bit_is_refused_or_leaves_the_signer_unchanged(self, authority: FakeAuthority) -> None:
-        """Where nothing covers a byte, the signer is the very same."""
+        """Some bytes are not covered by any signature. Changing them must not change the signer."""
         signature, issuers = authority.issue_person().sign(TEXT, NOW), [authority.root.certificate]
         for offset in range(0, len(signature), 97):
             corrupted = bytearray(signature)

@@ -1,4 +1,4 @@
-"""Who sits in judgement, as the institute knows it from public facts."""
+"""The members of the deciding body, as the expertise service learns them from integration events."""
 
 import json
 from types import SimpleNamespace
@@ -20,7 +20,7 @@ def build_event_row(event_name: str, version: int, **overrides: object) -> Any:
 
 @pytest.mark.parametrize("letter", LETTER_EVENTS)
 def test_letter_events_do_not_change_a_sittings_members(letter: str) -> None:
-    """Each owner numbers its facts for itself: the letters' go further than the sitting's."""
+    """Each service numbers its own events, so the letters' versions can be higher than the sitting's."""
     scheduled = [
         build_event_row("SittingScheduled", 1, place="first"),
         build_event_row("SittingScheduled", 2, members=[SITTING]),

@@ -1,4 +1,4 @@
-"""The rules of an expertise, by themselves."""
+"""Unit tests of the rules of an expert examination."""
 
 from datetime import UTC, datetime
 from uuid import UUID
@@ -44,14 +44,14 @@ def build_opened_examination() -> Examination:
 
 
 def build_examination_with_experts() -> Examination:
-    """Laura leads, Viktor examines with her."""
+    """Build an examination that Laura leads, with Viktor as the second expert."""
     examination = build_opened_examination()
     examination.name_experts((LAURA, VIKTOR), LAURA, NOW)
     return examination
 
 
 def build_examination_with_opinions() -> Examination:
-    """Both have given their opinion."""
+    """Build an examination in which both experts have given their opinion."""
     examination = build_examination_with_experts()
     for expert in (LAURA, VIKTOR):
         examination.give_opinion(expert, build_findings(), NOW)
@@ -201,7 +201,10 @@ class TestFiledConclusion:
 
 
 class TestExaminationLegalTime:
-    """Materials on 14 November, experts named on the 15th, Viktor's opinion of the 20th written before Laura's of the 18th."""
+    """Materials arrive on 14 November and experts are assigned on the 15th.
+
+    Viktor's opinion, dated the 20th, is entered before Laura's, dated the 18th.
+    """
 
     def build_examination(self) -> Examination:
         examination = build_opened_examination()

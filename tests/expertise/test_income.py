@@ -1,4 +1,4 @@
-"""The income of a household against its threshold, to the tiyn."""
+"""A household's income is compared with its threshold, exact to the tiyn."""
 
 from datetime import date
 from decimal import Decimal
@@ -28,7 +28,10 @@ def use_invented_figures(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Non
 
 
 def test_income_threshold_is_exact_to_the_tiyn() -> None:
-    """60 % of 19 000 are 11 400; times 5 members and 3 months 171 000.00. Both show 11 400.00 a head."""
+    """60 % of 19 000 is 11 400, which makes 171 000.00 for 5 members and 3 months.
+
+    Both incomes round to 11 400.00 a head.
+    """
     four = [Decimal(0)] * 4
     assert assess_income(MEANS, [Decimal("171000.00"), *four], get_figure("minimum", DAY)) == (
         "positive",

@@ -1,4 +1,4 @@
-"""Two examinations of one case that the procedure lets run side by side."""
+"""Two examinations of one case that the procedure runs in parallel."""
 
 from collections.abc import AsyncIterator
 from uuid import uuid4
@@ -17,7 +17,7 @@ CRITERION = {"code": "novelty", "title": {"kk": "-", "ru": "-", "en": "-"}, "mos
 
 
 def build_parallel_actions() -> dict[str, object]:
-    """The commission convenes once both have answered."""
+    """Return actions with two parallel examinations. The commission convenes once both are complete."""
     actions = procedure_data(PROCEDURE)["actions"]
     step = {"kind": "examine", "role": "institute-expert", "after": ["check.admitted"]}
     [convene] = [s for a in actions for s in a["steps"] if s["kind"] == "convene"]

@@ -1,4 +1,4 @@
-"""Reports that the procedure asks of officials before anybody decides."""
+"""Reports that the procedure requires from officials before the decision."""
 
 import json
 from collections.abc import AsyncIterator
@@ -27,7 +27,10 @@ FIRE_SERVICE = {"fire-service": Office.model_validate({"title": BLANK_NAMES, "as
 
 
 def build_actions_with_reports() -> dict[str, object]:
-    """The executor inspects, the chancellery looks up the income, the fire service concurs; then the commission convenes."""
+    """Return actions in which the executor inspects, the chancellery checks the income and the fire service consents.
+
+    The commission convenes after all three reports.
+    """
     actions = procedure_data(PROCEDURE)["actions"]
     [convene] = [s for a in actions for s in a["steps"] if s["kind"] == "convene"]
     convene["after"] = ["inspection", "income", "fire"]

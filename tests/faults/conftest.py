@@ -1,4 +1,4 @@
-"""A system of this folder's own for each way to run, and what is broken in it."""
+"""Fixtures for fault injection: a separate running system for each run mode."""
 
 from collections.abc import AsyncIterator, Iterator
 
@@ -11,7 +11,7 @@ from tests.faults.in_process import InProcessSystem, run_in_process_system
 
 @pytest.fixture(scope="module")
 def own_postgres(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmbeddedPostgres]:
-    """An installation's databases have fixed names, so it has a server of its own."""
+    """Start a separate server, because an installation's databases have fixed names."""
     with EmbeddedPostgres(tmp_path_factory.mktemp("home")) as server:
         yield server
 

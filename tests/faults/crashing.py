@@ -1,4 +1,4 @@
-"""A small system that dies at a named point and starts again from its stores, as often as a test wants."""
+"""A small system that crashes at a named failpoint and restarts from its event stores, as often as a test wants."""
 
 import asyncio
 import random
@@ -36,7 +36,7 @@ TABLE_DDL = "create table {table}(subject text primary key, facts int not null)"
 
 
 def find_failpoints(folder: str) -> list[str]:
-    """Every point that the code in this folder names."""
+    """Return the names of all failpoints in this folder of `shared` and its subfolders."""
     texts = (path.read_text() for path in (ROOT / "shared" / folder).rglob("*.py"))
     return sorted({point for text in texts for point in FAILPOINT_CALL_PATTERN.findall(text)})
 
@@ -46,7 +46,7 @@ def build_case_id(number: int) -> str:
 
 
 class Crash(BaseException):
-    """The process is gone in this instant: nothing that catches errors may catch it."""
+    """Simulates the sudden death of the process. It is a BaseException, so that error handlers do not catch it."""
 
 
 async def load_no_context(_: EventStore, __: Vault, ___: Sequence[EventRow]) -> None: ...
@@ -61,9 +61,9 @@ EVENT_COUNTS = Projection("numbers", TABLE_DDL, lambda _: True, load_no_context,
 
 @dataclass
 class CrashableSystem:
-    """Intake, which reacts to its own facts, and the commission, which has copies of all and a view of them.
+    """Two minimal services: intake reacts to its own events, and commission copies and projects them.
 
-    `link`: the Kafka between them; None copies log to log.
+    `link` is the Kafka between them. If it is None, events are copied directly between the stores.
     """
 
     stores: dict[str, EventStore]
@@ -99,7 +99,7 @@ class CrashableSystem:
         self.crashed.clear()
 
     async def kill(self) -> None:
-        """All connections fall, whatever they were doing; then nothing runs any more."""
+        """Abort all database connections, whatever they are doing, and then stop all loops."""
         for node in self.nodes.values():
             node.store.pool.terminate()
         for node in self.nodes.values():
@@ -112,7 +112,7 @@ class CrashableSystem:
         await self.vault.pool.close()
 
     async def crash_at(self, point: str, first: int) -> None:
-        """Two commands, of which the second has to pass the point, and a new start after it."""
+        """Send two commands, crash at the failpoint after the first was sent, and restart."""
         before = asyncio.ensure_future(self.admit(first))
         await asyncio.sleep(self.rng.uniform(0, 0.01))
         self.armed_failpoint = point
@@ -123,8 +123,7 @@ class CrashableSystem:
         await asyncio.gather(before, after)
 
     async def admit(self, command: int) -> None:
-        """A command that writes one more fact about its application each time that it takes effect, sent until it is
-        acknowledged."""
+        """Send a command until it is acknowledged. Each time that it takes effect, it writes one more event."""
         key = uuid5(ID_NAMESPACE, str(command))
         application = build_case_id(command % CASE_COUNT)
         result = None
@@ -154,7 +153,7 @@ class CrashableSystem:
         return await damage.find_damage({name: node.store for name, node in self.nodes.items()}, self.commands)
 
     async def count_events(self, service: str) -> dict[str, int]:
-        """How many facts a service knows about each subject."""
+        """Return the number of events that a service has about each subject."""
         rows = await self.nodes[service].store.pool.fetch("select subject, count(*) from events group by subject")
         return {r["subject"]: r["count"] for r in rows}
 
@@ -164,11 +163,11 @@ class CrashableSystem:
 
 
 CURRENT_SYSTEM: ContextVar[CrashableSystem] = ContextVar("world")
-"""Whose code runs: several worlds may share a process."""
+"""The system whose code is running. Several can share one process."""
 
 
 def crash_if_armed(point: str) -> None:
-    """In the place of the kernel's function: here a world's process dies, when this is where it has to."""
+    """Crash the current system if this is its armed failpoint. This replaces the kernel's failpoint function."""
     system = CURRENT_SYSTEM.get()
     if point == system.armed_failpoint:
         system.armed_failpoint = ""

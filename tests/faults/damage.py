@@ -1,6 +1,7 @@
-"""Counting what was lost, doubled, changed, out of order or stuck, from the logs and from what clients were told.
+"""Find events that were lost, duplicated, altered, reordered or stuck, using the event stores and the clients'
+responses.
 
-Everything here returns the damage that it finds, each in a line; nothing found is an empty list.
+Each check returns one line per problem, so an empty result means no damage.
 """
 
 import json
@@ -24,11 +25,11 @@ COUNT_EVENTS_SQL = "select count(*) from events"
 SELECT_READ_MODEL_SQL = "select to_jsonb(v)::text as row from views.{} v order by 1"
 
 EventsByService = Mapping[str, Sequence[EventRow]]
-"""By service, everything in its log, in the log's order."""
+"""All events in each service's store, in order."""
 
 
 async def find_damage(stores: Mapping[str, EventStore], commands: Iterable[SentCommand] = ()) -> list[str]:
-    """All that these services' logs, taken together, have wrong."""
+    """Return every problem in these services' event stores, checked together."""
     rows: EventsByService = {
         service: await store.pool.fetch(SELECT_ALL_EVENTS_SQL) for service, store in stores.items()
     }
@@ -38,7 +39,7 @@ async def find_damage(stores: Mapping[str, EventStore], commands: Iterable[SentC
 
 
 def check_streams_complete(service: str, rows: Sequence[EventRow]) -> Iterator[str]:
-    """Each stream whole: no version missing or doubled, the hash chain unbroken; own ones in order in the log."""
+    """Yield gaps, duplicates and broken hash chains in streams, and own events that are stored out of order."""
     for problem in find_stream_problems(sorted(rows, key=lambda r: (r.stream, r.version))):
         yield f"{service}: {problem.subject}: {problem.what}"
     for name, count in Counter(name for r in rows for name in (f"{r.stream}@{r.version}", f"fact {r.id}")).items():
@@ -47,7 +48,7 @@ def check_streams_complete(service: str, rows: Sequence[EventRow]) -> Iterator[s
 
 
 def check_copies(events_by_service: EventsByService) -> Iterator[str]:
-    """Every public fact is at every reader, byte by byte, and no reader has one that its owner doesn't know."""
+    """Yield every integration event that a receiving service lacks, has altered, or has although its owner does not."""
     for source in events_by_service:
         own = {
             r.id: _get_comparable_fields(r)
@@ -74,7 +75,9 @@ def _compare_copies(
 
 
 def check_acknowledged(events_by_service: EventsByService, commands: Iterable[SentCommand]) -> Iterator[str]:
-    """The fact that each acknowledged command was answered with is in its service's log, written by that command."""
+    """Yield each command that was never acknowledged, or whose acknowledged event is missing or was written by another
+    command.
+    """
     rows_by_token = {(s, f"{r.stream}@{r.version}"): r for s, rows in events_by_service.items() for r in rows}
     for command in commands:
         if command.id is None:
@@ -88,7 +91,7 @@ def check_acknowledged(events_by_service: EventsByService, commands: Iterable[Se
 
 
 def check_single_effects(events_by_service: EventsByService) -> Iterator[str]:
-    """Each command, by its correlation id, and each reaction, by its cause, wrote in one transaction alone."""
+    """Yield each command (by correlation id) or reaction (by cause) that wrote in more than one transaction."""
     written: dict[tuple[str, str, str], set[int]] = {}
     for service, rows in events_by_service.items():
         for row in (r for r in rows if r.origin is None):
@@ -101,7 +104,7 @@ def check_single_effects(events_by_service: EventsByService) -> Iterator[str]:
 
 
 async def list_stuck(store: EventStore) -> list[str]:
-    """What followers hold back, and records that didn't enter."""
+    """Describe the events that subscriptions hold back, and the dead-lettered records."""
     held_lines = [
         f"{store.service}: {h.subscription} holds back {h.event_id}: {h.error or h.awaits}"
         for h in await held_events.list_held(store, True)
@@ -112,7 +115,7 @@ async def list_stuck(store: EventStore) -> list[str]:
 
 
 async def check_read_models(node: Node) -> list[str]:
-    """Read models that aren't what their log says; they are built anew on the way."""
+    """Rebuild each read model, and report those whose rows changed."""
     problems = []
     for projector in node.projectors:
         before = await _read_rows(node.store, projector.projection.name)
@@ -123,10 +126,10 @@ async def check_read_models(node: Node) -> list[str]:
 
 
 async def list_lagging(nodes: Mapping[str, Node]) -> list[str]:
-    """Who hasn't yet read everything there is: copies under way, reactions, views.
+    """Report the copies, reactions and projections that have not caught up yet.
 
-    The logs can't be read in one instant, so nobody may have written since the first was: a reaction to what one log had
-    would be in none of them.
+    The stores cannot be read at the same instant, so any write during the check also counts as lag. Otherwise a
+    reaction's events could be missed.
     """
     events_by_service: EventsByService = {
         name: await node.store.pool.fetch(SELECT_ALL_EVENTS_SQL) for name, node in nodes.items()
@@ -146,7 +149,7 @@ async def list_lagging(nodes: Mapping[str, Node]) -> list[str]:
 
 
 async def count_own_events(stores: Mapping[str, EventStore]) -> dict[str, int]:
-    """How many facts of their own the services have."""
+    """Return the number of each service's own events."""
     return {
         s: await store.pool.fetchval("select count(*) from events where origin is null") for s, store in stores.items()
     }

@@ -1,4 +1,4 @@
-"""Cases that run in a house while something is taken from under it, and what is wrong afterwards."""
+"""Run cases in an in-process system while a fault is injected, and check for damage afterwards."""
 
 import asyncio
 import random
@@ -22,14 +22,14 @@ WORKED_CASE_NAMES = ("granted", "refused", "withdrawn")
 
 @dataclass
 class FaultRun:
-    """`clients`: what they were told meanwhile."""
+    """An in-process system with retrying clients and the journal of their commands."""
 
     in_process: InProcessSystem
     journal: Journal
     clients: RetryingTransport
 
     async def inject_while_cases_run(self, inject_fault: Callable[[], Awaitable[None]]) -> None:
-        """One case of each kind, all at once, and the trouble in their middle; until all have come to their end."""
+        """Play one case of each kind concurrently, inject the fault while they run, and wait until all have ended."""
         stories = [
             RealTimeDriver(self.in_process.stage, load_worked_case(PROCEDURE, name)[1]) for name in WORKED_CASE_NAMES
         ]
@@ -39,7 +39,9 @@ class FaultRun:
         await asyncio.gather(*playing)
 
     async def find_damage(self) -> list[str]:
-        """Everything lost, doubled, changed, out of order, parked or shown wrongly, once all have read everything."""
+        """Wait until all services have caught up, then describe anything lost, duplicated, altered, reordered, stuck or
+        misprojected.
+        """
         nodes = self.in_process.system.nodes
 
         async def is_idle() -> bool:
@@ -54,7 +56,7 @@ class FaultRun:
 
 @asynccontextmanager
 async def start_fault_run(postgres: EmbeddedPostgres, bootstrap: str | None, folder: Path) -> AsyncIterator[FaultRun]:
-    """`folder`: outside everything that breaks."""
+    """Start an in-process system for a fault test. The journal goes in `folder`, which the fault must not affect."""
     clients: list[RetryingTransport] = []
     with Journal(folder / "journal") as journal:
 

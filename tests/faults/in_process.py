@@ -1,4 +1,6 @@
-"""The whole system within the test's own process, over REST without a socket: to be broken from inside."""
+"""The whole system inside the test process, reached over REST without a socket, so that tests can inject faults into
+it.
+"""
 
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
@@ -30,7 +32,7 @@ TransportWrapper = Callable[[httpx.AsyncBaseTransport], httpx.AsyncBaseTransport
 
 @dataclass(frozen=True)
 class InProcessSystem:
-    """A running system, and its operator."""
+    """A running system and its operator's client."""
 
     system: EmbeddedSystem
     stage: SharedStage
@@ -40,7 +42,7 @@ class InProcessSystem:
         return self.stage.operator
 
     async def play_acts(self, *acts: str, driver: CaseDriver | None = None) -> CaseDriver:
-        """The first acts of a granted case, or further ones of a case under way; nothing is waited for."""
+        """Play these acts of a granted case, on a new case or on `driver`'s. Do not wait for their effects."""
         story = driver or RealTimeDriver(self.stage, load_worked_case(PROCEDURE, "granted")[1])
         for act in (a for a in story.worked.acts if a.do in acts):
             now = (await self.stage.now()).astimezone(story.parse_local_time("2019-11-25").tzinfo).replace(tzinfo=None)
@@ -48,12 +50,12 @@ class InProcessSystem:
         return story
 
     async def list_parked_events(self, service: str) -> list[dict[str, Any]]:
-        """What readers of a service hold back with an error."""
+        """Return the service's dead-lettered events."""
         entries: list[dict[str, Any]] = await self.operator.get(f"/api/{service}/v1/parked")
         return entries
 
     async def list_parked_records(self, service: str) -> list[dict[str, Any]]:
-        """The records that couldn't enter a service's log."""
+        """Return the service's dead-lettered Kafka records."""
         entries: list[dict[str, Any]] = await self.operator.get(f"/api/{service}/v1/records/parked")
         return entries
 
@@ -66,8 +68,10 @@ def _leave_unwrapped(inner_transport: httpx.AsyncBaseTransport) -> httpx.AsyncBa
 async def run_in_process_system(
     postgres: EmbeddedPostgres, bootstrap: str | None, wrap_transport: TransportWrapper = _leave_unwrapped
 ) -> AsyncIterator[InProcessSystem]:
-    """Started in the server's home; with `bootstrap` over Kafka, under topics of its own. `between`: what stands
-    between it and its clients."""
+    """Run the system in the server's home. With `bootstrap`, it uses Kafka with its own topics.
+
+    `wrap_transport` wraps the HTTP transport between the clients and the system.
+    """
     home = Home.open(postgres.home, demonstration=True)
     cluster = KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
     system = EmbeddedSystem(home, postgres, cluster)
@@ -82,7 +86,10 @@ async def run_in_process_system(
 
 
 def make_reactions_fail(monkeypatch: pytest.MonkeyPatch, *names: str) -> set[str]:
-    """The subjects whose facts of these names notification fails on: to be filled."""
+    """Make notification's reactions to these events fail for chosen subjects.
+
+    Return the set to add those subjects to.
+    """
     subjects: set[str] = set()
     for name in names:
         monkeypatch.setitem(REACTIONS, name, partial(_fail_for_subjects, subjects, REACTIONS[name]))

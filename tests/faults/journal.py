@@ -1,6 +1,6 @@
-"""What clients sent and what they were answered, in a file outside everything that is killed.
+"""A journal of the commands that clients sent and the responses they got, in a file that survives every kill.
 
-A command is written down before it is sent, its answer before the client goes on: what counts is what stands there.
+A command is recorded before it is sent, and its response before the client continues. The checks trust only this file.
 """
 
 import asyncio
@@ -15,12 +15,12 @@ from typing import Any, NamedTuple, Self
 import httpx
 
 RESEND_PROBABILITY = 0.1
-"""How often a command that was acknowledged is sent once more, for no reason."""
+"""The probability that an acknowledged command is sent once more, to test idempotency."""
 RETRY_DELAY_SECONDS = 0.05
 
 
 class SentCommand(NamedTuple):
-    """A command with the answer that its sender was given; `id` None: sent, but not acknowledged."""
+    """A command and its response. `id` is None if it was sent but never acknowledged."""
 
     key: str
     route: str
@@ -30,7 +30,7 @@ class SentCommand(NamedTuple):
 
 
 class Journal:
-    """Each line is on the disk before the call returns."""
+    """An append-only file of commands and responses. Each line is flushed to disk before the call returns."""
 
     def __init__(self, path: Path) -> None:
         self._file = path.open("a+")
@@ -49,7 +49,7 @@ class Journal:
         self._write({"key": key, "id": id, "after": after})
 
     def list_commands(self) -> list[SentCommand]:
-        """Every command ever sent, with its answer."""
+        """Return every command that was sent, with its response."""
         entries_by_key: dict[str, dict[str, Any]] = {}
         for line in self._read_lines():
             entries_by_key.setdefault(line["key"], {}).update(line)
@@ -68,9 +68,9 @@ class Journal:
 
 
 class RetryingTransport(httpx.AsyncBaseTransport):
-    """Sends each request until it is answered, whoever dies meanwhile: a command under the same key each time.
+    """An HTTP transport that retries each request until it gets a response, with the same idempotency key.
 
-    A command's key is its correlation id too, by which the facts that it wrote are found.
+    The key is also sent as the correlation id, which identifies the events that the command wrote.
     """
 
     def __init__(
@@ -78,7 +78,7 @@ class RetryingTransport(httpx.AsyncBaseTransport):
     ) -> None:
         self.journal, self.rng, self.inner_transport = journal, rng, inner_transport or httpx.AsyncHTTPTransport()
         self.retry_after_values: list[str | None] = []
-        """What Retry-After said, each time that the answer was 503."""
+        """The Retry-After header of each 503 response."""
 
     async def handle_async_request(self, request: httpx.Request) -> httpx.Response:
         key = request.headers.get("Idempotency-Key")

@@ -1,4 +1,4 @@
-"""How each worked case has to end, worked out by hand from its acts: its outcome, its public facts, its votes."""
+"""The expected end state of each worked case, calculated by hand: its outcome, its integration events and its votes."""
 
 from collections import Counter
 from typing import Any
@@ -13,13 +13,13 @@ DECIDED_EVENTS = ADMITTED_EVENTS | {
     "ProtocolApproved": 1,
 }
 EXPECTED_EVENTS: dict[str, dict[str, int]] = {
-    # Four of five are present: three sign, of the fourth it is told why not, the chair approves. Two notices:
-    # admitted, granted. The third party's signature is ContractSigned.
+    # Four of five members are present. Three sign, the fourth's reason for not signing is recorded, and the chair
+    # approves. There are two notices: admitted and granted. The third party's signature is ContractSigned.
     "granted": DECIDED_EVENTS
     | {"ProtocolSigned": 4, "ApplicantNotified": 2, "ContractDrawn": 1, "ContractPartySigned": 2, "ContractSigned": 1},
     "refused-by-commission": DECIDED_EVENTS | {"ProtocolSigned": 4, "ApplicantNotified": 2},
     "refused": {"ApplicationRegistered": 1, "ApplicationRefused": 1, "ApplicantNotified": 1},
-    # Notified of the admission alone: the withdrawal is the applicant's own.
+    # Only the admission is notified, because the applicant made the withdrawal.
     "withdrawn": ADMITTED_EVENTS | {"WithdrawalRequested": 1, "ApplicationWithdrawn": 1, "ApplicantNotified": 1},
     # All five are present; the provider signs, then the applicant declines.
     "declined": DECIDED_EVENTS
@@ -31,7 +31,7 @@ EXPECTED_EVENTS: dict[str, dict[str, int]] = {
         "ContractDeclined": 1,
     },
 }
-"""The public facts of each worked case, counted by hand from its acts."""
+"""The integration events of each worked case, counted by hand from its acts."""
 EXPECTED_VOTES = {"granted": 4, "refused-by-commission": 4, "declined": 5}
 EXPECTED_OUTCOMES = {"granted": "contract", "refused-by-commission": "refused"}
 COUNT_OWN_EVENTS_SQL = "select type, count(*) from events where subject = $1 and origin is null group by type"
@@ -39,7 +39,10 @@ COUNT_VOTES_SQL = "select count(*), count(distinct (stream, data)) from events w
 
 
 async def find_deviations(stores: dict[str, EventStore], states: list[tuple[str, str, dict[str, Any]]]) -> list[str]:
-    """What came otherwise in these cases: name of the worked case, application, and the state that its cabinet showed."""
+    """Describe how the cases differ from the expected results.
+
+    Each state is (worked case, application, cabinet state).
+    """
     deviations = [line for case in states for line in [*check_outcome(*case), *await check_event_counts(stores, *case)]]
     return deviations + await check_votes(stores["commission"], [name for name, _, _ in states])
 
@@ -59,7 +62,7 @@ async def check_event_counts(
 
 
 async def check_votes(store: EventStore, names: list[str]) -> list[str]:
-    """Each member voted once on each item."""
+    """Check that each member voted exactly once on each item."""
     expected = sum(EXPECTED_VOTES.get(name, 0) for name in names)
     (actual,) = await store.pool.fetch(COUNT_VOTES_SQL)
     return [] if tuple(actual) == (expected, expected) else [f"votes {tuple(actual)}, not {expected}"]

@@ -1,4 +1,4 @@
-"""`reglament run` as a process of its own, to be killed and started again; and whether it leaves others behind."""
+"""Run `reglament run` as a separate process that tests can kill and restart, and detect leftover child processes."""
 
 import asyncio
 import os
@@ -19,7 +19,7 @@ REGLAMENT_EXECUTABLE = Path(sys.executable).with_name("reglament")
 
 
 class ProcessIdentity(NamedTuple):
-    """A process, told from a later one with the same number by when it began."""
+    """Identifies a process by id and start time, because process ids are reused."""
 
     pid: int
     start_time: str
@@ -27,7 +27,7 @@ class ProcessIdentity(NamedTuple):
 
 @dataclass
 class SystemProcess:
-    """One home with its own port, started and ended many times."""
+    """An installation with its own home and port, which tests start and stop repeatedly."""
 
     home: Path
     mode: str = "embedded"
@@ -35,10 +35,10 @@ class SystemProcess:
     port: int = field(default_factory=lambda: find_free_port())
     name: str = "first"
     known_processes: set[ProcessIdentity] = field(default_factory=set)
-    """Every process that has ever belonged to it."""
+    """Every process that has ever belonged to this system."""
 
     def __enter__(self) -> Self:
-        """Start it, as one that isn't new, so that it shows no case."""
+        """Start the system, marked as not new so that it does not run the first demo case."""
         self.home.mkdir(mode=0o700, parents=True, exist_ok=True)
         (self.home / "shown").touch()
         self.start()
@@ -69,11 +69,11 @@ class SystemProcess:
             )
 
     def read_output(self) -> str:
-        """All that it ever wrote to the terminal."""
+        """Return everything that the system has written to the terminal."""
         return self._output_path.read_text()
 
     async def wait_until_ready(self) -> None:
-        """Returns when everything in it works."""
+        """Wait until the system reports that it is ready."""
         async with httpx.AsyncClient(base_url=self.url, timeout=5) as http, asyncio.timeout(TEST_TIMEOUT_SECONDS):
             while not await self._is_ready(http):
                 assert self.process.poll() is None, f"it ended by itself:\n{self.read_output()}"
@@ -86,22 +86,22 @@ class SystemProcess:
             return False
 
     def owns_its_home(self) -> bool:
-        """Whether it has come so far that it begins with its PostgreSQL."""
+        """Return True once the system has locked its home to start PostgreSQL."""
         lock = self.home / "postgres" / "lock"
         return lock.exists() and lock.read_text() == str(self.process.pid)
 
     def collect_processes(self) -> set[ProcessIdentity]:
-        """It and everything below it now."""
+        """Return the system's process and its current descendants, and remember them."""
         processes = find_process_tree(self.process.pid)
         self.known_processes |= processes
         return processes
 
     def find_postmaster_pids(self) -> list[int]:
-        """The first process of its PostgreSQL, where that is up."""
+        """Return the id of PostgreSQL's main process, or an empty list if it is down."""
         return self._find_children("postgres")
 
     def find_broker_pids(self) -> list[int]:
-        """Its Kafka, where that is up."""
+        """Return the id of the Kafka process, or an empty list if it is down."""
         return self._find_children("java")
 
     def _find_children(self, name: str) -> list[int]:
@@ -109,7 +109,7 @@ class SystemProcess:
         return [pid for pid in child_pids if _get_process_name(pid) == name]
 
     def find_backend_pids(self) -> list[int]:
-        """The other processes of its PostgreSQL."""
+        """Return the ids of PostgreSQL's child processes."""
         postmasters = self.find_postmaster_pids()
         return [r.pid for r in self.collect_processes() if _get_parent_pid(r.pid) in postmasters]
 
@@ -119,20 +119,20 @@ class SystemProcess:
         self.process.wait()
 
     async def stop(self, stop_signal: signal.Signals) -> int:
-        """Ask it to stop; returns its exit code once it has."""
+        """Send a stop signal, wait for the system to exit and return its exit code."""
         self.collect_processes()
         self.process.send_signal(stop_signal)
         return await self.wait_for_exit()
 
     async def wait_for_exit(self) -> int:
-        """Its exit code, once it has one."""
+        """Wait for the system to exit and return its exit code."""
         async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             while (code := self.process.poll()) is None:
                 await asyncio.sleep(0.05)
         return code
 
     async def find_leftover_processes(self) -> set[ProcessIdentity]:
-        """Who of all that ever belonged to it still runs, when they had time to end."""
+        """Return the system's processes that are still running after 20 seconds."""
         deadline = time.monotonic() + 20
         while (
             survivors := {r for r in self.known_processes if identify_process(r.pid) == r}
@@ -147,7 +147,7 @@ def find_free_port() -> int:
 
 
 def find_process_tree(pid: int) -> set[ProcessIdentity]:
-    """A process with its descendants."""
+    """Return a process and all its descendants."""
     children: dict[int, list[int]] = {}
     for other in (int(p.name) for p in Path("/proc").iterdir() if p.name.isdigit()):
         children.setdefault(_get_parent_pid(other), []).append(other)
@@ -160,7 +160,7 @@ def find_process_tree(pid: int) -> set[ProcessIdentity]:
 
 
 def identify_process(pid: int) -> ProcessIdentity | None:
-    """The process with this number, unless it has ended."""
+    """Return the identity of the process with this id, or None if it has exited."""
     state = _read_stat(pid)
     return ProcessIdentity(pid, state[19]) if state and state[0] not in "ZX" else None
 
@@ -178,7 +178,7 @@ def _get_process_name(pid: int) -> str:
 
 
 def _read_stat(pid: int) -> list[str]:
-    """/proc/pid/stat from the state on: state, parent …, begun at index 19."""
+    """Return the fields of /proc/pid/stat after the name: the state, the parent id and, at index 19, the start time."""
     try:
         return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
     except OSError:

@@ -1,4 +1,4 @@
-"""A command that shows each time that it took effect, and a reaction that does."""
+"""A command and a reaction that write one event each time they take effect, so that duplicates are visible."""
 
 from collections.abc import Awaitable, Callable
 
@@ -21,7 +21,7 @@ def build_admit_command(application: str) -> Callable[[UnitOfWork], Awaitable[st
 
 
 async def when_admitted_then_note(work: UnitOfWork, row: EventRow) -> None:
-    """Its fact is about another subject, to which it doesn't react again."""
+    """Record an event about a separate "note" subject, which this reaction ignores."""
     if not (row.subject or "").startswith("note"):
         await work.prepare_to_record(f"note-{row.subject}")
         work.record(f"note-{row.subject}", ADMITTED_EVENT)

@@ -1,6 +1,6 @@
-"""Run within a mount namespace of its own: an installation whose databases lie on a disk that gets full, twice.
+"""Run an installation whose database disk fills up twice, and print the results. It needs its own mount namespace.
 
-First the tables can't grow, then the write-ahead log can't either, so that PostgreSQL gives up. Prints what happened.
+First the tables cannot grow. Then the write-ahead log cannot grow either, so PostgreSQL shuts down.
 """
 
 import asyncio
@@ -19,12 +19,12 @@ from tests.support.waiting import eventually
 
 TMPFS_OPTIONS = "size=256m,mode=0700"
 OUTAGE_SECONDS = 6
-"""Seconds: a command is tried anew for four before its sender is told."""
+"""Longer than the four seconds for which a command is retried before its sender gets an error."""
 BLOCK = b"\0" * 65536
 
 
 def fill_disk(folder: Path) -> None:
-    """Until nothing more goes in."""
+    """Write a filler file until the disk is full."""
     with (folder / "filling").open("ab", buffering=0) as file, suppress(OSError):
         while file.write(BLOCK):
             pass
@@ -37,7 +37,7 @@ async def block_table_growth(folder: Path) -> None:
 
 
 async def block_wal_growth(postgres: EmbeddedPostgres) -> None:
-    """To be felt at once, the log's present file is declared full."""
+    """Fill the disk and then use up the current WAL file, so that PostgreSQL fails at once."""
     fill_disk(postgres.folder)
     with suppress(OSError, asyncpg.PostgresError, asyncpg.InterfaceError):
         connection = await asyncpg.connect(postgres.dsn("postgres"))

@@ -1,4 +1,4 @@
-"""`reglament stack` as a process of its own, and what those who operate it do: look, kill, scale, restart, stop."""
+"""Run `reglament stack` as a separate process, and inspect, kill, scale, restart and stop it as an operator would."""
 
 import asyncio
 import json
@@ -23,7 +23,7 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 @dataclass
 class StackProcess:
-    """One home with its own port. `seen`: every process that has ever belonged to it."""
+    """A stack with its own home and port. `known_processes` holds every process that has ever belonged to it."""
 
     home: Path
     brokers: int = 1
@@ -32,7 +32,7 @@ class StackProcess:
     known_processes: set[ProcessIdentity] = field(default_factory=set)
 
     def __enter__(self) -> Self:
-        """Start it, with so many workers and APIs of `each` service."""
+        """Start the stack with `replicas` workers and API processes per service."""
         self.home.mkdir(mode=0o700, parents=True, exist_ok=True)
         counts = ["--brokers", self.brokers, "--workers", self.replicas, "--apis", self.replicas]
         with self._output_path.open("a") as out:
@@ -68,7 +68,7 @@ class StackProcess:
         return {name: value for name, value in os.environ.items() if name != "KAFKA_BOOTSTRAP"} | overrides
 
     def list_processes(self) -> list[ProcessRow]:
-        """Its long-running processes, as `reglament ps` lists them."""
+        """Return the stack's long-running processes, as `reglament ps` lists them."""
         try:
             return read_state(self.home).processes
         except StackNotRunning:
@@ -76,7 +76,7 @@ class StackProcess:
             return []
 
     async def wait_until_ready(self) -> float:
-        """Returns when everything in it works, with the seconds that this took."""
+        """Wait until the whole stack is ready, and return how many seconds that took."""
         started_at = time.monotonic()
         async with httpx.AsyncClient(base_url=self.url, timeout=5) as http, asyncio.timeout(TEST_TIMEOUT_SECONDS):
             while not ((rows := self.list_processes()) and all(r.ready for r in rows) and await self._is_ready(http)):
@@ -95,7 +95,7 @@ class StackProcess:
                 os.kill(row.pid, signal.SIGKILL)
 
     async def run_cli(self, *command: str) -> Any:
-        """A command of the command line; what it printed as JSON. AssertionError when it fails."""
+        """Run a `reglament` command and assert that it succeeds. With `--json`, return its parsed output."""
         running = await asyncio.create_subprocess_exec(
             REGLAMENT_EXECUTABLE,
             *command,
@@ -108,7 +108,7 @@ class StackProcess:
         return json.loads(out) if "--json" in command else None
 
     async def find_leftover_processes(self) -> set[ProcessIdentity]:
-        """Who of all that ever belonged to it still runs, when they had time to end."""
+        """Return the stack's processes that are still running after 20 seconds."""
         deadline = time.monotonic() + 20
         while (
             survivors := {r for r in self.known_processes if process_of(r.pid) == r}
@@ -118,7 +118,7 @@ class StackProcess:
 
 
 class AdministratorAccess:
-    """The databases of a stack as its administrator reaches them: by the socket, without a password."""
+    """Connects to a stack's databases as the administrator: through the socket, without a password."""
 
     def __init__(self, home: Path) -> None:
         self._postgres = EmbeddedPostgres(home)

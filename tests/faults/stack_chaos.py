@@ -1,4 +1,4 @@
-"""A stack under fire: clients that run cases, somebody who kills its processes at random, and what is left."""
+"""A chaos test for a multi-process stack: clients run cases while its processes are killed at random."""
 
 import asyncio
 import random
@@ -29,13 +29,13 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 CLIENT_COUNT = 4
 VICTIM_ROLES = ("worker", "worker", "worker", "api", "api", "api", "front", "database", "broker")
-"""One of them is chosen each time."""
+"""The process roles from which each victim is drawn. A repeated role is more likely."""
 Operation = Callable[[StackProcess], Awaitable[None]]
 
 
 @dataclass
 class StackChaosRun:
-    """`operations`: what an operator does meanwhile; `recoveries`: seconds from each kill until its victim works again."""
+    """One chaos run. `recoveries` holds the seconds from each kill until the killed process works again."""
 
     stack: StackProcess
     journal: Journal
@@ -49,7 +49,10 @@ class StackChaosRun:
     finished: asyncio.Event = field(default_factory=asyncio.Event)
 
     async def run(self, kills: int, operations: tuple[Operation, ...] = ()) -> None:
-        """Cases run, processes die and the operator operates; then what runs is brought to its end, and everybody reads it."""
+        """Run cases and operator commands while killing processes.
+
+        Then finish the cases and wait until all services catch up.
+        """
         with (
             patch("reglament.client.client.PATIENCE", TEST_TIMEOUT_SECONDS),
             patch("reglament.demo.case_player.PATIENCE", TEST_TIMEOUT_SECONDS),
@@ -74,7 +77,9 @@ class StackChaosRun:
                 self.states = [(name, story.application, await story.fetch_state("")) for name, story in self.cases]
 
     async def find_damage(self) -> list[str]:
-        """All that is lost, doubled, changed, out of order, stuck, shown wrongly or otherwise than worked out by hand."""
+        """Describe everything that was lost, duplicated, altered, reordered, stuck, projected wrongly or ended
+        unexpectedly.
+        """
         problems = [str(difference) for difference in await self._run_verify()]
         async with open_nodes(AdministratorAccess(self.stack.home)) as nodes:
             stores = {service: node.store for service, node in nodes.items()}
@@ -92,7 +97,7 @@ class StackChaosRun:
         return differences
 
     async def _run_client(self, first: int) -> None:
-        """Case after case, each of another kind than the last."""
+        """Play one case after another, cycling through the worked cases."""
         for name in islice(cycle(WORKED_CASE_NAMES), first, None):
             if self.finished.is_set():
                 return
@@ -119,7 +124,7 @@ class StackChaosRun:
             await operation(self.stack)
 
     async def _measure_recovery(self, victim: ProcessRow) -> None:
-        """Or it is wanted no more: there are fewer of its kind now."""
+        """Record how long the victim takes to work again, or to be removed by scaling down."""
         started_at = time.monotonic()
         async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             while any(
@@ -129,7 +134,10 @@ class StackChaosRun:
         self.recoveries.append(time.monotonic() - started_at)
 
     async def _wait_until_idle(self) -> None:
-        """Returns when everybody has read everything, or will not any more: then the counting tells what is missing."""
+        """Wait until all services have caught up or the timeout expires.
+
+        After a timeout, the checks report what is missing.
+        """
         deadline = time.monotonic() + TEST_TIMEOUT_SECONDS
         async with open_nodes(AdministratorAccess(self.stack.home)) as nodes:
             while await damage.list_lagging(nodes) and time.monotonic() < deadline:
@@ -141,7 +149,7 @@ def _describe_stuck_client(outcome: BaseException) -> str:
 
 
 def count_damage_by_kind(problems: list[str]) -> dict[str, int]:
-    """What kind of damage each line tells of."""
+    """Count the problem descriptions by kind of damage."""
     kinds = {
         "lost": ("lacks", "is lost", "never acknowledged", "comes after version", "hasn't come", "is missing"),
         "doubled": ("times",),
@@ -155,20 +163,20 @@ def count_damage_by_kind(problems: list[str]) -> dict[str, int]:
 
 
 async def rolling_restart(stack: StackProcess, *services: str) -> None:
-    """One process after the other, of these services or of all."""
+    """Restart the API and worker processes one by one, for these services or for all."""
     for row in stack.list_processes():
         if row.role in ("api", "worker") and (not services or row.service in services):
             await stack.run_cli("restart", row.name)
 
 
 async def scale_workers(stack: StackProcess, service: str, *counts: int) -> None:
-    """So many workers, one number after another."""
+    """Scale the service's workers to each of these counts in turn."""
     for count in counts:
         await stack.run_cli("scale", service, "worker", str(count))
 
 
 async def keep_down(stack: StackProcess, role: str, seconds: float) -> None:
-    """Killed again as often as it comes up."""
+    """Keep the processes with this role down for `seconds`, killing them whenever they restart."""
     deadline = time.monotonic() + seconds
     while time.monotonic() < deadline:
         for row in stack.list_processes():

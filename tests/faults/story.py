@@ -1,4 +1,4 @@
-"""Cases driven through the interface while the ground shakes: worked cases, their instants on a clock that only goes on."""
+"""Drive worked cases through the API during fault injection, on a legal clock that only moves forward."""
 
 import asyncio
 from dataclasses import dataclass, field
@@ -14,18 +14,18 @@ from reglament.demo.environment import DemoEnvironment
 from reglament.demo.worked_case import CaseAct
 
 SITTING_LEAD_TIME = timedelta(minutes=10)
-"""Legal time runs on while servers are away: a sitting has to be still ahead when its convocation gets through."""
+"""Legal time keeps running during outages, and a sitting must still be in the future when it is finally convened."""
 
 
 @dataclass
 class SharedStage(DemoEnvironment):
-    """A stage for many cases at once: nobody sets the clock back, nobody sets it while somebody fixes a date."""
+    """A stage for many concurrent cases. The clock never moves back, and is not moved while a case is fixing a date."""
 
     clock_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
     login_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
 
     async def begin(self, day: datetime) -> None:
-        """Only here the clock may go back: from the machine's day to that of the cases."""
+        """Set the clock from today's date back to the cases' date. This is the only time that it moves back."""
         await super().move_clock(day)
         await self.prepare(day)
 
@@ -43,7 +43,7 @@ class SharedStage(DemoEnvironment):
 
 
 class RealTimeDriver(CaseDriver):
-    """A worked case whose acts take place when they are done."""
+    """Plays a worked case, dating each act at the current legal time instead of its scripted time."""
 
     stage: SharedStage
 
@@ -63,7 +63,7 @@ class RealTimeDriver(CaseDriver):
             except Answered as answered:
                 if answered.status != httpx.codes.NOT_FOUND:
                     raise
-            await asyncio.sleep(0.1)  # its registration is on the way
+            await asyncio.sleep(0.1)  # its registration has not arrived yet
 
     async def convene(self, act: CaseAct) -> str:
         async with self.stage.clock_lock:

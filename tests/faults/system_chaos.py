@@ -1,4 +1,4 @@
-"""One system under fire: clients that run cases, somebody who kills its processes at random, and what is left."""
+"""A chaos test for one `reglament run` system: clients run cases while its processes are killed at random."""
 
 import asyncio
 import os
@@ -44,7 +44,10 @@ PROCESS_TARGETS = {
 
 @dataclass
 class SystemChaosRun:
-    """`told`: what the clients were answered; `cases`: each with the name of the worked case that it follows."""
+    """One chaos run. `journal` records the clients' responses.
+
+    `cases` pairs each case with the worked case that it follows.
+    """
 
     system: SystemProcess
     journal: Journal
@@ -54,7 +57,10 @@ class SystemChaosRun:
     finished: asyncio.Event = field(default_factory=asyncio.Event)
 
     async def run(self, seconds: float) -> None:
-        """Cases run and things die for that long; then what runs is brought to its end, and everybody reads it."""
+        """Run cases and kill processes for `seconds`.
+
+        Then finish the open cases and wait until all services have caught up.
+        """
         transport = RetryingTransport(self.journal, self.rng)
         async with httpx.AsyncClient(base_url=self.system.url, transport=transport, timeout=20) as http:
             operator = Client(http, Home.open(self.system.home).operator_token())
@@ -68,7 +74,7 @@ class SystemChaosRun:
         await wait_until_caught_up_in_home(self.system.home)
 
     async def _run_client(self, first: int) -> None:
-        """Case after case, each of another kind than the last."""
+        """Play one case after another, cycling through the worked cases."""
         for name in islice(cycle(WORKED_CASE_NAMES), first, None):
             if self.finished.is_set():
                 return
@@ -102,7 +108,7 @@ class SystemChaosRun:
 
 @asynccontextmanager
 async def open_nodes(cluster: PostgresCluster) -> AsyncIterator[dict[str, Node]]:
-    """The services over the stores of an installation, not running."""
+    """Build the services on an installation's databases, without starting them."""
     event_stores = {s: await stores.open_event_store(cluster, s) for s in SERVICES}
     vaults = {s: await stores.open_vault(cluster, s) for s in SERVICES}
     yield {s: NODE_BUILDERS[s](event_stores[s], vaults[s], SystemClock()) for s in SERVICES}
@@ -112,7 +118,7 @@ async def open_nodes(cluster: PostgresCluster) -> AsyncIterator[dict[str, Node]]
 
 
 async def wait_until_caught_up_in_home(home: Path) -> None:
-    """Returns when everybody has read everything."""
+    """Wait until every service has processed all events."""
     async with open_nodes(EmbeddedPostgres(home)) as nodes, asyncio.timeout(TEST_TIMEOUT_SECONDS):
         while await damage.list_lagging(nodes):
             await asyncio.sleep(0.3)

@@ -1,4 +1,4 @@
-"""A process that dies at each named point of the kernel and the transport, twenty times: as if nothing had happened."""
+"""Crashing twenty times at each failpoint of the kernel and the transport leaves the same result as no crash."""
 
 import asyncio
 from uuid import uuid4
@@ -20,14 +20,14 @@ from tests.faults.recording import CIPHER
 from tests.kafka.running import KafkaLink
 
 EVENTS_PER_CASE = 8
-"""Facts of each case: twenty crashes between two commands each are 40 commands, on five cases in turn."""
+"""Twenty crashes with two commands each give 40 commands, spread over five cases."""
 EXPECTED_EVENT_COUNTS = {build_case_id(n): EVENTS_PER_CASE for n in range(CASE_COUNT)} | {
     f"note-{build_case_id(n)}": EVENTS_PER_CASE for n in range(CASE_COUNT)
 }
-"""What anybody knows in the end: the facts of the cases, and for each of them one that the reaction noted."""
+"""The events that every service has in the end: those of the cases, and one note from the reaction for each."""
 
 
-@pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")  # who is killed closes nothing
+@pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")  # a killed process closes nothing
 @pytest.mark.parametrize("over_kafka", [False, True], ids=["of the kernel", "of the transport"])
 async def test_crash_at_any_failpoint_changes_nothing(
     over_kafka: bool, postgres: EmbeddedPostgres, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
@@ -41,7 +41,7 @@ async def test_crash_at_any_failpoint_changes_nothing(
 
 
 async def crash_repeatedly(point: str, postgres: EmbeddedPostgres, bootstrap: str | None) -> list[str]:
-    """Twenty times, in a world of its own; what is wrong with it afterwards."""
+    """Crash a separate system twenty times at this failpoint, and return the problems found afterwards."""
     system = await start_crashable_system(postgres, await create_link(bootstrap) if bootstrap else None)
     for crash in range(CRASH_COUNT):
         await system.crash_at(point, first=2 * crash)

@@ -1,4 +1,4 @@
-"""The disk under the databases is full: commands are answered so, nothing is acknowledged that isn't kept."""
+"""When the database disk is full, commands get 503, and nothing is acknowledged that was not stored."""
 
 import json
 import os

@@ -1,4 +1,4 @@
-"""A reaction or a view that fails holds back its one subject, says so over REST, and is mended by a retry."""
+"""A failing reaction or projection blocks only its own subject. It is reported over REST and recovers after a retry."""
 
 from collections.abc import Awaitable, Callable
 
@@ -18,7 +18,10 @@ COUNT_NOTICES_SQL = "select count(*) from events where subject = $1 and type = '
 
 @pytest.fixture
 def failing_subjects(monkeypatch: pytest.MonkeyPatch) -> set[str]:
-    """The subjects whose facts notification can't react to, for a bug of ours: whichever comes late would tell of all."""
+    """Return the set of subjects for which notification's reactions fail.
+
+    Both reactions must fail, because either one would send all pending notices.
+    """
     return make_reactions_fail(monkeypatch, "ApplicationRegistered", "ApplicationAdmitted")
 
 
@@ -38,7 +41,7 @@ class TestFailingReactionForOneCase:
         assert not await build_notified_check(embedded, unlucky.application)()
 
         retry = f"/api/notification/v1/parked/notification-reactions/{unlucky.application}/retry"
-        await embedded.operator.command(retry)  # not mended yet: it is parked again
+        await embedded.operator.command(retry)  # not fixed yet, so it is dead-lettered again
         assert [p["subject"] for p in await embedded.list_parked_events("notification")] == [unlucky.application]
         failing_subjects.clear()
         await embedded.operator.command(retry)
@@ -74,7 +77,7 @@ def build_notified_check(system: InProcessSystem, application: str) -> Callable[
 
 
 def build_open_step_check(driver: CaseDriver, step: str) -> Callable[[], Awaitable[bool]]:
-    """Whether the applicant's cabinet shows this step alone as open."""
+    """Return a check that the applicant's cabinet shows this step as the only open one."""
 
     async def is_only_open_step() -> bool:
         return [s["step"] for s in (await driver.fetch_state(""))["open"]] == [step]

@@ -1,6 +1,6 @@
-"""The whole system killed at random while cases run: nothing acknowledged is lost, nothing doubled, changed or stuck.
+"""The whole system is killed at random while cases run. Nothing acknowledged is lost, duplicated, altered or stuck.
 
-FAULTS_SEED repeats a run, as far as a machine does the same twice; FAULTS_TIMES=10 makes it ten times as long.
+FAULTS_SEED repeats a run, as far as timing allows. FAULTS_TIMES=10 makes it ten times as long.
 """
 
 import os

@@ -1,4 +1,4 @@
-"""The system killed while it gives a list of people its assistance: everybody is given it once."""
+"""The system is killed while it grants a benefit to a list of people. Each person gets it exactly once."""
 
 import asyncio
 from collections.abc import Mapping, Sequence
@@ -26,14 +26,14 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 pytestmark = pytest.mark.server
 
 IINS = sorted({make_valid_number(f"900101{path:05d}") for path in range(30_000, 31_500)})[:1204]
-"""Thirteen parts, the last of them with four people."""
+"""The list is processed in thirteen parts, and the last part has four people."""
 REMOVAL_GROUNDS = dict.fromkeys(IINS[100:103], "death") | {IINS[700]: "moved-away"}
 
 
 async def approve_list(
     stage: DemoEnvironment, worked: WorkedCase, numbers: Sequence[str], struck: Mapping[str, str]
 ) -> CaseDriver:
-    """A list whose assistance begins to be given."""
+    """Play a list's case up to its approval, which starts the granting of the benefit."""
     case = CaseDriver(stage, worked)
     case.applicant = replace(case.applicant, people=tuple((number, "Адам") for number in numbers))
     executor = await stage.get_client("executor")
@@ -48,7 +48,7 @@ async def approve_list(
 
 
 async def pay_list(case: CaseDriver) -> list[str]:
-    """Whom the bank's table names; it can be paid once everybody on the list has been given the sum."""
+    """Pay the list once every person on it has been granted the benefit. Return the IINs in the bank's table."""
     executor, path = await case.stage.get_client("executor"), f"/api/commission/v1/lists/{case.application}"
     async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
         while True:
@@ -68,8 +68,11 @@ async def read_reserved_amount(stage: DemoEnvironment) -> Decimal:
 
 @pytest.mark.parametrize("mode", ["embedded", exhaustive_case("kafka")])
 async def test_each_person_on_a_list_is_paid_once_despite_kills(mode: str, tmp_path: Path) -> None:
-    """5 MCI of 2016 are 10 605 tenge. Of 1 204 people three have died, one has moved away and two have it from another list:
-    1 198 are paid, 12 704 790 together."""
+    """5 MCI in 2016 are 10 605 tenge. Of 1 204 people, three have died, one has moved away and two are paid by another
+    list.
+
+    The other 1 198 are paid 12 704 790 tenge in total.
+    """
     published, worked = load_worked_case("sozak-2015/memorial-days", "granted")
     with SystemProcess(tmp_path / "home", mode) as system:
         await system.wait_until_ready()
@@ -90,8 +93,7 @@ async def test_each_person_on_a_list_is_paid_once_despite_kills(mode: str, tmp_p
                 number for number in IINS if number not in (*REMOVAL_GROUNDS, *IINS[200:202])
             ]
             people = (await case.fetch_state(""))["people"]
-            assert await read_reserved_amount(stage) - before == Decimal(
-                "12704790.00"
-            )  # 12 726 000 less the doubles' 21 210
+            # 12 726 000 minus 21 210 for the two duplicates
+            assert await read_reserved_amount(stage) - before == Decimal("12704790.00")
     totals = (people["proposed"], people["struck"], people["paid"], people["sum"])
     assert totals == (1204, 6, 1198, "12704790.00")

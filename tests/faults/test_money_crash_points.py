@@ -1,4 +1,7 @@
-"""The commission dies at each named point of the kernel while it gives, stops and pays: nobody is lost or doubled."""
+"""The commission service crashes at each kernel failpoint while it grants, stops and pays benefits.
+
+Everyone is paid once.
+"""
 
 import asyncio
 from contextvars import ContextVar
@@ -21,12 +24,15 @@ from tests.faults.crashing import Crash, find_failpoints
 from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
 
 IS_CRASH_TARGET: ContextVar[bool] = ContextVar("ours", default=False)
-"""Other tests' services live on in this process."""
+"""Marks this test's tasks, because other tests' services keep running in the same process."""
 
 
 @dataclass
 class CrashingOffice:
-    """`spared`: how often it may still pass the point; below nought always."""
+    """Crashes the commission service at a failpoint.
+
+    `passes_left` counts the safe passes; if negative, it never crashes.
+    """
 
     office: CommissionDriver
     app: Any
@@ -43,7 +49,10 @@ class CrashingOffice:
                 raise Crash(point)
 
     async def send_with_crashes(self, account: UUID, path: str, **body: Any) -> None:
-        """A command and all that follows from it, sent again after each death; every life passes the point once more."""
+        """Send a command and wait for all its effects, resending after each crash.
+
+        Each restart passes the failpoint once more.
+        """
         key = str(uuid4())
 
         async def send_and_settle() -> None:
@@ -75,7 +84,7 @@ class CrashingOffice:
         await office.node.start()
 
 
-@pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")  # who is killed closes nothing
+@pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")  # a killed process closes nothing
 async def test_crash_at_any_failpoint_pays_everybody_once(
     postgres: EmbeddedPostgres, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -103,7 +112,10 @@ async def test_crash_at_any_failpoint_pays_everybody_once(
 
 
 async def play_one_month(crashing_office: CrashingOffice, district: District) -> None:
-    """Of six on a list one has it from another and one dies: 5 × 10 605 = 53 025 by both lists, and 9 × 1 000 to an applicant."""
+    """Pay a list of six people, of whom one dies and one is paid by another list, and one individual applicant.
+
+    The two lists cost 5 × 10 605 = 53 025, and the applicant gets 9 × 1 000.
+    """
     await district.create_approved_list([2])
     listed, own = await district.propose_list([0, 1], [2, 3], [4, 5]), await district.create_application(0)
     await crashing_office.send_with_crashes(HEAD, f"/determinations/{listed}/grant")

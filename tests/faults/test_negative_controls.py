@@ -1,4 +1,4 @@
-"""Guards taken away one by one, each at the point where it matters: the counting of the kill test sees the damage."""
+"""Negative controls: remove each safeguard in turn, and confirm that the chaos tests' checks detect the damage."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
@@ -44,14 +44,14 @@ pytestmark = pytest.mark.alone
 
 @dataclass
 class ServicePair:
-    """Intake, whose facts the commission reads, and all that those who sent commands were told."""
+    """Intake, the commission's store that receives its events, and the responses that the commands got."""
 
     intake: Node
     commission: EventStore
     commands: list[SentCommand]
 
     async def admit(self, key: str | None = None) -> None:
-        """A command that writes one more fact about an application each time that it takes effect."""
+        """Run a command that writes one more event about an application each time it takes effect."""
         command_key = key or str(uuid4())
         with use_correlation(UUID(command_key)):
             command_result = await self.intake.execute(
@@ -62,7 +62,7 @@ class ServicePair:
         )
 
     async def copy_until(self, event_count: int) -> None:
-        """The copying of the system as it is, until the commission has so many facts."""
+        """Run the real copy loop until the commission has `event_count` events."""
         async with run_loops(copy_events_forever(self.intake.store, self.commission, CIPHER)):
             await wait_for_copies(self.commission, event_count)
 
@@ -96,7 +96,7 @@ def build_node(store: EventStore, vault: Vault) -> Node:
 
 
 async def set_server_settings(postgres: EmbeddedPostgres, *settings: str) -> None:
-    """In force at once, for all sessions."""
+    """Change the server's settings, with immediate effect for all sessions."""
     connection = await asyncpg.connect(postgres.dsn("postgres"))
     try:
         for setting in settings:
@@ -108,7 +108,7 @@ async def set_server_settings(postgres: EmbeddedPostgres, *settings: str) -> Non
 
 
 async def execute_as_owner(store: EventStore, *statements: str) -> None:
-    """What the service's own role may not do."""
+    """Run statements as the database's owner, because the service's own role may not."""
     name = await store.pool.fetchval("select current_user")
     connection = await asyncpg.connect(store.dsn.replace(f"//{name}@", f"//{name}_owner@"))
     try:
@@ -121,7 +121,7 @@ async def execute_as_owner(store: EventStore, *statements: str) -> None:
 class TestAllSafeguardsActive:
     async def test_no_damage_is_found_with_all_safeguards(self, pair: ServicePair) -> None:
         await pair.admit()
-        await pair.admit(pair.commands[0].key)  # repeated: answered as at first
+        await pair.admit(pair.commands[0].key)  # a duplicate: it gets the first result
         await pair.admit()
         await pair.copy_until(2)
         await pair.commission.pool.execute("delete from cursors")
@@ -153,7 +153,7 @@ class TestCheckpointSavedAfterEffect:
         )
         assert effect
         async with pair.intake.store.pool.acquire() as connection, connection.transaction():
-            await effect(connection)  # and here, before the cursor is saved, the process is killed
+            await effect(connection)  # the process is killed here, before the checkpoint is saved
         async with run_loops(pair.intake.reactor.run()):
             await eventually(lambda: _has_event_count(pair.intake.store, 3))
         await pair.copy_until(3)
@@ -221,7 +221,7 @@ class TestNonDurableCommit:
                 weak.kill()
                 weak.start()
                 for store in (pair.intake.store, pair.commission):
-                    with suppress(*CONNECTION_ERRORS):  # the first to ask finds all sessions gone
+                    with suppress(*CONNECTION_ERRORS):  # the first query finds that all connections are gone
                         await store.pool.execute("select")
                 await pair.copy_until(1)
                 assert await pair.find_damage() == [
@@ -252,7 +252,7 @@ async def _has_event_count(store: EventStore, number: int) -> bool:
 
 
 async def _acknowledge(link: KafkaLink, records: int) -> None:
-    """Take so many records as the commission's receiver would, and acknowledge them."""
+    """Consume this many records in the commission's group and commit their offsets to Kafka."""
     topic, group = link.cluster.prefix + "ApplicationAdmitted", link.cluster.prefix + "commission"
     consumer = AIOKafkaConsumer(
         topic, **link.cluster.client_options, group_id=group, auto_offset_reset="earliest", enable_auto_commit=False

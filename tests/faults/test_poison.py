@@ -1,4 +1,7 @@
-"""Poison on Kafka under the running system: parked with its reason, shown to the operator, mended or given up."""
+"""Invalid Kafka records in a running system are dead-lettered with a reason.
+
+The operator can view, retry or discard them.
+"""
 
 import json
 from base64 import b64decode
@@ -21,7 +24,7 @@ PARKED_RECORDS_URL = "/api/commission/v1/records/parked"
 
 
 def build_stray_record(subject: UUID | None = None) -> WireRecord:
-    """A sound record of intake's about a case that nobody knows."""
+    """Build a valid intake record about a case that no service knows."""
     return encode_event("intake", build_sample_event("intake", "ApplicationAdmitted", subject or uuid4(), 1))
 
 
@@ -73,7 +76,7 @@ class TestPoisonInRunningSystem:
     async def test_retry_stores_the_record_after_the_fix(
         self, over_kafka: InProcessSystem, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        """The mend: code that knows the type. Until then it knew the topic under another type."""
+        """The fix is code that knows the record's topic, which the older code did not."""
         store = over_kafka.system.nodes["commission"].store
         record = build_stray_record()
         with monkeypatch.context() as older:

@@ -1,4 +1,4 @@
-"""PostgreSQL is gone for a while: commands wait or are told so, nothing is parked, nothing is lost."""
+"""During a PostgreSQL outage, commands wait or get 503. Nothing is dead-lettered or lost."""
 
 import asyncio
 from pathlib import Path

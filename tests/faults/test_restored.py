@@ -1,4 +1,6 @@
-"""One service brought back from a backup, while its neighbours went on; and with the log up to the crash."""
+"""Restore one service while the others have moved on: from an old backup, or with the write-ahead log up to the
+crash.
+"""
 
 import json
 import os
@@ -35,7 +37,7 @@ ACTS_AFTER_BACKUP = ("convene", "sit", "decide")
 
 
 class Installation:
-    """A demonstration that is stopped and started, with one case under way."""
+    """A demo installation with one case in progress, which tests stop and restart."""
 
     def __init__(self, system: SystemProcess, http: httpx.AsyncClient) -> None:
         self.system, self.http = system, http
@@ -55,7 +57,7 @@ class Installation:
             )
 
     async def wait_until_replicated(self) -> None:
-        """What was done has come to all neighbours: `do` waits for those alone who have to act next."""
+        """Wait until all services have all events. `play_acts` waits only for the service that acts next."""
         assert await self.summarize_differences() == []
 
     async def _date_act_now(self, act: CaseAct) -> CaseAct:
@@ -69,7 +71,7 @@ class Installation:
         return [(d["service"], d["what"]) for d in await self.list_differences(timeout_seconds)]
 
     async def clear_restore_guard(self) -> None:
-        """Somebody takes away what it knows that it lacks."""
+        """Delete the commission's record of its missing events, so that it accepts commands again."""
         connection = await asyncpg.connect(EmbeddedPostgres(self.system.home).dsn(get_database_name("commission")))
         await connection.execute("delete from missing")
         await connection.close()
@@ -78,7 +80,7 @@ class Installation:
         return (await self.http.get("/ready")).is_success
 
     async def has_forked(self) -> bool:
-        """All neighbours keep what they couldn't take, and `stuck` shows it."""
+        """Return True if all other services have dead-lettered the conflicting events and `stuck` reports it."""
         waiting = [(e["service"], e["kind"]) for e in (await stuck(self.stage.operator))["waiting"]]
         return {(service_name, "record") for service_name in ("expertise", "intake", "notification")} <= set(waiting)
 
@@ -91,14 +93,14 @@ class Installation:
         return json.loads(result.stdout)
 
     def crash(self) -> None:
-        """The server and its PostgreSQL at once."""
+        """Kill the system and its PostgreSQL at the same time."""
         postmasters = self.system.find_postmaster_pids()
         self.system.kill()
         for pid in postmasters:
             subprocess.run(["kill", "-9", str(pid)], check=False)
 
     async def wait_until_alive(self) -> None:
-        """It answers, ready or not."""
+        """Wait until the system responds, whether or not it is ready."""
 
         async def is_alive() -> bool:
             try:
@@ -119,7 +121,7 @@ async def installation(tmp_path: Path) -> AsyncIterator[Installation]:
 
 
 def take_base_backup(home: Path, to: Path) -> None:
-    """A copy of the whole cluster while it runs, as PostgreSQL makes it."""
+    """Copy the whole running cluster with `pg_basebackup`."""
     host = EmbeddedPostgres(home).socket
     command: list[str | Path] = [
         find_postgres_binary("pg_basebackup"),
@@ -135,7 +137,7 @@ def take_base_backup(home: Path, to: Path) -> None:
 
 
 def prepare_recovered_home(base: Path, crashed: Path, home: Path) -> EmbeddedPostgres:
-    """The base in a home of its own, with the write-ahead log of the crashed cluster to its end."""
+    """Put the base backup into a new home, together with the crashed cluster's complete write-ahead log."""
     home.mkdir(mode=0o700)
     for name in ("installation.json", "secret", "signing-key.pem", "shown"):
         shutil.copy2(crashed / name, home / name)
@@ -156,7 +158,7 @@ class TestRestoreFromOldBackup:
         await installation.wait_until_replicated()
         installation.system.kill()
         report = installation.run_cli("restore", str(tmp_path / "yesterday"), "--service", "commission")
-        # Of the commission's: the sitting fixed; the case scheduled, its sitting held, decided.
+        # The commission's four events: the sitting was fixed, and the case was scheduled, heard and decided.
         assert report == {"restored": "commission", "missing": 4}
         installation.system.start()
         await installation.wait_until_alive()
@@ -200,7 +202,7 @@ class TestRestoreFromOldBackup:
         await eventually(installation.is_ready)
         await installation.story.get_action_method("convene")(
             installation.worked.acts[2]
-        )  # once more, as if it had never been
+        )  # again, as if it had never happened
 
         await eventually(installation.has_forked)
         stream_version = f"commission:{installation.story.application}@1"

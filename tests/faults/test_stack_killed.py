@@ -1,6 +1,6 @@
-"""An installation of many processes while any of them is killed: nothing acknowledged is lost, nothing doubled or stuck.
+"""Any process of a multi-process installation is killed at random. Nothing acknowledged is lost, duplicated or stuck.
 
-FAULTS_SEED repeats a run, as far as a machine does the same twice; `make torture KILLS=200` is the long one.
+FAULTS_SEED repeats a run, as far as timing allows. `make torture KILLS=200` is the long version.
 """
 
 import os

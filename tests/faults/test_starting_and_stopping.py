@@ -1,4 +1,4 @@
-"""Starting, stopping and being killed: what is said, with which exit code, and that nothing runs on."""
+"""Starting, stopping and killing the system: its messages, its exit codes, and that no process is left running."""
 
 import asyncio
 import os
@@ -57,12 +57,12 @@ class TestPortTaken:
             assert await system.wait_for_exit() == 2
         assert system.read_output() == f"Port {port} is taken by another program; set PORT to another one.\n"
         assert not (system.home / "postgres").exists()
-        Home.open(system.home, demonstration=False)  # it may become a real one still
+        Home.open(system.home, demonstration=False)  # it can still become a real installation
 
 
 class TestInterruptedStart:
     async def test_interrupted_start_exits_cleanly(self, tmp_path: Path) -> None:
-        """Once early, while PostgreSQL's cluster is made, and once later, on the home that this leaves."""
+        """Interrupt once while PostgreSQL's cluster is being created, and once later in the same home."""
         system = SystemProcess(tmp_path / "home")
         for stop_signal, max_delay in ((signal.SIGINT, 0.3), (signal.SIGTERM, 1.5)):
             system.start()

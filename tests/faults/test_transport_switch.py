@@ -1,4 +1,4 @@
-"""An installation moved from the embedded way to Kafka, and on to another broker, in the middle of everything."""
+"""An installation switches from embedded mode to Kafka, and then to another broker, while cases are in progress."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -31,7 +31,7 @@ COUNT_OWN_EVENTS_SQL = "select type, count(*) from events where subject = $1 and
 
 @dataclass
 class SwitchableTransport(httpx.AsyncBaseTransport):
-    """The address of an installation that moves: its clients notice nothing. `parked`: whose admission fails."""
+    """An HTTP transport that always leads to the currently running system, so clients do not notice a switch."""
 
     postgres: EmbeddedPostgres
     parked: set[str] = field(default_factory=set)
@@ -52,7 +52,7 @@ class SwitchableTransport(httpx.AsyncBaseTransport):
 
 @pytest.fixture
 def failing_subjects(monkeypatch: pytest.MonkeyPatch) -> set[str]:
-    """The subjects whose admission, and what came before it, notification can't react to."""
+    """Return the set of subjects for which notification fails on the admission and the events before it."""
     return make_reactions_fail(monkeypatch, "ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted")
 
 
@@ -65,14 +65,14 @@ async def play_acts(story: RealTimeDriver, *acts: str) -> None:
 
 
 async def sign(story: RealTimeDriver, signers: slice) -> None:
-    """These of the four whom the protocol lists answer."""
+    """Make this slice of the protocol's four signers respond."""
     protocol = await story._fetch_protocol()
     for signer in protocol["signers"][signers]:
         await story.sign_or_record_absence(signer["member"], protocol["digest"])
 
 
 async def admit(http: httpx.AsyncClient, story: RealTimeDriver, key: str) -> dict[str, Any]:
-    """Admit under this very key."""
+    """Admit the application with exactly this idempotency key."""
     executor = await story.stage.get_client("executor")
     headers = {"Authorization": f"Bearer {executor.token}", "Idempotency-Key": key}
     path = f"/api/intake/v1/applications/{story.application}/admission"
@@ -135,7 +135,7 @@ async def is_parked(operator: Client, story: RealTimeDriver) -> bool:
 
 
 async def count_event_types(system: EmbeddedSystem, story: RealTimeDriver) -> dict[str, int]:
-    """The public facts of a case, each counted where it was written."""
+    """Count a case's integration events by type, each in the service that wrote it."""
     rows = [
         row
         for node in system.nodes.values()

@@ -1,4 +1,6 @@
-"""`verify` finds each kind of damage, done here behind the services' backs, and nothing in a system that is whole."""
+"""`reglament verify` finds each kind of damage done directly in the databases, and finds nothing in a healthy
+system.
+"""
 
 import json
 from collections.abc import AsyncIterator
@@ -36,7 +38,7 @@ async def list_differences(system: InProcessSystem) -> list[tuple[str, str, str,
 
 @asynccontextmanager
 async def connect_as_superuser(system: InProcessSystem, service: str) -> AsyncIterator[asyncpg.Connection]:
-    """What nobody of the system may do."""
+    """Connect to a service's database as the superuser, to make changes that the system itself cannot."""
     connection = await asyncpg.connect(system.system.postgres.dsn(get_database_name(service)))
     try:
         yield connection
@@ -46,7 +48,7 @@ async def connect_as_superuser(system: InProcessSystem, service: str) -> AsyncIt
 
 @pytest.fixture
 async def case(embedded: InProcessSystem) -> CaseDriver:
-    """A case that was admitted, and of which everybody knows."""
+    """Return an admitted case whose events have reached every service."""
     driver = await embedded.play_acts("register", "check")
     await eventually(lambda: is_clean(embedded))
     return driver
@@ -62,7 +64,7 @@ class TestVerifyHealthySystem:
     ) -> None:
         report = await run_verify(embedded)
         assert report["differences"] == []
-        # At least: three editions; registered and admitted; told to the applicant.
+        # At least: three editions, the registration and the admission, and one notice to the applicant.
         assert report["facts"]["intake"] >= 5
         assert report["facts"]["notification"] >= 1
 
@@ -147,7 +149,7 @@ class TestVerifyMissingEffect:
             pass
 
         with monkeypatch.context() as asleep:
-            for name in CASE_EVENTS:  # whichever comes later would tell of both
+            for name in CASE_EVENTS:  # either reaction would send both notices
                 asleep.setitem(REACTIONS, name, idle)
             case = await embedded.play_acts("register", "check")
             await eventually(lambda: has_handled_case(embedded, case))
@@ -155,7 +157,7 @@ class TestVerifyMissingEffect:
         unwritten = {("notification", "effect", f"{name}: {message}") for name in CASE_EVENTS}
 
         async def is_named() -> bool:
-            """A subject of which more is just coming isn't judged."""
+            """Return True once the difference is reported. A subject with events still arriving is not checked."""
             findings = [(service, check, what) for service, check, _, what in await list_differences(embedded)]
             return len(findings) == 1 and findings[0] in unwritten
 
@@ -196,7 +198,7 @@ class TestTraceCommand:
     async def test_trace_shows_the_causal_chain_of_events(self, embedded: InProcessSystem, case: CaseDriver) -> None:
         report = await trace.trace(embedded.operator, await fetch_application_number(embedded, case))
         (registered,) = report["facts"]
-        # The admission rests on the registration; the notice tells of the admission.
+        # The admission depends on the registration, and the notice reports the admission.
         (admitted,) = registered["facts"]
         (notified,) = admitted["facts"]
         assert [f["type"] for f in (registered, admitted, notified)] == [
@@ -205,7 +207,8 @@ class TestTraceCommand:
             "ApplicantNotified",
         ]
         assert [f["service"] for f in (registered, admitted, notified)] == ["intake", "intake", "notification"]
-        assert notified["cause"] in (registered["id"], admitted["id"])  # a batch may hold both: it sees the case whole
+        # one batch may contain both, and the reaction sees the whole case
+        assert notified["cause"] in (registered["id"], admitted["id"])
 
 
 async def fetch_application_number(system: InProcessSystem, case: CaseDriver) -> str:
@@ -214,7 +217,7 @@ async def fetch_application_number(system: InProcessSystem, case: CaseDriver) ->
 
 
 async def has_handled_case(system: InProcessSystem, case: CaseDriver) -> bool:
-    """Whether notification has taken up registration and admission, and holds neither back until the edition has come."""
+    """Return True if notification has handled the registration and the admission, and has deferred neither."""
     store = system.system.nodes["notification"].store
     events = [row for row in await store.read_subjects([case.application]) if row.type in CASE_EVENTS]
     checkpoint = await find_checkpoint(store, "notification-reactions")

@@ -1,7 +1,7 @@
-"""`python -m tests.faults.torture --kills 200`: an installation with three brokers under fire, for long.
+"""A long chaos test of an installation with three brokers: `python -m tests.faults.torture --kills 200`.
 
-Prints one line of JSON on standard output: how often which processes were killed, and all damage by its kind. Exit 1: there
-is damage. `--seed` repeats a run, as far as a machine does the same twice.
+It prints one line of JSON with the kills per process and the damage by kind, and exits with 1 if there is damage.
+`--seed` repeats a run, as far as timing allows.
 """
 
 import argparse
@@ -27,7 +27,7 @@ from tests.faults.stack_chaos import (
 )
 
 LONG_RUN_KILLS = 100
-"""From so many kills on the servers are away for a whole minute, and every service is restarted."""
+"""From this many kills on, server outages last a full minute and every service is restarted."""
 
 
 async def run_torture(kills: int, brokers: int, seed: int, folder: Path) -> tuple[dict[str, Any], list[str]]:
@@ -61,7 +61,7 @@ async def run_torture(kills: int, brokers: int, seed: int, folder: Path) -> tupl
 
 
 async def print_progress(chaos_run: StackChaosRun) -> None:
-    """Every ten seconds on standard error, how far it is."""
+    """Print the run's progress to standard error every ten seconds."""
     while True:
         command_count = len(chaos_run.journal.list_commands())
         print(
@@ -78,7 +78,8 @@ def main() -> int:
     parser.add_argument("--brokers", type=int, default=3, choices=(1, 3))
     parser.add_argument("--seed", type=int, default=int(time.time()))
     arguments = parser.parse_args()
-    signal.signal(signal.SIGTERM, signal.default_int_handler)  # a stack in its own session would live on
+    # otherwise the stack, which has its own session, would keep running
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
     with tempfile.TemporaryDirectory(prefix="torture-") as folder:
         summary, problems = asyncio.run(run_torture(arguments.kills, arguments.brokers, arguments.seed, Path(folder)))
     print("\n".join(problems), file=sys.stderr)

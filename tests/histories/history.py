@@ -1,6 +1,6 @@
-"""Committed histories: the facts of one case in the order told, and the progress expected after some of them.
+"""Loads the committed case histories: the events of one case, and the progress expected after some of them.
 
-Expected progress was worked out by hand from the act's text; no program writes it.
+The expected progress was worked out by hand from the act's text. No program generates it.
 """
 
 import json
@@ -46,7 +46,7 @@ def load_all_histories() -> tuple[History, ...]:
 
 
 def load_history(name: str) -> History:
-    """One by its procedure and branch, `act/procedure/branch`."""
+    """Load one history by its name, `act/procedure/branch`."""
     return read_history_file(HISTORIES_DIR / f"{name}.json")
 
 
@@ -66,7 +66,7 @@ def _parse_event(data: dict[str, Any]) -> CaseEvent:
 
 
 def progress_to_json(progress: Progress) -> dict[str, Any]:
-    """Progress as the files write it."""
+    """Convert a case's progress to the form that the history files use."""
     ended = progress.ended
     return {
         "done": [f"{c.step.code}.{c.outcome}" for c in progress.done],

@@ -1,6 +1,6 @@
-"""Every committed history, read by today's code, stands where its text says.
+"""Tests that the current code computes the expected progress for every committed case history.
 
-Where a case stands is a property of the set of its facts, whatever order they came in and however often.
+Progress depends only on the set of events, not on their order or on duplicates.
 """
 
 from typing import Any
@@ -69,7 +69,7 @@ class TestEachProcedure:
 
 @st.composite
 def arrivals(draw: st.DrawFn) -> tuple[History, list[CaseEvent], list[CaseEvent]]:
-    """A history, any facts of it, and the same facts as they may arrive: shuffled, some more than once."""
+    """Generate a history, a subset of its events, and that subset shuffled with duplicates."""
     case_history = draw(st.sampled_from(HISTORIES))
     events = draw(st.lists(st.sampled_from(case_history.events), unique_by=lambda f: f.id))
     duplicates = draw(st.lists(st.sampled_from(events), max_size=len(events))) if events else []

@@ -1,4 +1,4 @@
-"""Phone numbers as people write them."""
+"""Normalising phone numbers from the ways people type them."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""IIN and BIN by their digits."""
+"""Validating IINs and BINs by their digits."""
 
 from datetime import date
 
@@ -87,7 +87,7 @@ class TestCheckDigitProperties:
 
     @given(ELEVEN_DIGITS, st.integers(1, 9))
     def test_typo_in_eleventh_digit_is_not_detected_by_first_sum(self, eleven: str, by: int) -> None:
-        # its weight is 11: nothing remains of it
+        # the eleventh digit has weight 11, so it does not affect the remainder
         assume(compute_first_remainder(eleven) != 10)
         assert parse_iin(change_digit(eleven, 10, by) + str(compute_check_digit(eleven)))
 

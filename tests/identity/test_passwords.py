@@ -17,7 +17,7 @@ PRODUCTION_HASHER = passwords._HASHER
 
 @pytest.fixture(autouse=True)
 def production_hashing(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Hashes as they are kept, not the quick ones of all other tests."""
+    """Use the production hashing parameters instead of the fast ones that all other tests use."""
     monkeypatch.setattr(passwords, "_HASHER", PRODUCTION_HASHER)
 
 

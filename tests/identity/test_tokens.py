@@ -1,4 +1,4 @@
-"""Tokens say who calls, for a short time."""
+"""Access tokens identify the caller for a short time."""
 
 from datetime import UTC, datetime, timedelta
 from uuid import UUID

@@ -1,4 +1,4 @@
-"""Acts as people pack them."""
+"""Test helpers that pack acts into ZIP archives the way users do."""
 
 import io
 import shutil
@@ -6,7 +6,7 @@ from pathlib import Path
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 TOBYL_ACT_DIR = Path(__file__).parents[1] / "reglament" / "tobyl-2021"
-"""An invented region, in force since 2021."""
+"""The act of a fictional region, in force since 2021."""
 
 
 def copy_act(target: Path, source: Path = TOBYL_ACT_DIR) -> Path:
@@ -14,7 +14,7 @@ def copy_act(target: Path, source: Path = TOBYL_ACT_DIR) -> Path:
 
 
 def zip_act(folder: Path, folder_prefix: str = "") -> bytes:
-    """`around`: the folder in which the files stand in the archive."""
+    """Return a ZIP archive of the folder. `folder_prefix` is put before each file's name in the archive."""
     buffer = io.BytesIO()
     with ZipFile(buffer, "w", ZIP_DEFLATED) as archive:
         for path in sorted(path for path in folder.rglob("*") if path.is_file()):
@@ -23,7 +23,7 @@ def zip_act(folder: Path, folder_prefix: str = "") -> bytes:
 
 
 def zip_act_like_windows(folder: Path) -> bytes:
-    """In a folder called «Регион», with backslashes, and in the encoding of its command line, which nothing says."""
+    """Return a ZIP archive as Windows makes it: a folder named «Регион», backslashes, and names in undeclared cp866."""
     buffer = io.BytesIO()
     with ZipFile(buffer, "w") as archive:
         for path in sorted(path for path in folder.rglob("*") if path.is_file()):

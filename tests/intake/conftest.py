@@ -1,4 +1,4 @@
-"""Intake at work on a log of each test's own, with the procedures published; the vault is one for all."""
+"""Fixtures that run intake on a fresh event store per test, with all procedures published and a shared key vault."""
 
 from collections.abc import AsyncIterator
 
@@ -44,14 +44,14 @@ async def node(
 
 @pytest.fixture
 async def counter(node: Node) -> AsyncIterator[IntakeClient]:
-    """The chancellery's counter, over REST."""
+    """A REST client for the intake service."""
     async with IntakeClient.connect(app(node, Ed25519PrivateKey.generate(), SECRET), node) as counter:
         yield counter
 
 
 @pytest.fixture
 def visitor(counter: IntakeClient) -> OnlineApplicant:
-    """Somebody at home, and an authority that vouches for them."""
+    """An online applicant, with a demonstration certification authority that the service trusts."""
     authority = DemonstrationAuthority(SECRET, counter.node.clock)
     counter.app.state.notary = SignatureVerifier(authority.trust)
     return OnlineApplicant(counter, authority)

@@ -1,4 +1,4 @@
-"""Driving intake over REST as its officials and applicants would."""
+"""A test client that calls intake's REST API as officials and applicants do, and sample request data."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -32,7 +32,7 @@ SAMPLE_PDF = b"%PDF-1.7 a business plan"
 
 
 def package_body(**overrides: Any) -> dict[str, Any]:
-    """A package for new business ideas as the counter takes it, on paper alone."""
+    """Return the request body that registers a paper-only application for a new-business-idea grant."""
     sheets = {"application-form": 2, "identity": 1, "business-plan": 20, "no-tax-arrears": 1}
     return {
         "procedure": IDEAS_PROCEDURE,
@@ -58,7 +58,7 @@ def applicant_body(**overrides: Any) -> dict[str, Any]:
 
 @dataclass
 class IntakeClient:
-    """One API client; who speaks is said by each call."""
+    """A REST client for intake. Each call states the role in which it is made."""
 
     client: AsyncClient
     node: Node
@@ -121,13 +121,13 @@ class IntakeClient:
         return await self.client.post(f"{PREFIX}/documents", data={"number": number}, files=files, headers=headers)
 
     async def register_application(self, **overrides: Any) -> str:
-        """Register a package; the application's id."""
+        """Register an application and return its id."""
         response = await self.post("/applications", package_body(**overrides))
         assert response.status_code == 201, response.text
         return str(response.json()["id"])
 
     async def receive_scheduled_events(self, application: UUID, *members: UUID) -> None:
-        """What comes from the commission when the application is put on an agenda."""
+        """Store the events that the commission publishes when it puts the application on an agenda."""
         sitting, body = uuid4(), uuid4()
         common_fields = {"body": body, "starts_at": MONDAY, "place": "3", "happened_at": MONDAY}
         events = {

@@ -1,4 +1,4 @@
-"""Somebody at home, with a key: logs in by certificate, fills in an application and files it."""
+"""A test applicant who logs in by certificate, fills in an application online and files it."""
 
 from base64 import b64encode
 from collections.abc import Mapping
@@ -26,7 +26,7 @@ REQUIRED_DOCUMENTS = ("identity", "business-plan", "no-tax-arrears")
 
 @dataclass
 class OnlineApplicant:
-    """`draft`: what is being filled in."""
+    """An applicant who uses intake's REST API from home. `draft` is the id of the draft being filled in."""
 
     counter: IntakeClient
     authority: DemonstrationAuthority
@@ -65,7 +65,7 @@ class OnlineApplicant:
         return self
 
     async def fill_draft(self, **overrides: Any) -> "OnlineApplicant":
-        """All that is asked for."""
+        """Fill in all required sections of the draft."""
         await self.post_ok("own-data", APPLICANT_DETAILS | overrides.get("own", {}))
         await self.post_ok("project", {"project": PROJECT | overrides.get("project", {})})
         scans = {code: (await self.upload(f"%PDF-1.7 {code}".encode())).json()["id"] for code in REQUIRED_DOCUMENTS}
@@ -75,7 +75,7 @@ class OnlineApplicant:
         return self
 
     async def file_draft(self, *, signer_iin: str | None = IIN, **overrides: Any) -> Response:
-        """`signs`: whose key; None: nobody's."""
+        """File the draft, signed with the key of `signer_iin`, or unsigned if that is None."""
         fields = {"digest": (await self.get_draft())["digest"], "consent": True, **overrides}
         if signer_iin:
             dry_run_response = await self.post("filing", fields, Reglament_Trial="text")
@@ -102,7 +102,7 @@ class OnlineApplicant:
         return data
 
     async def post(self, path: str, body: Mapping[str, Any], **headers: str) -> Response:
-        """`place`: within the draft, or with a slash anywhere."""
+        """Send a POST request. `path` is relative to the draft, or to the API's prefix if it starts with a slash."""
         request_headers = self.headers() | {name.replace("_", "-"): value for name, value in headers.items()}
         return await self.counter.client.post(self._url(path), json=body, headers=request_headers)
 

@@ -1,4 +1,4 @@
-"""When an executor is away, by itself."""
+"""Unit tests of the aggregate that records an executor's absences."""
 
 from datetime import date
 from uuid import UUID
@@ -16,7 +16,7 @@ def december(day: int) -> date:
 
 
 def make_absences() -> Absences:
-    """Erlan is away from the 2nd, back on the 9th; Dana acts."""
+    """Return Erlan's absence from 2 December until his return on 9 December, with Dana as deputy."""
     return Absences(ERLAN, "karaganda-region", DANA, december(2), december(9))
 
 

@@ -1,4 +1,4 @@
-"""The account's own rules."""
+"""Unit tests of the account aggregate's rules."""
 
 from uuid import uuid4
 

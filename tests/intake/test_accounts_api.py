@@ -1,4 +1,4 @@
-"""Accounts over REST: log-in, the one-time code, the operator's work."""
+"""REST tests of accounts: login, one-time codes and the operator's commands."""
 
 import asyncio
 from datetime import UTC, datetime
@@ -146,7 +146,7 @@ class TestOpenAccount:
 
 
 class TestPublishingOfficialNames:
-    """Papers of other services name them."""
+    """Other services need officials' names for the documents that they generate."""
 
     async def published_names(self, counter: IntakeClient, account: str) -> list[str | None]:
         rows, keys = (
@@ -327,7 +327,7 @@ class TestClaimingAccountWithReceiptCode:
 
 
 class TestOfficialAsApplicant:
-    """Whoever registers a package under an official's number must not come by the official's account."""
+    """Registering an application under an official's IIN must not give access to the official's account."""
 
     async def _create_official_with_application(self, counter: IntakeClient) -> tuple[str, str]:
         body = {"number": IIN, "name": "Ерлан Сағатов", "password": PASSWORD, "grants": [EXECUTOR_GRANT]}

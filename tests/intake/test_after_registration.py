@@ -1,4 +1,4 @@
-"""After the registration: corrected, checked, withdrawn, looked at."""
+"""Tests of what follows registration: the check, corrections, withdrawal, assignment, read access and erasure."""
 
 import asyncio
 from datetime import timedelta
@@ -195,7 +195,7 @@ class TestWhenTheApplicantAsksToWithdraw:
 
 
 class TestWhenAHeadNamesTheExecutor:
-    """Shymkent, innovation projects: assign, check, send (003 annex 1 §5.2-5.4)."""
+    """Uses Shymkent's 2019 procedure for innovation projects: assign, check, send (annex 1 §5.2-5.4)."""
 
     async def test_only_the_assigned_executor_checks_and_then_sends_the_materials(self, counter: IntakeClient) -> None:
         application, provider = await self._register_application(counter)
@@ -268,7 +268,7 @@ class TestWhenAHeadNamesTheExecutor:
         assert (refused.status_code, refused.json()["code"]) == (403, "assigned-to-another")
 
     async def _upload_scans(self, counter: IntakeClient) -> dict[str, str]:
-        """A scan of each document that the package has on paper."""
+        """Upload a scan of each required document and return the digests by document code."""
         codes = await self._required_document_codes(counter)
         return {code: (await counter.upload(SAMPLE_PDF + code.encode())).json()["id"] for code in codes}
 
@@ -375,7 +375,7 @@ class TestWhenAPersonIsErased:
         assert await counter.node.store.pool.fetchval("select count(*) from documents") == 0
 
     async def test_application_filed_during_an_erasure_stays_readable(self, counter: IntakeClient) -> None:
-        # A retention term of no years, since the act isn't in force any more five years later.
+        # Use a retention period of zero years, because the act is no longer in force five years later.
         application = await counter.register_application()
         await counter.post(f"/applications/{application}/withdrawal")
         account = (await counter.get_application(application))["applicant"]["account"]

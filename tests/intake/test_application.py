@@ -1,4 +1,4 @@
-"""The application's own rules."""
+"""Unit tests of the application aggregate's rules and of project form validation."""
 
 from datetime import UTC, datetime
 from uuid import UUID, uuid4

@@ -1,4 +1,4 @@
-"""What the counter is offered: commands with forms that people can fill in, and what is said of a wrong field."""
+"""Tests of the commands available at the counter: their forms, and the messages for invalid fields."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ EXECUTOR_GRANT = Grant(role=Role.EXECUTOR, provider=PROVIDER)
 async def get_available_commands(
     counter: IntakeClient, resource_path: str, language: str = "ru"
 ) -> dict[str, dict[str, Any]]:
-    """By name."""
+    """Return the commands available for a resource, by name."""
     response = await counter.get(f"{resource_path}/commands", language=language)
     assert response.status_code == 200, response.text
     return {command["name"]: command for command in response.json()}

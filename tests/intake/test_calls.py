@@ -1,6 +1,6 @@
-"""A procedure that takes applications during a call only: Shymkent, new business ideas (003 annex 1 §5.4).
+"""Tests of a procedure that accepts applications only during a call: Shymkent 2019, new business ideas (annex 1 §5.4).
 
-Its calls of 2019 and 2020 are data: 4 to 15 November 2019, 3 to 28 February 2020, each from 09:00 to 18:00.
+Its calls are 4 to 15 November 2019 and 3 to 28 February 2020, each from 09:00 to 18:00.
 """
 
 from datetime import UTC, datetime
@@ -15,7 +15,7 @@ IDEAS_IN_SHYMKENT = "shymkent-2019/new-business-ideas"
 
 
 async def register_at(counter: IntakeClient, receipt: str) -> Response:
-    """Received at this local time, registered ten minutes later."""
+    """Register an application as received and registered at this local time."""
     cast("FixedClock", counter.node.clock).at = datetime(2020, 2, 29, 12, tzinfo=UTC)
     procedure = (await counter.get(f"/procedures/{IDEAS_IN_SHYMKENT}")).json()
     codes = [d["code"] for d in procedure["procedure"]["documents"] if d.get("required", True)]

@@ -1,4 +1,7 @@
-"""A call for applications is another edition: whoever filed before isn't touched. It is 25 November 2019, 10:10 in Almaty."""
+"""Tests of announcing a call for applications, which creates a new edition and leaves earlier cases unchanged.
+
+The time is 25 November 2019, 10:10 in Almaty.
+"""
 
 from datetime import timedelta
 from pathlib import Path
@@ -14,13 +17,13 @@ from tests.intake.intake_client import IDEAS_PROCEDURE, PREFIX, IntakeClient, pa
 from tests.intake.test_publishing_acts import upload_act
 
 GRANTS_PROCEDURE = "shymkent-2019/new-business-ideas"
-"""Its calls: 4 to 15 November 2019, and from 3 February 2020 on."""
+"""A procedure with calls from 4 to 15 November 2019 and from 3 February 2020."""
 PROVIDER = "shymkent-entrepreneurship"
 NEW_CALL = {"opens": "2019-11-25T09:00:00+06:00", "closes": "2019-12-06T18:00:00+06:00"}
 
 
 async def announce_call(counter: IntakeClient, procedure: str = GRANTS_PROCEDURE, **call: str) -> tuple[int, str]:
-    """The status, and the code of the problem."""
+    """Announce a call and return the HTTP status and the error code, if any."""
     response = await counter.post(f"/procedures/{procedure}/calls", NEW_CALL | call, Role.OPERATOR, provider=None)
     return response.status_code, response.json().get("code", "")
 
@@ -89,7 +92,7 @@ FEBRUARY_CALL = ("2020-02-03T09:00:00", "2020-02-07T18:00:00")
 
 @pytest.fixture
 async def act(counter: IntakeClient, tmp_path: Path) -> Path:
-    """Published, with a call of its own in February."""
+    """The folder of a published act whose files define a call in February."""
     act = copy_act(tmp_path)
     replace_in_file(act / "act.yaml", "since: 2021-01-01", "since: 2019-01-01")
     replace_in_file(
@@ -101,7 +104,7 @@ async def act(counter: IntakeClient, tmp_path: Path) -> Path:
 
 
 async def republish_and_get_calls(counter: IntakeClient, act: Path) -> list[tuple[str, str]]:
-    """The calls once it is published with another number."""
+    """Publish the act again with a different act number and return its calls."""
     replace_in_file(act / "act.yaml", 'number: "7"', 'number: "8"')
     assert (await upload_act(counter, zip_act(act))).status_code == 201
     return await get_call_periods(counter, TOBYL_PROCEDURE)
@@ -117,7 +120,7 @@ class TestRepublishingAnAct:
     async def test_republishing_keeps_an_announced_call_even_after_it_closed(
         self, counter: IntakeClient, act: Path
     ) -> None:
-        """What was handed in on its last day may be registered on the next."""
+        """An application received on a call's last day may be registered on the next day."""
         assert await announce_call(counter, TOBYL_PROCEDURE) == (200, "")
         counter.node.clock.at += timedelta(days=14)
         assert await republish_and_get_calls(counter, act) == [

@@ -1,4 +1,4 @@
-"""Log-in by certificate: who signs the text that intake gives is who the certificate says."""
+"""Tests of login by certificate: signing intake's challenge logs the user in as the certificate's holder."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -49,7 +49,7 @@ class TestFirstCertificateLogin:
 
 
 async def test_official_cannot_set_their_own_first_password(visitor: OnlineApplicant) -> None:
-    """Whoever finds their desk open would keep the office."""
+    """Otherwise anyone who finds an official's session open could take over the account."""
     body = {"number": IIN, "name": "Ерлан Ахметов", "grants": [EXECUTOR_GRANT]}
     await visitor.counter.post("/accounts", body, Role.OPERATOR)
     await visitor.log_in_as_caller(IIN)

@@ -1,7 +1,8 @@
-"""Corrections asked of the applicant, where the procedure's data allow them: terms stand still until the answer.
+"""Tests of corrections requested from the applicant, during which time limits are paused.
 
-Karaganda, new business ideas, varied: the executor may ask once during the check, with 3 working days for the answer.
-Registered on Monday 25 November 2019, 10:10; the check is due on Wednesday 27 November.
+They use a variant of Karaganda's new-business-ideas procedure: the executor may ask once during the check, and the
+applicant has 3 working days. The case is registered on Monday 25 November 2019 at 10:10, and the check is due on
+Wednesday 27 November.
 """
 
 from datetime import UTC, datetime
@@ -22,12 +23,12 @@ CORRECTED_DOCUMENTS_BODY = {"documents": [{"code": "business-plan", "sheets": 22
 
 
 def almaty_time(day: int, hour: int, minute: int = 0) -> str:
-    """November 2019 in Almaty."""
+    """Return an ISO timestamp in November 2019, in Almaty time."""
     return f"2019-11-{day}T{hour:02}:{minute:02}:00+06:00"
 
 
 class CorrectableCase:
-    """The counter, with a legal clock that a test sets, and one application."""
+    """A test driver for one application, with a legal clock that the test sets."""
 
     def __init__(self, counter: IntakeClient, application: str) -> None:
         self.counter, self.application = counter, application
@@ -66,8 +67,8 @@ class TestWhenCorrectionsAreAsked:
         assert await correctable_case.get_check_deadline() == almaty_time(27, 18, 30)
         correctable_case.set_clock(26, 11)
         assert (await correctable_case.request_corrections()).status_code == 200
-        # the answer's own term: Wednesday 27, Thursday 28, Friday 29; the check goes on on Tuesday 3 December (Monday the
-        # 2nd is a day off): the 3rd and Wednesday the 4th
+        # The applicant has Wednesday 27, Thursday 28 and Friday 29. Monday 2 December is a day off, so the check
+        # resumes on Tuesday 3 December and is due on Wednesday 4.
         assert await correctable_case.get_check_deadline() == "2019-12-04T18:30:00+06:00"
 
     async def test_request_and_answer_are_published_and_the_package_is_updated(

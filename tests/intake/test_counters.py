@@ -1,4 +1,4 @@
-"""A procedure with several counters: whoever works at one of them registers there."""
+"""Tests of a procedure with several counters, where each clerk registers applications at their own counter."""
 
 from datetime import UTC, datetime
 from typing import Any
@@ -18,7 +18,7 @@ HARDSHIP_PROCEDURE = "sozak-2015/hardship"
 
 @pytest.fixture
 def hardship_body(counter: IntakeClient, procedures: dict[str, PublishedEdition]) -> dict[str, Any]:
-    """An application for assistance, on a day on which the act was in force."""
+    """A request body for social assistance, with the clock set to a day on which the act was in force."""
     counter.node.clock = FixedClock(datetime(2015, 11, 23, 4, 30, tzinfo=UTC))
     required_documents = procedures[HARDSHIP_PROCEDURE].edition.procedure.documents
     return package_body(

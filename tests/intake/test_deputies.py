@@ -1,4 +1,4 @@
-"""Absences of executors over REST, and what the head's word on the executor binds."""
+"""REST tests of executors' absences, their deputies, and reassigning the executor."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -14,12 +14,12 @@ from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PREFIX, SAMPLE_PDF, 
 INNOVATION_PROCEDURE = "shymkent-2019/innovation-projects"
 EXECUTOR_NUMBERS = (OTHER_IIN, BIN)
 ABSENCE_PERIOD = {"since": "2019-11-25", "until": "2019-11-27"}
-"""Monday, the day on which everything here happens, and the day after."""
+"""Covers Monday, the day on which these tests take place, and Tuesday."""
 
 
 @dataclass
 class ShymkentOffice:
-    """Shymkent's counter with an application given to the first of two executors."""
+    """A test driver for Shymkent's office, with an application assigned to the first of two executors."""
 
     counter: IntakeClient
     provider: str

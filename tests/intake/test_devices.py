@@ -1,4 +1,4 @@
-"""What the list of one's sessions calls the device that one logged in with."""
+"""Tests of the device and browser names shown in a user's list of sessions."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""What intake gives on paper."""
+"""Tests of the PDF documents that intake issues: receipts and refusals."""
 
 import re
 from uuid import UUID, uuid4

@@ -1,4 +1,4 @@
-"""Procedures and calendars as intake publishes them."""
+"""Tests of how intake publishes procedures and calendars."""
 
 import json
 from pathlib import Path

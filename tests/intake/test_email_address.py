@@ -1,4 +1,4 @@
-"""An e-mail address is one address."""
+"""Tests that the email field accepts exactly one address."""
 
 import re
 
@@ -25,7 +25,7 @@ def test_malformed_or_multi_recipient_email_is_refused(address: str) -> None:
 
 
 def test_published_email_pattern_works_in_ascii_only_regex_engines() -> None:
-    """JavaScript and JSON Schema take `\\w` as Latin letters, Python as all."""
+    """The regex word class matches only Latin letters in JavaScript and JSON Schema, but all letters in Python."""
     pattern = GiveContact.model_json_schema()["properties"]["email"]["pattern"]
     assert re.search(pattern, "әсел@пошта.қаз", re.ASCII)
     assert not re.search(pattern, "aliya@example .kz", re.ASCII)

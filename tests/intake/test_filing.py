@@ -1,4 +1,4 @@
-"""Filing from home: filled in on any device, signed, registered by the system at that very instant."""
+"""Tests of online filing: a draft is filled in on any device, signed, and registered by the system at that instant."""
 
 import asyncio
 from base64 import b64encode
@@ -25,7 +25,7 @@ from tests.intake.online_applicant import APPLICANT_DETAILS, PROJECT, REQUIRED_D
 from tests.intake.test_calls_announced import announce_call
 
 WEDNESDAY = datetime(2019, 11, 27, 12, 40, tzinfo=UTC)
-"""18:40 in Almaty."""
+"""27 November 2019, 18:40 in Almaty."""
 EVIDENCE_FILE_EXTENSIONS = {"signature": "p7s", "issuer": "cer", "answer": "ocsp"}
 PROCEDURE_WITH_CALLS = "shymkent-2019/new-business-ideas"
 
@@ -144,8 +144,11 @@ class TestDraft:
 
 class TestFiling:
     async def test_filing_registers_immediately_and_starts_the_time_limits(self, visitor: OnlineApplicant) -> None:
-        """Wednesday 27 November 2019, 18:40, after work. 29 working days: 29 November is the first, 31 December the 20th, Sunday
-        5 January is worked, 16 January is the last."""
+        """The application is filed after working hours, on Wednesday 27 November 2019 at 18:40.
+
+        Of its 29 working days, 29 November is the first, 31 December the 20th and 16 January the last. Sunday 5 January
+        is a working day.
+        """
         visitor.counter.node.clock.at = WEDNESDAY
         data = await file_and_get_application(await (await visitor.start_draft()).fill_draft())
         assert (data["channel"], data["number"]) == ("portal", "KRG/2019/000001")
@@ -255,7 +258,7 @@ async def test_filing_form_asks_for_a_signature_according_to_the_policy(
 
 
 class TestFilingWhileOcspIsUnavailable:
-    """The call of Shymkent closes on 15 November 2019 at 18:00."""
+    """Uses Shymkent's call for applications, which closes on 15 November 2019 at 18:00."""
 
     BEFORE_CLOSE = datetime(2019, 11, 15, 11, 59, tzinfo=UTC)
     RETRY_DELAY = timedelta(minutes=21)
@@ -327,7 +330,9 @@ class TestFilingWhileOcspIsUnavailable:
     async def test_pending_submission_keeps_the_edition_and_pdf_that_were_signed(
         self, pending_applicant: OnlineApplicant, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        """Another call is another edition, and with another address the paper would be another file."""
+        """Announcing a call creates a new edition, and changing the installation's address would change the rendered
+        PDF.
+        """
         assert await announce_call(pending_applicant.counter) == (200, "")
         monkeypatch.setenv("ADDRESS", "https://grants.example.kz")
         await self.retry_pending(pending_applicant, pending_applicant.authority.trust)

@@ -1,4 +1,4 @@
-"""A new installation is taken over by whoever has the code that was printed at its start."""
+"""Tests of creating a new installation's first operator with the code printed at startup, and of password strength."""
 
 import asyncio
 from typing import Any

@@ -1,4 +1,4 @@
-"""Who can be named as living with the applicant."""
+"""Tests of who may be listed as a member of the applicant's household."""
 
 import pytest
 

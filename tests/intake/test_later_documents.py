@@ -1,7 +1,7 @@
-"""What a procedure asks the applicant to bring on the way.
+"""Tests of documents that a procedure requires from the applicant after registration.
 
-Karaganda, new business ideas, varied: once admitted, a receipt for a fee within 3 working days. Registered on Monday
-25 November 2019, admitted on Tuesday: Wednesday 27, Thursday 28, Friday 29.
+They use a variant of Karaganda's new-business-ideas procedure that requires a fee receipt within 3 working days of
+admission. The case is registered on Monday 25 November 2019 and admitted on Tuesday, so the deadline is Friday 29.
 """
 
 from datetime import UTC, datetime
@@ -39,7 +39,7 @@ def procedure_changes_for_fee() -> dict[str, Any]:
 
 
 class AdmittedCase:
-    """The counter, with a legal clock that a test sets, and one application that was admitted."""
+    """A test driver for one admitted application, with a legal clock that the test sets."""
 
     def __init__(self, counter: IntakeClient, application: str) -> None:
         self.counter, self.url = counter, f"/applications/{application}"

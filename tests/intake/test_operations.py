@@ -1,4 +1,4 @@
-"""What every service offers those who run it, tried on intake."""
+"""Tests of the operator routes that every service has, run against intake."""
 
 from httpx import Response
 
@@ -54,9 +54,8 @@ class TestDeadLetteredRecord:
 class TestProjectionFailure:
     async def test_retry_reprojects_the_failed_subject(self, counter: IntakeClient) -> None:
         application = await counter.register_application()
-        await eventually(
-            lambda: register_has_items(counter)
-        )  # else the view itself would release what is put there below
+        # otherwise the projection itself would release the entry inserted below
+        await eventually(lambda: register_has_items(counter))
         [event] = await counter.node.store.read_subjects([application])
         async with counter.node.store.pool.acquire() as connection:
             await save_holds(

@@ -1,4 +1,4 @@
-"""One package, one open application."""
+"""Unit tests of the rule that a package is in at most one open application, and of the attempt limiter."""
 
 from uuid import uuid4
 

@@ -1,4 +1,4 @@
-"""The operator's one-time code, with which somebody chooses a password that nobody else knows."""
+"""Tests of the one-time codes with which users set a password that no one else knows."""
 
 from datetime import timedelta
 from functools import partial
@@ -27,7 +27,7 @@ async def issue_code(counter: IntakeClient, number: str = IIN) -> str:
 
 
 async def choose_password(counter: IntakeClient, code: str, key: str = "", **overrides: Any) -> Response:
-    """Without being logged in."""
+    """Set a password with a one-time code, without being logged in."""
     body = {"number": IIN, "code": code, "password": CHOSEN_PASSWORD, **overrides}
     headers = {"Idempotency-Key": key or str(uuid4()), "Accept-Language": "en"}
     return await counter.client.post(f"{PREFIX}/accounts/passwords", json=body, headers=headers)
@@ -122,7 +122,7 @@ class TestIssuingPasswordCodes:
 
 
 class TestCodeIssuedAtTheCounter:
-    """The clerk has seen who it is; the code stands on the receipt."""
+    """The clerk checks the person's identity, and the code is printed on the receipt."""
 
     async def issue_at_counter(self, counter: IntakeClient, application: str, **body: Any) -> Response:
         payload = {"identity_seen": True, **body}

@@ -1,4 +1,4 @@
-"""Tables of people whom an organisation proposes, as organisations write them."""
+"""Tests of parsing tables of proposed people, in the forms in which organisations write them."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -17,21 +17,21 @@ from shared.texts.languages import LANGUAGES
 from tests.tables.files import RowCells, write_csv, write_xlsx
 
 TODAY = date(2016, 4, 11)
-# Weights 1 to 11: 9+4+6+21+11 = 51 = 4·11 + 7; 2+8+18+35 = 63 = 5·11 + 8; 6+4+6+28 = 44 = 4·11.
+# Check digits, with weights 1 to 11: 9+4+6+21+11 = 51 = 4·11 + 7; 2+8+18+35 = 63 = 5·11 + 8; 6+4+6+28 = 44 = 4·11.
 SERIK_IIN = "900101300017"
 UMIT_IIN = "010203500008"
 ALIYA_IIN = "600101400000"
 EXAMPLE_IBAN = "KZ86125KZT5004100100"
-"""The example in the registry of IBANs."""
+"""The example for Kazakhstan in the IBAN registry."""
 
 
 def make_row(**cells: object) -> dict[str, object]:
-    """A good row; `cells` change or add."""
+    """Return a valid row, with `cells` changed or added."""
     return {"iin": SERIK_IIN, "name": "Оразұлы Серік", "address": "Созақ", "account": EXAMPLE_IBAN} | cells
 
 
 class CheckedFile:
-    """What came of a file."""
+    """The result of validating one file of people."""
 
     def __init__(self, file: Path) -> None:
         self.output_path = file.with_suffix(".kept")
@@ -39,7 +39,7 @@ class CheckedFile:
 
     @property
     def errors(self) -> list[tuple[str | None, str]]:
-        """(cell, code) of each problem."""
+        """The cell and error code of each problem."""
         return [(problem.cell, problem.code) for problem in self.checked.problems]
 
     @property
@@ -145,7 +145,7 @@ class TestParsingAPerson:
 
     @pytest.mark.parametrize("cell_text", ["kz86 125K ZT50 0410 0100", "КZ86125КZТ5004100100"])
     def test_iban_is_normalised(self, file: Path, cell_text: str) -> None:
-        """The second has Cyrillic letters that look the same."""
+        """The second IBAN has Cyrillic letters that look like Latin ones."""
         assert parse_csv_rows(file, make_row(account=cell_text))[0].account == EXAMPLE_IBAN
 
     def test_name_is_normalised_to_composed_characters(self, file: Path) -> None:
@@ -186,7 +186,7 @@ class TestInvalidPeopleTable:
             ("name", " ", "empty-cell"),
             ("name", "-", "string_too_short"),
             ("name", "Серік, 1990 ж.", "digit-in-name"),
-            ("name", "Ахметов Сер?к", "letters-lost"),  # saved by Excel as CSV of Windows
+            ("name", "Ахметов Сер?к", "letters-lost"),  # saved by Excel as Windows CSV
             ("address", "?ара??р", "letters-lost"),
             ("name", "#Н/Д", "no-name"),
             ("name", ".", "no-name"),

@@ -1,4 +1,7 @@
-"""An act is published as an archive: all of it, or nothing and what is wrong, with file and line."""
+"""Tests of publishing an act from a ZIP archive.
+
+It is published whole, or refused with the file and line of each error.
+"""
 
 import io
 import shutil
@@ -185,7 +188,7 @@ BREAKING_EDITS = {
     "a field that nobody can fill": ("startups.yaml", "[title, amount]", "[title, amount, titel]", "titel обязательно"),
     "a prefix that is taken": ("startups.yaml", "number_prefix: TBL", "number_prefix: KRG", "Карагандинской области"),
 }
-"""By name: the file, what stands there, what is to stand there instead, and what is said of that."""
+"""Edits that break an act, by name: the file, the old text, the new text and the expected error message."""
 
 
 class TestInvalidAct:

@@ -1,4 +1,4 @@
-"""An operator introduces a service of another region in their own, by a form."""
+"""Tests of an operator adopting another region's procedure by filling in a form."""
 
 import io
 from pathlib import Path
@@ -24,7 +24,7 @@ REGION_DETAILS = {
 
 
 async def copy_procedure(counter: IntakeClient, key: str = "", **overrides: object) -> tuple[int, str]:
-    """The status, and what was made or the code of the problem."""
+    """Copy the procedure for the region. Return the HTTP status and the new act's code or the error code."""
     headers = {"Idempotency-Key": key or str(uuid4())}
     response = await counter.post(
         f"/procedures/{IDEAS_PROCEDURE}/takeover", REGION_DETAILS | overrides, Role.OPERATOR, provider=None, **headers

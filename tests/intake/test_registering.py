@@ -1,4 +1,4 @@
-"""The counter: a package is received and registered, or refused at once in the caller's language."""
+"""Tests of registration at the counter: a package is registered, or refused immediately in the caller's language."""
 
 import asyncio
 import json
@@ -56,7 +56,7 @@ INVALID_PACKAGES: dict[str, tuple[dict[str, Any], str]] = {
 
 @pytest.mark.parametrize("typed", ["krg/2019/000001", " KRG/2019/ 000001 ", "\u041aRG/2019/000001"])
 def test_typed_application_number_is_normalised(typed: str) -> None:
-    """The first letter of the last one is Cyrillic."""
+    """The last example starts with a Cyrillic letter."""
     assert normalize_number(typed) == "KRG/2019/000001"
 
 
@@ -90,12 +90,12 @@ class TestRegistration:
     async def test_document_needs_either_a_scan_or_a_sheet_count(
         self, counter: IntakeClient, fields: dict[str, object]
     ) -> None:
-        """And nothing is said of the list that it stands in."""
+        """The error is reported only for the document, and not also for the list that contains it."""
         response = await counter.post("/applications", package_body(documents=[{"code": "identity", **fields}]))
         assert [(e["pointer"], e["code"]) for e in response.json()["errors"]] == [("/documents/0", "scan-or-sheets")]
 
     async def test_receipt_warns_if_the_number_does_not_fit_the_applicant_kind(self, counter: IntakeClient) -> None:
-        """A person's IIN for a legal entity."""
+        """A legal entity applies with a person's IIN."""
         application = await counter.register_application(applicant=applicant_body(kind="legal-entity"))
         receipt = await counter.get(f"/applications/{application}/receipt", language="ru")
         assert receipt.json()["warning"].startswith("Заявитель – юридическое лицо, а номер похож на ИИН человека.")
@@ -175,7 +175,7 @@ class TestWhenAScanIsUploaded:
         assert (refused.status_code, refused.json()["code"]) == (422, "unknown-format")
 
     async def test_scan_over_twenty_megabytes_is_refused(self, counter: IntakeClient) -> None:
-        for megabytes in (20, 21):  # of a form with 21 nobody looks at the document
+        for megabytes in (20, 21):  # at 21 MB the request is rejected before the file is read
             refused = await counter.upload(SAMPLE_PDF + b" " * megabytes * 1_000_000)
             assert (refused.status_code, refused.json()["code"]) == (413, "too-large")
             assert "20 MB" in refused.json()["detail"]
@@ -291,7 +291,7 @@ class TestTheListOfApplications:
 
 
 async def _wait_for_list_size(counter: IntakeClient, count: int) -> None:
-    """Wait until the list has caught up."""
+    """Wait until the list of applications has this many items."""
     for _ in range(1000):
         if len((await counter.get("/applications")).json()["items"]) == count:
             return

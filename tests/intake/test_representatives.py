@@ -1,4 +1,4 @@
-"""Whoever acts for an applicant sees and does what the power of attorney allows, until its last day."""
+"""Tests that a representative can see and do what their power of attorney allows, until its last day."""
 
 from datetime import UTC, datetime
 from typing import Any
@@ -23,7 +23,7 @@ def representative_body(number: str = OTHER_IIN, **overrides: Any) -> dict[str, 
 
 
 async def get_representative_account(counter: IntakeClient, application: str) -> UUID:
-    """The representative's, as everybody is told."""
+    """Return the representative's account id from the latest published event that names one."""
     events = [event for event in await counter.get_events(application) if "representative" in event["data"]]
     return UUID(events[-1]["data"]["representative"]["account"])
 
@@ -92,7 +92,7 @@ async def test_representative_without_an_end_date_gets_no_account(counter):
 
 
 async def issue_code_and_get_receipt(counter: IntakeClient, application: str, **body: Any) -> dict[str, Any]:
-    """Given at the counter; as the receipt tells it."""
+    """Issue a password code at the counter and return the receipt, which shows the code."""
     issued = await counter.post(f"/applications/{application}/password-code", {"identity_seen": True, **body})
     assert issued.status_code == 200, issued.text
     return (await counter.get(f"/applications/{application}/receipt")).json()
@@ -117,7 +117,7 @@ class TestTheCodeOnTheReceipt:
         ).status_code == 200
 
     async def test_original_receipt_code_does_not_open_the_representatives_account(self, counter, application):
-        """Nobody asks them whether they want to act."""
+        """A person can be named as a representative without their consent."""
         first = derive_one_time_code(SECRET, UUID(application))
         assert (await claim_account(counter, first, OTHER_IIN)).json()["code"] == "code-not-accepted"
 

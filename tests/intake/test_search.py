@@ -1,4 +1,4 @@
-"""Officials find an application by where it stands, by who has it, by its term, and by what somebody tells at the counter."""
+"""Tests of how officials find applications: by state, executor, deadline, or what a visitor says at the counter."""
 
 from datetime import UTC, datetime, timedelta
 from uuid import UUID, uuid4
@@ -23,13 +23,16 @@ BAKERY = "Наубайхана"
 SMITHY = "Ұста шеберханасы"
 SCHOOL = "IT-мектеп «Қадам»"
 WEDNESDAY = datetime(2019, 11, 27, 6, tzinfo=UTC)
-"""Noon in Almaty. What was registered on Monday is to be checked by 18:30, what came on Tuesday a day later."""
+"""Noon in Almaty. Applications registered on Monday must be checked by 18:30, and those from Tuesday a day later."""
 
 
 @pytest.fixture
 async def sample_applications(counter):
-    """By title: the bakery and the smithy of one applicant, registered on Monday, and the school of another on Tuesday. The
-    smithy was withdrawn."""
+    """The ids of three applications, by title.
+
+    One applicant registered the bakery and the smithy on Monday, and withdrew the smithy. Another registered the school
+    on Tuesday.
+    """
     ids_by_title = {}
     for title, applicant_data, day in (
         (BAKERY, applicant_body(), 25),
@@ -52,7 +55,7 @@ async def sample_applications(counter):
 
 
 async def wait_for_register(counter, application):
-    """The register tells of all that was done to it."""
+    """Wait until the register's read model has processed all events of the application."""
     last = len(await counter.node.log.stream(f"intake:{application}"))
     response = await counter.get("/applications", after=f"intake:{application}@{last}")
     while "reglament-behind" in response.headers:

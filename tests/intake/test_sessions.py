@@ -1,4 +1,4 @@
-"""Sessions over REST: renewed, listed, ended, and what ends them without being asked."""
+"""REST tests of login sessions: renewing, listing and ending them, and their automatic expiry."""
 
 import asyncio
 from dataclasses import dataclass
@@ -27,7 +27,7 @@ HEAD_GRANT = {"role": "head", "provider": "karaganda-region"}
 
 @dataclass
 class Device:
-    """Where somebody has logged in: a browser with its token and its renewal."""
+    """A simulated browser that holds an access token and a refresh token (`renewal`)."""
 
     counter: IntakeClient
     token: str = ""
@@ -57,7 +57,7 @@ class Device:
         return verify_token(self.counter.key.public_key(), self.token)
 
     async def advance_time(self, **duration: float) -> None:
-        """So much time passes for all sessions."""
+        """Simulate the passing of time by making all sessions older."""
         query = "update sessions set since = since - $1::interval, used = used - $1::interval"
         await self.counter.node.store.pool.execute(query, timedelta(**duration))
 

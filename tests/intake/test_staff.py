@@ -1,4 +1,4 @@
-"""The operator's people: posts that procedures need, officials by name, and what can be done with an account."""
+"""Tests of staff administration: the posts that procedures need, searching officials, and commands on accounts."""
 
 from typing import Any
 from uuid import UUID, uuid4
@@ -38,7 +38,9 @@ async def get_available_commands(counter: IntakeClient, resource_path: str, **op
 
 class TestPosts:
     def test_posts_are_the_roles_of_a_procedures_steps_at_its_provider(self) -> None:
-        """Karaganda's grant for an idea: who takes and checks it, the commission, and who signs the contract."""
+        """Karaganda's grant for ideas needs the officials who receive and check it, the commission, and the contract's
+        signers.
+        """
         required_posts = list_required_posts([load_all_editions()["karaganda-2019/new-business-ideas"].edition])
         assert {post.provider for post in required_posts} == {PROVIDER}
         roles = ["chancellery", "head", "executor", "secretary", "member", "chair", "financial-agency"]

@@ -1,6 +1,7 @@
-"""The head suspends a case and gives an action more time, where the procedure's data allow it.
+"""Tests of suspending a case and extending an action's time limit, where the procedure allows the head to do so.
 
-Karaganda, new business ideas, varied. Registered on Monday 25 November 2019, 10:10; the check has 2 working days.
+They use a variant of Karaganda's new-business-ideas procedure. The case is registered on Monday 25 November 2019 at
+10:10, and the check has 2 working days.
 """
 
 from datetime import UTC, datetime
@@ -30,7 +31,7 @@ async def application(counter: IntakeClient) -> str:
 
 
 def set_clock(counter: IntakeClient, day: int, hour: int, minute: int = 0) -> None:
-    """November 2019 in Almaty."""
+    """Set the legal clock to this Almaty time in November 2019."""
     cast("FixedClock", counter.node.clock).at = datetime(2019, 11, day, hour - 6, minute, tzinfo=UTC)
 
 

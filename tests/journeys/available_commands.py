@@ -1,6 +1,6 @@
-"""What the interface offers to people of every role while a worked case is played, and what becomes of it when they take it.
+"""Checks during a worked case that each role's available commands are accepted, and that other commands are not.
 
-What they try doesn't stay: while somebody tries, nothing that a person does reaches a log (`forgetting`).
+The attempts leave no trace: while they run, no user's command reaches an event store (see `discard_user_writes`).
 """
 
 import json
@@ -19,7 +19,9 @@ from tests.journeys.installation import Installation, Json
 
 SERVICES = ("intake", "expertise", "commission", "notification")
 API_ONLY_COMMANDS = {("secretary", "recuse")}
-"""Who may do what no page gives them: the secretary writes a member's recusal down, through the interface."""
+"""The (person, command) pairs that the API accepts although no page offers them, such as the secretary recording a
+recusal.
+"""
 SAMPLE_VALUES_BY_FORMAT = {
     "digits": "900101300017",
     "tel": "+77015550123",
@@ -29,7 +31,7 @@ SAMPLE_VALUES_BY_FORMAT = {
 
 
 async def fetch_available_commands(caller: Client, application: str, *services: str) -> list[Json]:
-    """What a page about the case asks for."""
+    """Return the caller's available commands for the application from these services, as a case page requests them."""
     commands: list[Json] = []
     for service in services or SERVICES:
         path = f"/api/{service}/v1/applications/{application}/commands"
@@ -45,8 +47,11 @@ def build_headers(caller: Client) -> dict[str, str]:
 
 @dataclass
 class FormFiller:
-    """Somebody who fills in what is asked and sends it. `chosen`: which of several, the first or the last; `wholly`: what may be
-    left out is filled in too, but when it was."""
+    """A user who fills in a command's form and sends it.
+
+    `choice_index` selects the first or last of several choices. With `fill_optional`, optional fields are filled in
+    too, except the time and the signature.
+    """
 
     caller: Client
     tomorrow: str
@@ -54,7 +59,7 @@ class FormFiller:
     fill_optional: bool = False
 
     async def submit(self, command: Json) -> Any:
-        """Returns the answer, whatever it is."""
+        """Fill in and send the command, and return the response whatever its status."""
         form = command["form"]
         if self.fill_optional:
             form = {**form, "required": [name for name in form["properties"] if name not in ("at", "signature")]}
@@ -115,12 +120,12 @@ class FormFiller:
 
 
 COMMANDS_WITHOUT_ALTERNATIVE = {("head", "name-executor")}
-"""Another executor could be named, but a demonstration has only the one."""
+"""Commands that are not tried because the demo has no other choice: it has only one executor to assign."""
 
 
 @contextmanager
 def discard_user_writes(installation: Installation) -> Iterator[list[AppendBatch]]:
-    """What people do is decided and answered as ever, and kept here alone."""
+    """Let users' commands run and respond as usual, but collect their writes in a list instead of storing them."""
     discarded: list[AppendBatch] = []
     logs = [node.store for node in installation.system.nodes.values()]
 
@@ -144,12 +149,14 @@ def discard_user_writes(installation: Installation) -> Iterator[list[AppendBatch
 
 @dataclass
 class CommandCheckingDriver(CaseDriver):
-    """Plays a worked case. Whoever does an act must have been offered it; after each act people try what is offered to them,
-    and what was offered to others."""
+    """Plays a worked case and checks that each act was an available command of its actor.
+
+    After each act, people try the commands offered to them and those offered to others.
+    """
 
     installation: Installation = field(kw_only=True)
     people: Iterator[tuple[str, ...]] = field(kw_only=True)
-    """Who tries after each act, by their handles."""
+    """For each act, the handles of the people who try commands after it."""
     problems: list[str] = field(default_factory=list)
     _seen_commands: dict[tuple[str, str], Json] = field(default_factory=dict)
 
@@ -197,12 +204,15 @@ class CommandCheckingDriver(CaseDriver):
     async def _attempt_command(
         self, person: FormFiller, command: Json, discarded: list[AppendBatch]
     ) -> "AttemptResult":
-        """Filled in as far as is needed, or else wholly; what is chosen first may be so already."""
+        """Send a command with its required fields and then with all fields, until it changes something.
+
+        The last attempt uses the last choice, because the first may already be the current value.
+        """
         discarded.clear()
         for person.fill_optional, person.choice_index in ((False, 0), (True, 0), (True, -1)):
             try:
                 answer = await person.submit(command)
-            except Answered as refused:  # not even what there is to choose is this person's to see
+            except Answered as refused:  # this person may not even read the choices
                 return AttemptResult(False, str(refused))
             if answer.status_code not in (200, 422) or any(batch.rows for batch in discarded):
                 break

@@ -1,5 +1,7 @@
-"""One running system for each way to run, shared by all its journeys but the worked cases: real PostgreSQL, Kafka, HTTP,
-WebSocket."""
+"""Fixtures that run the whole system, once per transport mode, with real PostgreSQL, Kafka, HTTP and WebSocket.
+
+All end-to-end tests share that installation, except the worked cases.
+"""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -22,7 +24,7 @@ from tests.journeys.links import PartitionableSystem
 
 PROCEDURE = "karaganda-2019/new-business-ideas"
 EMBEDDED_ONLY = pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
-"""For what no fact has to travel for: there is nothing in it that Kafka could change."""
+"""Marks a test in which no event has to travel between services, so running it over Kafka would add nothing."""
 
 
 @pytest.fixture(scope="session", params=["embedded", "kafka"])
@@ -32,7 +34,7 @@ def mode(request: pytest.FixtureRequest) -> str:
 
 @pytest.fixture(scope="session")
 def bootstrap(mode: str, request: pytest.FixtureRequest) -> str | None:
-    """Kafka's address; none where facts are copied log to log."""
+    """Kafka's address, or None if events are copied directly between event stores."""
     return str(request.getfixturevalue("kafka")) if mode == "kafka" else None
 
 
@@ -46,8 +48,10 @@ async def installation(
 
 @asynccontextmanager
 async def run_installation(mode: str, bootstrap: str | None, folder: Path) -> AsyncIterator[Installation]:
-    """A running system, and those who act for PROCEDURE in it. Its databases have fixed names, so it has a server of its
-    own."""
+    """Run the whole system with the officials of `PROCEDURE`.
+
+    Its databases have fixed names, so it gets its own server.
+    """
     with EmbeddedPostgres(folder) as postgres:
         home = Home.open(postgres.home, demonstration=True)
         cluster = KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
@@ -64,7 +68,7 @@ async def run_installation(mode: str, bootstrap: str | None, folder: Path) -> As
 
 @asynccontextmanager
 async def _serve_app(app: object) -> AsyncIterator[str]:
-    """A real server on a free port, in this loop."""
+    """Serve the app on a free port in this event loop, and yield its URL."""
     with bind_socket("127.0.0.1", 0) as listener:
         async with serve_app(app, listener):
             yield f"http://127.0.0.1:{listener.getsockname()[1]}"

@@ -1,6 +1,6 @@
-"""An application on its way, and a sitting that decides it: each verb moves the legal clock and does one thing over HTTP.
+"""Test drivers for an application and a sitting. Each method sets the legal clock and sends one HTTP command.
 
-The days are those of the worked case `granted`: Monday 25 November 2019 to December, a Thursday for the protocol.
+The dates are those of the worked case `granted`, from Monday 25 November to December 2019.
 """
 
 from collections.abc import Iterable, Mapping
@@ -26,7 +26,7 @@ APPROVED_AT = "2019-12-06 10:00"
 NOTIFIED_AT = "2019-12-06 16:00"
 SIGNER_BY_PARTY = {"provider": "head", "financial-agency": "agency"}
 PRESENT_MEMBERS = ("chair", "member-1", "member-2")
-"""Three of five: more than half."""
+"""The members who attend by default. Three of five is a quorum."""
 PAPER_DOCUMENTS = (
     {"code": "application-form", "sheets": 2},
     {"code": "identity", "sheets": 1},
@@ -36,7 +36,7 @@ PAPER_DOCUMENTS = (
 
 
 def build_registration_request(number: str, **overrides: Any) -> Json:
-    """What a clerk types in: an entrepreneur with this number and a complete package on paper."""
+    """Return a clerk's registration request for an entrepreneur with this number and a complete package on paper."""
     return {
         "procedure": PROCEDURE,
         "receipt": format_karaganda_time(RECEIVED_AT),
@@ -57,7 +57,7 @@ def build_registration_request(number: str, **overrides: Any) -> Json:
 
 @dataclass
 class ApplicationDriver:
-    """One application; `account` is its applicant's."""
+    """Drives one application over HTTP. `account` is the applicant's account."""
 
     installation: Installation
     number: str
@@ -78,7 +78,7 @@ class ApplicationDriver:
         return self
 
     async def get_details(self) -> Json:
-        """As intake shows it to an official."""
+        """Return the application as the intake service shows it to an official."""
         details: Json = await self.installation.get("executor", self.path)
         return details
 
@@ -121,7 +121,7 @@ class ApplicationDriver:
         return self.installation.make_applicant_client(self.account)
 
     async def get_cabinet_state(self, after: str = "") -> Json:
-        """The applicant's cabinet, once every service knows the same."""
+        """Return the application's state in the applicant's cabinet, once all services have the same events."""
         await self.installation.wait_until_consistent(self.id)
         params = {"after": after} if after else {}
         details: Json = await self.installation.get(self.applicant, f"{CABINET}/applications/{self.id}", **params)
@@ -131,10 +131,12 @@ class ApplicationDriver:
         return [step["step"] for step in (await self.get_cabinet_state())["open"]]
 
     async def get_event_standings(self, event: str) -> list[str]:
-        """What facts of this event are worth now, in the order of legal time."""
+        """Return whether each event of this name still counts (its `standing` in the timeline), in order of legal
+        time.
+        """
         return [e["standing"] for e in (await self.get_cabinet_state())["timeline"] if e["event"] == event]
 
-    # -- addresses
+    # -- URL paths
 
     @property
     def path(self) -> str:
@@ -156,7 +158,7 @@ class ApplicationDriver:
 
 @dataclass
 class SittingDriver:
-    """A sitting over some applications; `by` keeps it (its body's secretary)."""
+    """Drives a sitting over HTTP, as the body's secretary and members."""
 
     installation: Installation
     id: str
@@ -193,12 +195,12 @@ class SittingDriver:
         await self.installation.send_ok("secretary", f"{(filing or self.applications[0]).item_path}/decision", request)
 
     async def get_vote_count(self) -> Json:
-        """How the vote on the first item was counted."""
+        """Return the vote count of the first agenda item."""
         details: Json = (await self.get_details())["items"][0]["count"]
         return details
 
     async def draft_protocol(self, at: str = DRAFTED_AT) -> Json:
-        """Of the members who weren't there the secretary records at once why they don't sign."""
+        """Draft the protocol, record at once why the absent members do not sign, and return the protocol."""
         await self.installation.set_clock(at)
         await self.installation.send_ok("secretary", f"{self.path}/protocol", {})
         present_accounts = {self.installation.get_account_id(m) for m in self.present}
@@ -239,7 +241,7 @@ NOTIFICATION = "/api/notification/v1"
 CABINET = "/api/cabinet/v1"
 
 
-# -- how far a case has come
+# -- builders that advance a case to a given point
 
 
 async def create_registered_application(installation: Installation, **overrides: Any) -> ApplicationDriver:
@@ -282,7 +284,7 @@ async def create_discussed_sitting(
 
 
 async def create_decided_sitting(installation: Installation, choice: str = "for") -> SittingDriver:
-    """The chair votes so, the others are silent."""
+    """Create a sitting that is decided by the chair's vote alone; the other members stay silent."""
     sitting = await create_discussed_sitting(installation)
     await sitting.vote({"chair": choice})
     await sitting.decide(at=DECIDED_AT, silent=PRESENT_MEMBERS[1:])
@@ -297,7 +299,7 @@ async def create_drafted_sitting(installation: Installation, choice: str = "for"
 
 
 async def create_approved_sitting(installation: Installation, choice: str = "for") -> SittingDriver:
-    """The chair presided, so the two members there sign and the chair approves."""
+    """Create a sitting whose protocol the two present members have signed and the chair has approved."""
     sitting = await create_drafted_sitting(installation, choice)
     await sitting.sign("member-1", "member-2")
     await sitting.approve()
@@ -305,7 +307,7 @@ async def create_approved_sitting(installation: Installation, choice: str = "for
 
 
 async def take_granted_application(installation: Installation) -> ApplicationDriver:
-    """Told of the grant: the contract is open. One of several that one sitting has granted, not yet taken by a test."""
+    """Return a granted and notified application whose contract is open. It comes from a pool that one sitting fills."""
     if not installation.granted_pool:
         installation.granted_pool += await _grant_in_one_sitting(installation, 5)
     await installation.set_clock("2019-12-09 10:00")
@@ -326,7 +328,7 @@ async def _grant_in_one_sitting(installation: Installation, count: int) -> list[
 
 
 async def form_separate_body(installation: Installation, members: Iterable[str], *, chair: str = "chair") -> str:
-    """Another body of the same kind, for a test that changes its membership."""
+    """Form another body of the same kind, for a test that changes its membership."""
     kind = installation.stage.published.edition.procedure.body.kind
     body = (
         await installation.send_ok(
@@ -347,5 +349,5 @@ async def appoint(
 
 
 def build_scan_upload(name: str = "file") -> Json:
-    """A scan that nobody else has, as a part of a form."""
+    """Return a unique PDF scan as a file field of a multipart form."""
     return {name: ("scan.pdf", make_scan_pdf(uuid4().hex), "application/pdf")}

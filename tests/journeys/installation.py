@@ -1,4 +1,4 @@
-"""The running system and the people in it, as a journey meets them: over HTTP, one address for all services."""
+"""The driver of end-to-end tests: the running system and its users, over HTTP at one address for all services."""
 
 import asyncio
 from dataclasses import dataclass, field
@@ -25,9 +25,9 @@ from tests.journeys.links import PartitionableSystem
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 RETRYABLE_ERROR_CODES = {"unknown-application", "step-not-open-yet", "not-open-yet", "not-told-yet", "not-found"}
-"""Codes that a service gives while facts are on their way to it."""
+"""The error codes that a service returns while the events it needs have not arrived yet."""
 CASE_SERVICES = ("intake", *READERS["intake"])
-"""The services that have to do with cases."""
+"""The services that work on cases."""
 SUBJECT_EVENTS_SQL = """select e.id, not exists(
     select from cursors c where c.name = any($2::text[]) and (c.tx, c.position) < (e.tx, e.position)
   ) as seen from events e where e.subject = $1 order by e.id"""
@@ -36,7 +36,7 @@ Json = dict[str, Any]
 
 @dataclass
 class Installation:
-    """One installation for all tests of a mode. Its legal clock is shared, so each test sets it for itself."""
+    """One running installation, shared by all tests of a mode. Its legal clock is shared too, so each test sets it."""
 
     mode: str
     url: str
@@ -45,19 +45,19 @@ class Installation:
     http: httpx.AsyncClient
     stage: DemoEnvironment
     granted_pool: list[Any] = field(default_factory=list)
-    """Applications whose contracts are open, for tests to take one each."""
+    """Granted applications with open contracts. Each test that needs one takes it from here."""
     stages: dict[str, DemoEnvironment] = field(default_factory=dict)
-    """Those who act for other procedures, by its code."""
+    """The demo officials of other procedures, by procedure code."""
     _next_iin_base: int = field(default=70010130000)
 
     async def set_clock(self, moment: str) -> None:
-        """Move legal time to this moment of Karaganda's clocks; past HTTP, which the worked cases do."""
+        """Set the legal clock to this Karaganda time. This bypasses HTTP; the worked cases cover the HTTP route."""
         clock = self.system.nodes["intake"].clock
         assert isinstance(clock, DemonstrationClock)
         await clock.set_to(parse_karaganda_time(moment))
 
     def new_iin(self) -> str:
-        """The number of somebody who never came before."""
+        """Return an IIN (personal identification number) that has not been used yet."""
         number = make_valid_number(str(self._next_iin_base))
         self._next_iin_base = int(number[:11]) + 1
         return number
@@ -72,7 +72,7 @@ class Installation:
     def make_client(
         self, account: str | None = None, *grants: Grant, lifetime_seconds: float = 900, language: Language = "en"
     ) -> Client:
-        """A caller with a token of the installation; nobody's account unless one is named."""
+        """Return a client with a valid token for these grants. The account is a random id unless one is given."""
         account_id = UUID(account) if account else uuid4()
         token = issue_token(
             self.home.private_key,
@@ -87,7 +87,7 @@ class Installation:
         return self.make_client(account, Grant(role=Role.APPLICANT), lifetime_seconds=lifetime_seconds)
 
     async def send_ok(self, sender: str | Client, path: str, body: Any = None, **options: Any) -> Json:
-        """A command that has to be taken; waits while facts are on their way."""
+        """Send a command that must be accepted, retrying while the events it needs have not arrived."""
         caller = await self.stage.get_client(sender) if isinstance(sender, str) else sender
         deadline = _loop_time() + TEST_TIMEOUT_SECONDS
         while True:
@@ -101,7 +101,10 @@ class Installation:
     async def send_refused(
         self, sender: str | Client, path: str, body: Any = None, *, code: str, status: int, **options: Any
     ) -> Json:
-        """A command that has to be refused so; returns the problem. Waits while facts are on their way."""
+        """Send a request that must be refused with this code and status, and return the problem details.
+
+        Retries while the events it needs have not arrived.
+        """
         caller = await self.stage.get_client(sender) if isinstance(sender, str) else sender
         deadline = _loop_time() + TEST_TIMEOUT_SECONDS
         while True:
@@ -125,7 +128,7 @@ class Installation:
         headers: dict[str, str] | None = None,
         **options: Any,
     ) -> httpx.Response:
-        """One request, whatever comes of it."""
+        """Send one request and return the response, whatever its status."""
         all_headers = {
             "Authorization": f"Bearer {caller.token}",
             "Accept-Language": caller.language,
@@ -139,19 +142,18 @@ class Installation:
         return await caller.get(path, **params)
 
     async def get_stage(self, code: str, day: datetime) -> DemoEnvironment:
-        """Those who act for this procedure, who are there from this day on."""
+        """Return the demo officials of this procedure, setting them up from this day on first use."""
         if code not in self.stages:
             self.stages[code] = await DemoEnvironment(self.http, self.operator, load_all_editions()[code]).prepare(day)
         return self.stages[code]
 
-    # -- what every service that has to do with cases makes of the facts
+    # -- each service's own view of a case
 
     async def load_case(self, service: str, application: str) -> Case:
         return await load_case(await self.system.nodes[service].begin_work(), application)
 
     async def wait_until_consistent(self, subject: str) -> None:
-        """Until every service that has to do with cases holds the same facts about the subject and has done by itself what
-        follows from them."""
+        """Wait until all case services hold the same events about the subject and have reacted to them."""
         deadline = _loop_time() + TEST_TIMEOUT_SECONDS
         while (
             len({await self._get_processed_event_ids(self.system.nodes[service], subject) for service in CASE_SERVICES})
@@ -161,14 +163,18 @@ class Installation:
             await asyncio.sleep(0.005)
 
     async def _get_processed_event_ids(self, node: Node, subject: str) -> tuple[UUID, ...]:
-        """The facts that this service holds, once it has reacted to them and its views show them."""
+        """Return the ids of the service's events about the subject, once its reactions and projections have processed
+        them.
+
+        Until then, return a random id, which matches no other service's result.
+        """
         subscriptions = [f"{node.service.name}-reactions", *[view.name for view in node.projections]]
         rows = await node.store.pool.fetch(SUBJECT_EVENTS_SQL, subject, subscriptions)
         return tuple(r["id"] for r in rows) if all(r["seen"] for r in rows) else (uuid4(),)
 
 
 def parse_karaganda_time(moment: str) -> datetime:
-    """A moment of Karaganda's clocks in 2019 and 2020, which were six hours ahead."""
+    """Parse a local time in Karaganda, which was UTC+6 in 2019 and 2020."""
     return datetime.fromisoformat(f"{moment}+06:00")
 
 

@@ -1,4 +1,4 @@
-"""An installation whose links between services can be cut and healed while it runs."""
+"""An installation whose links between services can be cut and restored while it runs."""
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
@@ -14,7 +14,10 @@ SENDER_LOOP_PREFIXES = ("copy:", "relay")
 
 @dataclass
 class ServiceLinks:
-    """Shut, nothing is sent from service to service; what was to be sent goes out when it is opened again."""
+    """A switch for the delivery of events between services.
+
+    Events that wait while it is cut are sent when it is restored.
+    """
 
     _open: asyncio.Event = field(default_factory=asyncio.Event)
     _shut: asyncio.Event = field(default_factory=asyncio.Event)
@@ -33,7 +36,7 @@ class ServiceLinks:
             self._open.set()
 
     async def run_while_connected(self, loop: Callable[[], Awaitable[None]]) -> None:
-        """Run the loop while the links are open."""
+        """Run the loop while the links are connected, and stop it while they are cut."""
         while True:
             await self._open.wait()
             sending, shut = asyncio.ensure_future(loop()), asyncio.create_task(self._shut.wait())
@@ -46,7 +49,7 @@ class ServiceLinks:
 
 
 class PartitionableSystem(EmbeddedSystem):
-    """The installation with `links` around each loop that sends facts from one service to another."""
+    """The embedded installation, with a `links` switch around each loop that sends events between services."""
 
     links: ServiceLinks
 

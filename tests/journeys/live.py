@@ -1,4 +1,4 @@
-"""A reader of the live cabinet: the WebSocket of a person's applications."""
+"""A test client for the live cabinet, the WebSocket that sends updates of a person's applications."""
 
 import asyncio
 import json
@@ -17,7 +17,7 @@ Frame = dict[str, Any]
 
 @dataclass
 class LiveCabinetClient:
-    """What has come so far; `versions` in order of arrival."""
+    """Collects the frames received on the cabinet's WebSocket, in order of arrival."""
 
     socket: ClientConnection
     frames: list[Frame] = field(default_factory=list)
@@ -38,13 +38,13 @@ class LiveCabinetClient:
         return dict(frame)
 
     async def wait_for_version(self, version: int) -> Frame:
-        """The frame of this version or a newer one."""
+        """Receive frames until one has at least this version, and return it."""
         while not self.frames or self.frames[-1]["version"] < version:
             await self.receive_frame()
         return self.frames[-1]
 
     async def wait_closed(self) -> tuple[int, str]:
-        """Code and reason of the close."""
+        """Wait until the socket closes, and return the close code and reason."""
         async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             await self.socket.wait_closed()
         return self.socket.close_code or 0, self.socket.close_reason or ""

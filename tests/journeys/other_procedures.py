@@ -1,6 +1,6 @@
-"""Other ways through the same services: a procedure with an expertise, and one whose council gives an extract.
+"""Scripts for two more procedures: one with an expert examination, and one whose council issues a protocol extract.
 
-Both are played by the driver of the demonstration from acts worked by hand; tests stop where they want to look.
+The demo driver plays both from hand-written acts. A test stops at the act that it wants to inspect.
 """
 
 from typing import Any
@@ -49,10 +49,10 @@ INNOVATION_ACTS = (
 
 
 class StepwiseDriver(CaseDriver):
-    """A case under way, played up to an act and then looked at."""
+    """Plays a case up to a chosen act, so that a test can inspect it and then continue."""
 
     async def play_until(self, act: str) -> Json:
-        """Every act up to this one, itself included."""
+        """Play all remaining acts up to and including this one, and return the case's state."""
         names = [a.do for a in self.worked.acts]
         played, original = self.worked.acts[: names.index(act) + 1], self.worked
         self.worked = original.model_copy(update={"acts": played})
@@ -64,7 +64,7 @@ class StepwiseDriver(CaseDriver):
 async def prepare_case(
     installation: Installation, code: str, acts: tuple[dict[str, Any], ...], **changed: dict[str, Any]
 ) -> StepwiseDriver:
-    """The way of one new application; `changed`: other details of an act, by what it does with - for _."""
+    """Return a driver for a new application. `changed` overrides the details of acts by name, with `_` for `-`."""
     published = load_all_editions()[code]
     overrides = {name.replace("_", "-"): details for name, details in changed.items()}
     case_acts = tuple(CaseAct.model_validate({**act, **overrides.get(act["do"], {})}) for act in acts)

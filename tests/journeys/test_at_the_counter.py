@@ -1,4 +1,4 @@
-"""Receiving and registering a package, what is refused at once, and the clerk's slip put right."""
+"""Registering a package at the counter: the receipt, immediate refusals, and correcting the clerk's typing errors."""
 
 import asyncio
 from typing import Any
@@ -207,7 +207,7 @@ class TestRegistrationCorrection:
         state = await filing.get_cabinet_state()
         [message_text] = [m["text"] for m in state["messages"] if m["template"] == "registration-corrected"]
         assert "applicant." not in message_text
-        assert await filing.get_open_steps() == ["check"]  # a slip unmakes nothing
+        assert await filing.get_open_steps() == ["check"]  # a correction reopens no step
 
     async def test_correction_that_violates_the_form_is_refused(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)

@@ -1,4 +1,4 @@
-"""Whatever is sent to whichever route, the answer is a result or a clear refusal, never a failure of ours."""
+"""Fuzzes every route: the response must be a result or a clear client error, never a server error."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -17,7 +17,7 @@ from tests.journeys.filing import CABINET, COMMISSION, INTAKE, NOTIFICATION, cre
 from tests.journeys.installation import Installation, Json
 
 EXAMPLES_PER_ROUTE = 1
-"""Of each route: so many that fit its description, and so many that don't; drawn from one seed."""
+"""How many valid and how many invalid requests are generated for each route, from a fixed seed."""
 
 
 @EMBEDDED_ONLY
@@ -59,13 +59,13 @@ def _draw_examples(strategy: Any) -> list[Any]:
 
     try:
         collect()
-    except Unsatisfiable:  # nothing can be wrong with a route that takes nothing
+    except Unsatisfiable:  # a route without inputs has no invalid requests
         return []
     return examples
 
 
 async def _send(installation: Installation, case: Any, existing_ids: dict[str, str]) -> Any:
-    """By somebody who may do everything, about what there is, as far as the route names it."""
+    """Send a generated request as a user with all roles, using existing ids for the path parameters where possible."""
     case.path_parameters = {**(case.path_parameters or {}), **_select_path_params(case, existing_ids)}
     request = case.as_transport_kwargs(base_url=installation.url)
     headers = {k: v for k, v in request["headers"].items() if k.lower() in ("if-match", "content-type")}
@@ -89,7 +89,7 @@ async def _send(installation: Installation, case: Any, existing_ids: dict[str, s
 
 
 def _stringify_parts(files: Any) -> Any:
-    """A form's parts, some of which are made as numbers, which none can be sent as."""
+    """Convert a form's parts to strings, because some are generated as numbers, which cannot be sent."""
     return files and [
         (name, (file, part if isinstance(part, str | bytes) else str(part))) for name, (file, part) in files
     ]

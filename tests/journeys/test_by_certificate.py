@@ -1,4 +1,4 @@
-"""An installation with `signatures: eds`: every signature is a certificate's, and whoever holds a paper checks it offline."""
+"""An installation with `signatures: eds`: every signature uses a certificate, and documents can be verified offline."""
 
 import re
 from collections.abc import AsyncIterator
@@ -44,7 +44,7 @@ SIGNATURE_COUNTS = {
     "shymkent-2019/innovation-projects": GRANT_SIGNATURE_COUNTS,
     "shymkent-2019/new-business-ideas": GRANT_SIGNATURE_COUNTS,
 }
-"""What comes back when it is granted, and with how many signatures."""
+"""For each procedure, the documents of a granted case and the number of signatures on each."""
 FROM_HOME_SAMPLE = [
     ("karaganda-2019/infrastructure", "portal-granted"),
     ("karaganda-2019/innovation-projects", "portal-granted"),
@@ -70,7 +70,7 @@ async def prepare_worked_case(installation: Installation, code: str, name: str) 
 
 
 async def download_signed_documents(case: CaseDriver) -> dict[str, bytes]:
-    """Of each kind that people sign the last."""
+    """Download the latest document of each kind that people sign."""
     by_kind = {
         paper["kind"]: (client, paper["href"])
         for client in (await case.stage.get_client("clerk"), await case.stage.get_client("secretary"))
@@ -82,7 +82,7 @@ async def download_signed_documents(case: CaseDriver) -> dict[str, bytes]:
 
 
 def count_valid_signatures(papers: dict[str, bytes]) -> dict[str, int]:
-    """How many hold, of these very pages."""
+    """Return the number of valid signatures on each document whose pages match its signed text."""
     by_kind = {kind: verify_embedded_signatures(paper) for kind, paper in papers.items()}
     return {kind: len(enclosed.signatures) for kind, enclosed in by_kind.items() if enclosed.covers_pages}
 
@@ -120,14 +120,14 @@ async def test_reports_and_decisions_of_single_officials_are_signed(
 
 
 async def test_first_demo_case_signs_with_certificates(installation: Installation) -> None:
-    """Here nothing else is taken, so it would be interrupted."""
+    """This installation accepts no other signatures, so the demo case would be interrupted otherwise."""
     terminal = StringIO()
     await running._show_first_case(installation.url, installation.home, Console(file=terminal))
     assert "interrupted" not in terminal.getvalue()
 
 
 async def test_counter_and_portal_give_the_same_events_cabinet_and_documents(installation: Installation) -> None:
-    """But for the application, which is a paper of ours only where it was filled in here."""
+    """The only difference is the application form, which we generate only if it was filled in on the portal."""
     _, worked = load_worked_case(PROCEDURE, "portal-refused")
     cases = [
         CaseDriver(installation.stage, worked.model_copy(update={"channel": way}), by_certificate=True)

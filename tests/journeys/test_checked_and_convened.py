@@ -1,4 +1,6 @@
-"""From the check to the sitting's beginning: agenda, convocations, postponing, cancelling, moving, joining."""
+"""From the document check to the start of the sitting: agenda, convocations, postponing, cancelling, moving, new
+members.
+"""
 
 from tests.journeys.filing import (
     COMMISSION,
@@ -82,14 +84,14 @@ class TestConvening:
         member, other = installation.get_account_id("member-1"), installation.get_account_id("member-2")
         assert (await sitting.get_details())["delivered"] == []
         listed = await installation.get("member-1", f"{COMMISSION}/convocations")
-        while sitting.id not in {c["sitting"] for c in listed["items"]}:  # the view is a moment behind
+        while sitting.id not in {c["sitting"] for c in listed["items"]}:  # the read model may lag
             listed = await installation.get("member-1", f"{COMMISSION}/convocations")
         details = await sitting.get_details()
         assert (details["delivered"], details["read"]) == ([member], [])
         await installation.get("member-1", f"{COMMISSION}/convocations/{sitting.id}")
         details = await sitting.get_details()
         assert (details["delivered"], details["read"]) == ([member], [member])
-        assert other not in details["delivered"]  # and nobody waits for them
+        assert other not in details["delivered"]  # this does not block the sitting
         await sitting.call_roll()
 
     async def test_member_is_invited_and_reminded_the_day_before(self, installation: Installation) -> None:

@@ -1,4 +1,6 @@
-"""The contract: three parties in any order, a signature on paper, declined, or closed when its term has ended."""
+"""The contract end to end: three parties sign in any order or on paper, the applicant declines, or the head closes
+it.
+"""
 
 from itertools import permutations
 from typing import Any
@@ -10,7 +12,7 @@ from tests.journeys.installation import Installation, format_karaganda_time
 
 SIGNING_ORDERS = list(permutations(["provider", "financial-agency", "applicant"]))
 AFTER_SIGNING_DEADLINE = "2019-12-25 09:00"
-"""The morning after the term's last day, Tuesday 24 December."""
+"""The morning after the signing deadline, which is Tuesday 24 December."""
 
 
 async def contract_command_refused(

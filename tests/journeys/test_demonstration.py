@@ -1,4 +1,4 @@
-"""A demonstration's own interface: roles with one click, the legal clock moved on, worked cases to watch."""
+"""The demo API: one-click login to a role, moving the legal clock, and playing worked cases."""
 
 import asyncio
 from datetime import datetime, timedelta
@@ -19,7 +19,7 @@ pytestmark = EMBEDDED_ONLY
 
 
 async def log_in_as(installation: Installation, handle: str) -> dict[str, str]:
-    """The headers of somebody who took this role with one click."""
+    """Log in as this demo person with one click, and return the authorization headers."""
     answer = await installation.http.post(f"{DEMONSTRATION}/people/{handle}/sessions")
     assert answer.status_code == 200, answer.text
     return {"Authorization": f"Bearer {answer.json()['token']}"}
@@ -65,8 +65,8 @@ class TestDemoClock:
     async def test_clock_moves_to_the_next_deadline(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         await installation.wait_until_consistent(filing.id)
-        # of all cases in this town none has a term that ends sooner than two working days after Monday 25 November; others may
-        # have one that ends then, too
+        # No case in this installation has a deadline earlier than two working days after Monday 25 November. Other
+        # cases may have the same deadline.
         next_deadline = (await installation.http.get(f"{DEMONSTRATION}/clock/next", headers=RUSSIAN)).json()
         assert next_deadline["at"] == "2019-11-27T18:30:00+06:00"
         assert next_deadline["title"] in ("Проверка документов", "Повестка дня и извещение членов")
@@ -92,7 +92,7 @@ class TestDemoPlay:
         return details
 
     async def wait_for_act_states(self, installation: Installation, play: str, *acts: str) -> Json:
-        """What is shown once the acts stand so."""
+        """Wait until the play's acts have these states, and return the play."""
 
         async def has_states() -> bool:
             return [act["state"] for act in (await self.get_play(installation, play))["acts"]] == list(acts)

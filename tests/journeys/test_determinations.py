@@ -1,4 +1,4 @@
-"""Services of invented districts, in which an official decides: permits, a benefit, a subsidy."""
+"""Services of invented districts in which a single official decides: permits, a benefit and a subsidy."""
 
 import re
 from collections.abc import AsyncIterator
@@ -44,7 +44,7 @@ async def prepare_worked_case(installation: Installation, code: str, name: str =
 
 
 async def play_until_before(installation: Installation, code: str, kind: str, name: str = "granted") -> CaseDriver:
-    """A worked case, played as far as its first act of this kind."""
+    """Play a worked case up to, but not including, its first act of this kind."""
     case = await prepare_worked_case(installation, code, name)
     for act in case.worked.acts[: [act.do for act in case.worked.acts].index(kind)]:
         await case.perform_action(act)
@@ -178,7 +178,7 @@ class TestReportCorrection:
 
 
 async def apply_again(first: CaseDriver, day: str) -> CaseDriver:
-    """The same person applies once more, and all that comes before the determination is done on that day."""
+    """File another application for the same person, and play all acts before the determination on this day."""
     case = CaseDriver(first.stage, first.worked)
     case.applicant, case._cabinet = (
         replace(case.applicant, number=first.applicant.number),
@@ -213,7 +213,7 @@ class TestDeterminationCorrection:
     async def test_correction_updates_budget_document_and_notice_until_notification(
         self, installation: Installation
     ) -> None:
-        """2 × 400 000.50 were reserved, 2 × 40 000 are meant: 720 001 are free again."""
+        """2 × 400 000.50 was reserved but 2 × 40 000 was meant, so 720 001 is released."""
         case = await play_until_before(installation, GREENHOUSE, "notify")
         remaining_before, old_code = (
             await get_remaining_budget(case),
@@ -300,7 +300,10 @@ async def test_approver_of_a_list_sees_its_totals(installation: Installation) ->
 
 
 async def test_renewed_permit_starts_when_the_old_one_ends_and_renews_it_once(installation: Installation) -> None:
-    """The first holds until 10 April 2026 and can be renewed from 12 March: 11 April 2026 to 10 April 2027."""
+    """The first permit is valid until 10 April 2026 and renewable from 12 March.
+
+    The renewal runs until 10 April 2027.
+    """
     first = await prepare_worked_case(installation, WELL)
     number, head = (await first.play())["number"], await first.stage.get_client("head")
     early, second, third = [await apply_again(first, f"2026-03-{day}") for day in (11, 12, 13)]

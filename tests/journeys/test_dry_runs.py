@@ -1,4 +1,4 @@
-"""A command that came with Reglament-Trial is decided as ever, and nothing of it is left anywhere."""
+"""A command with the Reglament-Trial header is a dry run: it is decided as usual and leaves no trace."""
 
 import re
 from typing import Any
@@ -22,11 +22,11 @@ LIST_TABLES_SQL = (
     " and has_table_privilege(c.oid, 'select')"
 )
 VOLATILE_TABLES = ["cursors", "watermarks"]
-"""What services note of each other all the time."""
+"""Tables in which the services constantly record their progress, so they are not compared."""
 
 
 async def hash_all_tables(installation: Installation) -> dict[str, Any]:
-    """All that the services keep, and the keys."""
+    """Return a checksum of every table of every service and of the key store."""
     pools = {name: node.store.pool for name, node in installation.system.nodes.items()}
     pools["keys"] = installation.system.nodes["intake"].vault.pool
     checksums = {}
@@ -38,7 +38,7 @@ async def hash_all_tables(installation: Installation) -> dict[str, Any]:
 
 
 def list_command_routes() -> list[tuple[str, str]]:
-    """Every one of every service, about nothing that there is."""
+    """Return the method and path of every command of every service, with random ids as path parameters."""
     routes = [route for _, app in APPS for route in iter_route_contexts(app.routes)]
     return [
         (method, re.sub(r"{\w+}", str(uuid4()), str(route.path)))
@@ -82,7 +82,7 @@ class TestDryRun:
         assert await hash_all_tables(installation) == before
 
     async def test_routes_with_side_effects_refuse_dry_runs(self, installation: Installation) -> None:
-        """Log-in, whose failures are counted; erasing a person; uploads; parked facts."""
+        """These include login (its failures are counted), erasing a person, uploads and dead letters."""
         all_roles_client = installation.make_client(
             None, *(Grant(role=role, provider=installation.stage.provider) for role in Role)
         )

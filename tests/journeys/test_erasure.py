@@ -1,4 +1,4 @@
-"""A person is erased: refused while a case is open or has to be kept, and afterwards nothing tells who it was."""
+"""Erasing a person: refused while a case is open or must be retained, and afterwards no data identifies the person."""
 
 import pytest
 
@@ -10,7 +10,7 @@ pytestmark = pytest.mark.both_modes
 NAME = "Алия Серікқызы"
 REASONS = "Топтамада бизнес-жоспардың сметасы жоқ."
 AFTER_RETENTION = "2024-12-09 10:00"
-"""More than five years (assumed) after the last day of these cases, Friday 6 December 2019."""
+"""A time more than five years (the assumed retention period) after these cases ended on Friday 6 December 2019."""
 
 
 class TestErasureRequest:

@@ -1,4 +1,6 @@
-"""An evaluation through the whole installation: accounts at intake, facts and sheet at scoring, the approval for everybody."""
+"""An evaluation across the whole installation: accounts in intake, facts and score sheet in scoring, a public
+approval.
+"""
 
 import asyncio
 import json
@@ -23,7 +25,7 @@ NAME = {"kk": "Ауыл шаруашылығы басқармасы", "ru": "У�
 
 @dataclass
 class EvaluationDriver:
-    """A body under evaluation, with the authority and the body's own account logged in."""
+    """Drives the evaluation of one body, with clients for the evaluating authority and for the body itself."""
 
     installation: Installation
     authority: Client
@@ -69,7 +71,7 @@ async def _create_and_log_in(installation: Installation, *grants: Json) -> Clien
 
 
 async def wait_for_copied_events(installation: Installation, evaluation: str) -> list[dict[str, Any]]:
-    """The public facts about it, sent and approved, once intake has both."""
+    """Wait until intake has both integration events of the evaluation (sent and approved), and return them."""
     async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
         while len(rows := await installation.system.nodes["intake"].store.read_subjects([evaluation])) < 2:
             await asyncio.sleep(0.02)

@@ -1,4 +1,6 @@
-"""The institute examines the materials before the commission sits: experts, conflicts, the conclusion and its versions."""
+"""The institute examines an application before the commission sits: experts, conflicts, the conclusion and its
+versions.
+"""
 
 import asyncio
 from datetime import datetime, timedelta
@@ -28,7 +30,7 @@ def build_max_points(case: StepwiseDriver) -> Json:
 
 
 async def play_until_materials_sent(installation: Installation) -> StepwiseDriver:
-    """The materials are with the institute."""
+    """Play a case until its materials are with the institute."""
     case = await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)
     await case.play_until("send")
     await installation.wait_until_consistent(case.application)
@@ -36,7 +38,7 @@ async def play_until_materials_sent(installation: Installation) -> StepwiseDrive
 
 
 async def play_until_experts_assigned(installation: Installation) -> StepwiseDriver:
-    """The experts are named, the first of them leads."""
+    """Play a case until its experts are assigned, with the first as lead."""
     case = await play_until_materials_sent(installation)
     experts = [case.stage.accounts[e] for e in EXPERT_HANDLES]
     head = await case.stage.get_client("institute-head")

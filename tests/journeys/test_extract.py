@@ -1,4 +1,4 @@
-"""A council decides, and the applicant is given an extract of its protocol with a cover letter, or a reasoned refusal."""
+"""A council decides, and the applicant receives a protocol extract with a cover letter, or a reasoned refusal."""
 
 import json
 import re

@@ -1,4 +1,4 @@
-"""What the operator enters in intake, expertise and commission count by."""
+"""The expertise and commission services calculate with the figures that the operator enters in intake."""
 
 from pathlib import Path
 
@@ -9,7 +9,10 @@ from tests.journeys.test_social_assistance import prepare_hardship_case
 async def test_running_case_uses_figures_entered_after_it_began(
     mode: str, bootstrap: str | None, tmp_path: Path
 ) -> None:
-    """60 % of 30 000 are 18 000; 60 MCI of 2 000 are 120 000. In a town of its own, since they hold for every case."""
+    """60 % of 30 000 is 18 000, and 60 MCI of 2 000 is 120 000.
+
+    The test has its own installation, because entered figures apply to every case.
+    """
     async with run_installation(mode, bootstrap, tmp_path) as installation:
         case = await prepare_hardship_case(installation)
         first, *rest = case.worked.acts

@@ -1,4 +1,4 @@
-"""What every command and list keeps to over HTTP: one answer a key, versions, pages, limits, problems, who may come."""
+"""The HTTP conventions of all commands and lists: idempotency keys, versions, pagination, limits, errors and access."""
 
 import asyncio
 from uuid import uuid4
@@ -251,7 +251,7 @@ class TestOpenApiDescriptions:
 
 
 def _list_schemas(schemas: Json) -> list[tuple[str, Json]]:
-    """Every schema and every property of one."""
+    """Return every schema and every property schema, each with its name."""
     whole = list(schemas.items())
     return whole + [(f"{n}.{p}", s) for n, schema in whole for p, s in schema.get("properties", {}).items()]
 

@@ -1,4 +1,6 @@
-"""The applicant's cabinet: opened with the receipt's code, shows one's own applications and nobody else's, live."""
+"""The applicant's cabinet: claimed with the receipt's code, limited to the applicant's own applications, and updated
+live.
+"""
 
 import asyncio
 
@@ -24,7 +26,7 @@ CLAIMS = f"{INTAKE}/accounts/claims"
 
 
 async def file_second_application(installation: Installation, filing: ApplicationDriver) -> ApplicationDriver:
-    """The same applicant files once more, another package, two hours later."""
+    """Register a different package for the same applicant, two hours later."""
     request = build_registration_request(filing.number, receipt=format_karaganda_time("2019-11-25 12:00"))
     request["documents"][2] = {"code": "business-plan", "sheets": 99}
     await installation.set_clock("2019-11-25 12:10")

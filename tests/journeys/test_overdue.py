@@ -1,4 +1,4 @@
-"""An action that is overdue is escalated once to the head; a timely act entered late withdraws that."""
+"""An overdue action is escalated to the head once. Entering a timely act afterwards withdraws the escalation."""
 
 import asyncio
 from typing import Any
@@ -12,11 +12,11 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 pytestmark = pytest.mark.both_modes
 
 AFTER_CHECK_DEADLINE = "2019-11-28 09:00"
-"""The check of Monday 25 November is due on Wednesday 27, 18:30."""
+"""The morning after the check's deadline. An application of Monday 25 November is due on Wednesday 27 at 18:30."""
 
 
 async def wait_for_escalations(filing: ApplicationDriver, events: int = 1) -> dict[str, Any]:
-    """The state once the sweep has looked and there are so many events of escalation."""
+    """Wait until the cabinet shows this many escalation events, and return its state."""
     async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
         while len((state := await filing.get_cabinet_state())["escalations"]) < events:
             await asyncio.sleep(0.05)

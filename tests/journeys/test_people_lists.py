@@ -1,4 +1,6 @@
-"""Assistance for everybody on a list: taken in by its table, doubles and the dead struck, paid, and seen by each of them."""
+"""Assistance for a list of people: importing the table, striking out duplicates and the dead, paying, and their
+cabinets.
+"""
 
 from dataclasses import replace
 from typing import Any
@@ -46,7 +48,7 @@ async def approve_list(case: CaseDriver) -> None:
 
 
 async def pay_list(installation: Installation, case: CaseDriver) -> dict[str, Any]:
-    """The cabinet may know it before intake, which shows the list and its first part."""
+    """Pay the list and wait for all services. The cabinet may learn of it before intake, which shows the list."""
     state = await case.perform_action(case.worked.acts[3])
     for subject in (case.application, f"{case.application}:1"):
         await installation.wait_until_consistent(subject)
@@ -54,8 +56,11 @@ async def pay_list(installation: Installation, case: CaseDriver) -> dict[str, An
 
 
 async def test_person_on_two_lists_is_paid_once_and_the_dead_are_not_paid(installation: Installation) -> None:
-    """5 MCI of 2016 are 5 × 2 121 = 10 605. Of the first list's three one has died: two are paid. Of the second list's two one is
-    on the first: one is paid."""
+    """Each person gets 5 MCI of 2016, which is 5 × 2 121 = 10 605.
+
+    One of the first list's three people has died, so two are paid. One of the second list's two is on the first, so one
+    is paid.
+    """
     aigul, bekzat, dana, erlan = [(installation.new_iin(), name) for name in ("Айгүл", "Бекзат", "Дана", "Ерлан")]
     first, second = (
         await propose_list(installation, aigul, bekzat, dana),
@@ -156,7 +161,7 @@ async def test_table_with_an_invalid_cell_is_refused_and_the_cell_is_named(insta
 
 
 async def test_erasing_one_person_leaves_the_rest_of_the_list_readable(installation: Installation) -> None:
-    """Five years after the list was paid, which is how long it is kept."""
+    """The erasure happens five years after the list was paid, when its retention period is over."""
     erased, kept = installation.new_iin(), installation.new_iin()
     case = await propose_list(installation, (erased, "Айгүл"), (kept, "Бекзат"))
     await approve_list(case)
@@ -186,7 +191,7 @@ async def test_listed_person_sees_the_benefit_without_having_applied(installatio
 
 
 async def test_stopped_person_is_shown_as_struck_and_not_erased_while_in_debt(installation: Installation) -> None:
-    """Paid 10 605 on 5 May, having left on 17 April."""
+    """The person was paid 10 605 on 5 May but had moved away on 17 April."""
     left = installation.new_iin()
     case = await propose_list(installation, (installation.new_iin(), "Бекзат"), (left, "Айгүл"))
     await approve_list(case)
@@ -219,7 +224,7 @@ async def test_stopped_person_is_shown_as_struck_and_not_erased_while_in_debt(in
 async def test_list_pages_and_letters_can_be_filtered_by_rural_district(
     installation: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Sozak's 99 come first, so Taukent's two stand in two parts."""
+    """Sozak's 99 people come first, so Taukent's two fall into different parts of the list."""
     people = [("Айгүл", "Таукент"), *[("Бекзат", "Созақ")] * 99, ("Дана", "Таукент")]
     rows = ["ЖСН;Аты-жөні;Ауылдық округ", *(f"{installation.new_iin()};{name};{unit}" for name, unit in people)]
     monkeypatch.setattr(InventedApplicant, "build_beneficiary_csv", lambda _: "\n".join(rows).encode())

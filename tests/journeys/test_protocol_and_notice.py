@@ -1,4 +1,4 @@
-"""The protocol: drawn, signed, corrected, approved last; then the applicant is told."""
+"""The protocol is drafted, signed, corrected and approved. Then the applicant is notified."""
 
 from tests.journeys.filing import (
     APPROVED_AT,

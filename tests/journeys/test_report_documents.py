@@ -1,4 +1,4 @@
-"""What officials found who looked into a case, on paper: for whoever may read the case, and whoever holds the paper."""
+"""Officials' reports as documents, for readers of the case and for holders of the printed verification code."""
 
 import re
 
@@ -18,7 +18,7 @@ EXPERTISE = "/api/expertise/v1"
 
 
 async def play_until_income_report(installation: Installation) -> CaseDriver:
-    """As far as the income, which the worked case has low enough."""
+    """Play the worked case up to and including the income report, which is below the threshold."""
     published, worked = load_worked_case(HARDSHIP_PROCEDURE, "granted")
     case = CaseDriver(
         await installation.get_stage(
@@ -33,7 +33,7 @@ async def play_until_income_report(installation: Installation) -> CaseDriver:
 
 @EMBEDDED_ONLY
 async def test_reports_are_readable_by_case_readers_and_by_verification_code(installation: Installation) -> None:
-    """60 % of 21 364 tenge are 12 818.40."""
+    """The income threshold is 60 % of 21 364 tenge, which is 12 818.40."""
     case = await play_until_income_report(installation)
     at, applicant = f"{EXPERTISE}/applications/{case.application}", await case.get_applicant_client()
     listed = await applicant.get(f"{at}/papers")

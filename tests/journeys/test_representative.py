@@ -1,4 +1,4 @@
-"""A representative sees the case in their own cabinet, and signs the contract where the power of attorney lets them."""
+"""A representative sees the case in their own cabinet, and signs the contract if the power of attorney allows it."""
 
 import json
 
@@ -13,7 +13,9 @@ POWER_OF_ATTORNEY_DOCUMENTS = [{"code": "power-of-attorney", "sheets": 1}]
 
 
 async def create_represented_application(installation: Installation, *, signs: bool) -> tuple[ApplicationDriver, str]:
-    """From Monday 9 December on, until Tuesday."""
+    """Return a granted application and the account of its representative, who acts from Monday 9 to Tuesday 10
+    December.
+    """
     filing, number = await take_granted_application(installation), installation.new_iin()
     details = {"name": "Марат Оспанов", "number": number, "until": "2019-12-10", "signs": signs}
     await installation.send_ok(
@@ -33,7 +35,7 @@ async def test_representative_signs_the_contract_and_is_named_on_it(installation
     ]
     request = {"party": "applicant", "digest": (await filing.get_contract())["digest"]}
     await installation.send_ok(cabinet, f"{filing.contract_path}/signatures", request)
-    await installation.send_ok("clerk", f"{filing.path}/representative", {})  # revoked: what was signed stays theirs
+    await installation.send_ok("clerk", f"{filing.path}/representative", {})  # revoking keeps the signature
     await installation.wait_until_consistent(filing.id)
     paper = await installation.send(
         await installation.stage.get_client("head"), f"{filing.contract_path}/paper", method="GET"

@@ -1,4 +1,4 @@
-"""A session goes on after its first token, at every service and on the page that is open."""
+"""A session continues after its first access token expires, in every service and on an open page."""
 
 import asyncio
 import json

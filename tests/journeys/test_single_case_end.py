@@ -1,7 +1,7 @@
-"""A command in one service and the closing command in another at once, the links between them cut: one end comes of it.
+"""Concurrent commands in two disconnected services, one of which ends the case, must result in exactly one end.
 
-While the links are cut no service knows what another has just written. Afterwards every service, and the cabinet, makes
-the same single end of the facts.
+While the links are cut, no service sees another's new events. Afterwards every service and the cabinet derive the same
+end from the events.
 """
 
 import asyncio
@@ -25,7 +25,7 @@ pytestmark = pytest.mark.both_modes
 
 
 async def assert_single_end(installation: Installation, filing: ApplicationDriver) -> str:
-    """How the case ended: the same by the same fact in every service and in the cabinet; asserts that it did."""
+    """Assert that the same event ended the case in every service and in the cabinet, and return that event's name."""
     state: Json = await filing.get_cabinet_state()
     assert state["result"], [(e["event"], e["standing"]) for e in state["timeline"]]
     cabinet_end = {
@@ -58,7 +58,7 @@ class TestApplicationRefusedByIntake:
                 installation.send(executor, f"{filing.path}/refusal", refusal),
                 installation.send(filing.applicant, f"{filing.path}/withdrawal", {}),
             )
-        # a refusal ends the case when it is told, so a request after it is recorded, and declined
+        # a refusal ends the case only on notification, so a request after it is recorded and declined
         assert (answers[0].status_code in (200, 409), answers[1].status_code) == (True, 200)
         refused = answers[0].status_code == 200
         assert await assert_single_end(installation, filing) == (
@@ -114,7 +114,7 @@ class TestApplicationWithdrawnByTheCommission:
         async with cut_links(installation):
             await filing.withdraw()
             await sitting.decide()
-        # the order in the custodian's own log counts; who asked before is told what remains
+        # the order in the custodian's event store decides; the applicant learns of the option to decline the contract
         state = await filing.get_cabinet_state()
         templates = [m["template"] for m in state["messages"]]
         assert (state["result"], "withdrawal-declined-contract" in templates) == (None, True)

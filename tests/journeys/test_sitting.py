@@ -1,4 +1,6 @@
-"""The sitting: roll call and quorum, recusal, the open vote, who breaks a tie and who acts for the chair."""
+"""The sitting end to end: roll call and quorum, recusal, the open vote, tie-breaking, and the deputy acting for the
+chair.
+"""
 
 import pytest
 

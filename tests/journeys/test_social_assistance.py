@@ -1,4 +1,4 @@
-"""What becomes of assistance after it was granted: paid, stopped, given back; and two of one household who ask at once."""
+"""Social assistance after the grant: payments, stops and repayments, and concurrent applications from one household."""
 
 import asyncio
 from dataclasses import replace
@@ -21,7 +21,9 @@ HARDSHIP_PROCEDURE = "sozak-2015/hardship"
 async def prepare_hardship_case(
     installation: Installation, what: str | None = None, count: str | None = None
 ) -> CaseDriver:
-    """Somebody for whom the granted case is played; `what` is proposed in the place of what that one was given."""
+    """Return a driver for the worked case `granted`, optionally proposing the benefit `what` instead of the original
+    one.
+    """
     published, worked = load_worked_case(HARDSHIP_PROCEDURE, "granted")
     acts = [
         act.model_copy(update={"what": what, "count": count} if what and act.do == "sit" else {}) for act in worked.acts
@@ -33,7 +35,7 @@ async def prepare_hardship_case(
 
 
 async def play_acts(driver: CaseDriver, until: str | None = None) -> dict[str, Any]:
-    """As far as the first act that does this."""
+    """Play the worked case's acts, stopping before the first act named `until`, and return the last state."""
     state: dict[str, Any] = {}
     for act in driver.worked.acts:
         if act.do == until:
@@ -44,8 +46,11 @@ async def play_acts(driver: CaseDriver, until: str | None = None) -> dict[str, A
 
 class TestMonthlyBenefit:
     async def test_cabinet_shows_payments_stop_and_repayment(self, installation: Installation) -> None:
-        """1 MCI of 2015 a month from November 2015 to January 2016; by 4 January three times 1 982 are paid. The applicant
-        moved away on 20 December: December and January were too much. 1 000 come back, then the bank sends January back."""
+        """The benefit is 1 MCI (1 982 tenge) a month from November 2015 to January 2016, and all three months are paid.
+
+        The applicant moved away on 20 December, so December and January were overpaid. The applicant repays 1 000, and
+        then the bank sends January back.
+        """
         case = await prepare_hardship_case(installation, "currency-fall")
         state = await play_acts(case)
         assert state["given"]["gives"]["sum"] == "1\N{NO-BREAK SPACE}982 tenge, every month, payments: 3"
@@ -123,7 +128,7 @@ async def test_impossible_or_future_event_date_is_refused(installation: Installa
 
 @EMBEDDED_ONLY
 async def test_vote_cannot_be_closed_before_a_benefit_is_proposed(installation: Installation) -> None:
-    """Else votes that are put right afterwards would grant what nobody could give."""
+    """Otherwise a later correction of the votes could grant an application that has no benefit to give."""
     case = await prepare_hardship_case(installation)
     await play_acts(case, until="sit")
     sits = next(act for act in case.worked.acts if act.do == "sit")

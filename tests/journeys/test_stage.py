@@ -1,4 +1,4 @@
-"""Those who act in a demonstration, where others are already."""
+"""Setting up the demo's people and body in an installation that already has others."""
 
 from datetime import timedelta
 
@@ -9,7 +9,7 @@ from tests.journeys.conftest import EMBEDDED_ONLY, PROCEDURE
 from tests.journeys.installation import Installation, parse_karaganda_time
 
 EARLIER = parse_karaganda_time("2018-11-01 09:00")
-"""Before anybody else's seat in this town begins."""
+"""A time before any other seat in this installation begins."""
 
 
 @EMBEDDED_ONLY

@@ -1,4 +1,4 @@
-"""The applicant asks to withdraw: granted until the vote is closed, declined after it with both instants."""
+"""Withdrawing an application: accepted until the vote is closed, and declined afterwards with both times stated."""
 
 import pytest
 

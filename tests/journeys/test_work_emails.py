@@ -1,4 +1,4 @@
-"""As a case goes from desk to desk, whoever it comes to is written to, and nobody else."""
+"""As a case moves between officials, only the official who has the next step gets an email."""
 
 import asyncio
 from datetime import UTC, datetime, timedelta

@@ -1,4 +1,4 @@
-"""The cases worked by hand beside each procedure's data, played through the interface, come out as worked."""
+"""Plays each procedure's hand-calculated example cases through the API and compares the results."""
 
 import re
 from collections.abc import AsyncIterator, Callable
@@ -29,7 +29,7 @@ pytestmark = pytest.mark.own_installation
 
 ALL_WORKED_CASES = [(code, name) for code in sorted(load_all_editions()) for name in sorted(find_case_files(code))]
 PORTAL_CASES = [(code, name) for code, name in ALL_WORKED_CASES if name.startswith("portal-")]
-"""In one process test_by_certificate.py plays them."""
+"""The cases filed through the portal. In embedded mode, test_by_certificate.py plays them."""
 BASIC_CASES = [(code, name) for code, name in ALL_WORKED_CASES if name in ("granted", "refused")]
 AT_THE_COUNTER = [case for case in ALL_WORKED_CASES if case not in PORTAL_CASES]
 EMBEDDED_SAMPLE = {
@@ -67,8 +67,11 @@ COMMAND_CHECKED_CASES = [
 def choose_driver(
     case: tuple[str, str], installation: Installation, problems: list[str], exhaustive: bool
 ) -> Callable[..., CaseDriver]:
-    """Whoever plays the case. In some, after each act, one person tries by turns what is offered; in all of them everybody
-    does in `make test-all`."""
+    """Return the driver class for a case.
+
+    In a few cases, one person after each act tries the available commands. In `make test-all`, everybody does so in
+    every case.
+    """
     if exhaustive:
         return partial(CommandCheckingDriver, installation=installation, people=repeat(ALL_HANDLES), problems=problems)
     return (
@@ -87,7 +90,7 @@ def choose_driver(
 async def installation(
     mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
 ) -> AsyncIterator[Installation]:
-    """One in which nothing else has happened, as in the installation that a case is worked out for."""
+    """A fresh installation in which nothing else has happened, as the worked cases assume."""
     async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("cases")) as running:
         yield running
 
@@ -113,7 +116,9 @@ class TestEveryWorkedCase:
     async def test_case_matches_its_worked_example(
         self, installation: Installation, code: str, name: str, exhaustive: bool
     ) -> None:
-        """On the way whatever is offered is taken, and what isn't offered is refused or changes nothing."""
+        """Along the way, every offered command must be accepted, and other commands must be refused or change
+        nothing.
+        """
         problems: list[str] = []
         await check_worked_case(
             installation, code, name, choose_driver((code, name), installation, problems, exhaustive)
@@ -133,7 +138,7 @@ RESULT_DOCUMENTS = {
     "sozak-2015/hardship": {"decision", "notice"},
     "sozak-2015/memorial-days": {"decision"},
 }
-"""The result on paper, as each text has it, and the notice where it asks for one."""
+"""The result documents that each act prescribes for a granted case, including the notice if it requires one."""
 REPORT_DOCUMENTS_BY_ACT = {"report": "report", "compute-income": "income"}
 
 TABLE_DOCUMENTS = {"pay-list"}
@@ -182,7 +187,7 @@ class TestWorkedCaseOverKafka:
 
 
 async def test_act_uploaded_as_an_archive_needs_no_local_folder(installation: Installation, tmp_path: Path) -> None:
-    """Its extract is drawn by its own template."""
+    """The act's extract is rendered with the template from the archive."""
     folder = copy_act(tmp_path)
     (folder / "papers").mkdir()
     (folder / "papers/extract.typ").write_text(

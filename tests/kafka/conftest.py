@@ -1,4 +1,4 @@
-"""Each test has topics and logs of its own on the run's Kafka and PostgreSQL."""
+"""Fixtures that give each test its own topics and event stores on the shared Kafka and PostgreSQL."""
 
 from collections.abc import AsyncIterator
 from uuid import uuid4
@@ -34,7 +34,7 @@ def cipher() -> DeadLetterCipher:
 
 @pytest.fixture
 async def link(kafka: str, cipher: DeadLetterCipher) -> KafkaLink:
-    """Topics of this test's own, and what runs over them."""
+    """Create this test's own topics, and return the link that runs relays and receivers over them."""
     cluster = KafkaCluster(kafka, prefix=f"{uuid4().hex[:8]}.")
     await create_topics(cluster, partitions=3)
     return KafkaLink(cluster, cipher)

@@ -1,4 +1,4 @@
-"""Records that can't enter a log: each a good one with one thing wrong, and the reason that the operator is told."""
+"""Invalid Kafka records. Each is a valid record with one defect, listed with the reason that the operator sees."""
 
 import json
 from collections.abc import Callable
@@ -37,12 +37,12 @@ def set_body(text: bytes | None) -> RecordMutation:
 
 
 def set_body_fields(**fields: object) -> RecordMutation:
-    """The body with these fields changed."""
+    """Return a mutation that changes these fields of the JSON body."""
     return lambda r: r._replace(value=json.dumps({**json.loads(r.value or b""), **fields}).encode())
 
 
 def add_raw_body_field(extra: bytes) -> RecordMutation:
-    """The body with one field more, as the bytes say it."""
+    """Return a mutation that adds one field to the body, with these raw bytes as its value."""
     return lambda r: r._replace(value=(r.value or b"").replace(b"{", b'{"more": ' + extra + b", ", 1))
 
 
@@ -99,11 +99,11 @@ POISON_KINDS: dict[str, tuple[RecordMutation, str]] = {
     ),
     "body too large": (add_raw_body_field(b'"' + b"x" * MAX_EVENT_BYTES + b'"'), "the body is over 256 KB"),
 }
-"""By kind: what is wrong with a record of ApplicationAdmitted by intake, and why the commission refuses it."""
+"""Each way to break intake's ApplicationAdmitted record, and the reason with which commission rejects it."""
 
 
 class _NotUtf8(str):
-    """A header's name as other programs may write it."""
+    """A header name that encodes to invalid UTF-8, as another program might write it."""
 
     __slots__ = ()
 
@@ -112,7 +112,7 @@ class _NotUtf8(str):
 
 
 async def send_undecodable(cluster: KafkaCluster, topic: str, partition: int) -> None:
-    """Send a record with a header whose name isn't UTF-8; aiokafka's builder in Python can be made to write it."""
+    """Send a record whose header name is not UTF-8. aiokafka's pure-Python batch builder can be made to write one."""
     async with AIOKafkaProducer(**cluster.client_options) as producer:
         batch = producer.create_batch()
         batch._builder = _DefaultRecordBatchBuilderPy(2, 0, 0, -1, -1, 0, 16384)

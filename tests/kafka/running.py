@@ -1,4 +1,4 @@
-"""Relays and receivers that run within a `with`, and waiting for what they bring about."""
+"""Run outbox relays and receivers during a test, and wait for their results."""
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
@@ -22,7 +22,7 @@ COPIED_EVENTS_FILTER = "origin is not null"
 
 @dataclass(frozen=True)
 class KafkaLink:
-    """Kafka with one test's topics."""
+    """A Kafka connection with one test's own topics."""
 
     cluster: KafkaCluster
     cipher: DeadLetterCipher
@@ -34,7 +34,7 @@ class KafkaLink:
         return run_receiver(store, self.cluster, self.cipher)
 
     async def send(self, *records: WireRecord, partition: int | None = None) -> None:
-        """Send records as they are, past any relay."""
+        """Send raw records directly, bypassing the relay."""
         async with AIOKafkaProducer(**self.cluster.client_options) as producer:
             for topic, key, value, headers in records:
                 await producer.send_and_wait(
@@ -44,7 +44,7 @@ class KafkaLink:
 
 @asynccontextmanager
 async def run_loops(*loops: Coroutine[Any, Any, None]) -> AsyncIterator[None]:
-    """Run the loops; one that fails fails the test at once."""
+    """Run the loops during the `async with` block. A loop that fails ends the test at once."""
     async with asyncio.TaskGroup() as group:
         tasks = [group.create_task(loop) for loop in loops]
         yield
@@ -59,7 +59,7 @@ async def wait_until(condition: Callable[[], Awaitable[bool]]) -> None:
 
 
 async def wait_for_copies(store: EventStore, count: int) -> list[EventRow]:
-    """Others' facts in this log, in its order, once there are so many."""
+    """Wait until the store has `count` events from other services, and return them in order."""
     results: list[EventRow] = []
 
     async def has_enough() -> bool:
@@ -82,5 +82,5 @@ async def wait_for_dead_letters(store: EventStore, count: int) -> list[DeadLette
 
 
 def get_comparable_fields(row: EventRow | NewEventRow) -> tuple[object, ...]:
-    """What has to be the same wherever the fact lies."""
+    """Return the fields of an event that must be identical in every store."""
     return row.id, row.stream, row.version, row.subject, row.type, row.data, row.meta, row.at

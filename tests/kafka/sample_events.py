@@ -1,4 +1,4 @@
-"""Facts to send: golden examples' bodies, as an owner's log would hold them."""
+"""Sample events to send: the bodies of the golden examples, as their owner's event store would hold them."""
 
 import json
 from datetime import UTC, datetime, timedelta
@@ -15,7 +15,7 @@ def read_example_body(name: str) -> str:
 
 
 def build_sample_event(owner: str, name: str, subject: UUID, version: int) -> NewEventRow:
-    """This owner's fact about the subject, recorded `version` seconds after 10:00 and some odd microseconds."""
+    """Build the owner's event about the subject, recorded `version` seconds after BASE_TIME."""
     meta = json.dumps({"class_version": 1, "hash": f"hash {version}", "role": "executor"})
     at = BASE_TIME + timedelta(seconds=version)
     return NewEventRow(uuid4(), f"{owner}:{subject}", version, str(subject), name, read_example_body(name), meta, at)
@@ -24,7 +24,7 @@ def build_sample_event(owner: str, name: str, subject: UUID, version: int) -> Ne
 async def append_sample_events(
     store: EventStore, *names: str, subject: UUID | None = None, first_version: int = 1
 ) -> list[NewEventRow]:
-    """Append facts with these names about one subject to its owner's log, in one commit."""
+    """Append events with these names about one subject to the owner's event store, in one commit."""
     subject_id = subject or uuid4()
     rows = [
         build_sample_event(store.service, name, subject_id, version)

@@ -1,4 +1,7 @@
-"""A secured Kafka: each service writes what it owns and reads what it subscribes to, an agency what it was granted."""
+"""On a secured Kafka, a service writes only its own topics and reads only its subscriptions.
+
+An agency reads only its grants.
+"""
 
 import asyncio
 from collections.abc import AsyncIterator, Iterator
@@ -65,7 +68,7 @@ ssl.keystore.location={folder}/keystore.pem
 
 
 class TlsBroker(BrokerCluster):
-    """One broker that also listens as a provider's does, at the port `tls`; `certificate`: by which it is known."""
+    """One broker that also listens with TLS on the port `tls`, as a hosted Kafka does. Clients trust `certificate`."""
 
     def __init__(self, folder: Path) -> None:
         super().__init__(folder / "brokers", 1, "admin-password")
@@ -93,7 +96,7 @@ def brokers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[TlsBroker]:
 
 @pytest.fixture
 async def admin(brokers: BrokerCluster) -> KafkaCluster:
-    """The installation's topics and grants are there."""
+    """Create the installation's topics and ACLs, and return the administrator's connection settings."""
     cluster = KafkaCluster(brokers.bootstrap, "admin", "admin-password")
     await create_topics(cluster)
     await sync_users_and_acls(cluster, PASSWORDS, AGENCIES)
@@ -252,7 +255,7 @@ class TestSyncAclsAgain:
 
 @pytest.fixture
 async def foreign_user(admin: KafkaCluster) -> AsyncIterator[KafkaCluster]:
-    """Somebody else's user. The administrator is no super user here: it has a grant of its own, and a password."""
+    """Create another system's user. Also give the administrator an ordinary ACL of its own, which must survive."""
     payroll = AclBinding("TOPIC", "salaries", "LITERAL", "User:payroll", "*", "ALL", "ALLOW")
     everything = AclBinding("TOPIC", "*", "LITERAL", "User:admin", "*", "ALL", "ALLOW")
     reads_ours = AclBinding("TOPIC", "ContractSigned", "LITERAL", "User:payroll", "*", "READ", "ALLOW")
@@ -298,7 +301,7 @@ class TestSharedKafka:
 
 
 def build_settings(admin: KafkaCluster, folder: Path, **extra_variables: str) -> Settings:
-    """An installation's whose administrator is this one; the secrets lie in the folder."""
+    """Build an installation's settings with this administrator, and write its secrets to the folder."""
     for user, password in {**PASSWORDS, "admin": admin.password or ""}.items():
         (folder / f"kafka-{user}").write_text(password)
     variables = {"SECRETS": str(folder), "KAFKA_BOOTSTRAP": admin.bootstrap, "KAFKA_ADMIN": admin.user or ""}
@@ -376,7 +379,7 @@ class TestMisconfiguredTopics:
 
 
 class TestRestrictedAdministrator:
-    """As a provider gives it: it sees all topics; they, users and grants are made elsewhere."""
+    """On a hosted Kafka, the administrator may only see topics. Topics, users and ACLs are created elsewhere."""
 
     @pytest.fixture
     async def restricted_admin(self, admin: KafkaCluster, foreign_user: KafkaCluster) -> KafkaCluster:
@@ -412,7 +415,7 @@ async def _set_topic_config(admin: KafkaCluster, settings: dict[str, str]) -> No
 
 
 async def _list_acls(admin: KafkaCluster) -> set[tuple[str, ...]]:
-    """Everything that is granted."""
+    """Return all ACLs in the cluster."""
     client = create_admin_client(admin)
     acls = await asyncio.wrap_future(client.describe_acls(ALL_ACLS_FILTER))
     return {(a.principal, str(a.operation), str(a.restype), a.name) for a in acls}

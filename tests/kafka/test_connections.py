@@ -1,4 +1,4 @@
-"""A connection that is closed while something is to be sent, under the loop that the product runs on."""
+"""Sending on a Kafka connection that has just closed, under uvloop as in production."""
 
 import asyncio
 
@@ -17,7 +17,7 @@ async def send_on_closed_connection(bootstrap: str) -> None:
         writer = connection._writer
         writer.transport.abort()
         await writer.wait_closed()
-        connection._writer = writer  # as it is until the connection hears of it
+        connection._writer = writer  # the state before aiokafka notices the close
         await connection.send(MetadataRequest([]))
     finally:
         await client.close()

@@ -1,4 +1,4 @@
-"""Whatever strange comes over the wire: the receiver's log ends as if nothing had happened."""
+"""Duplicate, oversized or malformed Kafka records leave the receiver's event store as it would be without them."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
@@ -32,7 +32,10 @@ CASE_EVENTS = ("ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted
 TOPIC = "ApplicationAdmitted"
 LARGE_RECORD_BYTES = 10 * 1024 * 1024
 Disturbance = Callable[[KafkaLink, EventStore, Sequence[NewEventRow]], Awaitable[int]]
-"""Does it, between two runs of relay and receiver; returns how many records cannot enter the log."""
+"""A function that disturbs Kafka between two runs of the relay and receiver.
+
+It returns the expected number of dead letters.
+"""
 
 
 async def resend_all_events(_: KafkaLink, intake: EventStore, __: Sequence[NewEventRow]) -> int:
@@ -46,14 +49,14 @@ async def send_thousand_duplicates(link: KafkaLink, _: EventStore, rows: Sequenc
 
 
 async def send_oversized_record(link: KafkaLink, _: EventStore, __: Sequence[NewEventRow]) -> int:
-    """A topic takes such a record only when somebody lets it."""
+    """Raise the topic's size limit and send a ten-megabyte record."""
     await _set_max_message_bytes(link, 2 * LARGE_RECORD_BYTES)
     record = build_valid_record(subject=uuid4())
     async with AIOKafkaProducer(**link.cluster.client_options, max_request_size=2 * LARGE_RECORD_BYTES) as producer:
         topic, headers = link.cluster.prefix + TOPIC, list(record.headers)
 
         async def try_send() -> bool:
-            """The broker learns a moment later what the topic takes."""
+            """Return False while the broker has not yet applied the new size limit."""
             with suppress(MessageSizeTooLargeError):
                 await producer.send_and_wait(
                     topic, b" " * LARGE_RECORD_BYTES, key=record.key, headers=headers, partition=0
@@ -153,7 +156,7 @@ async def _set_max_message_bytes(link: KafkaLink, size: int) -> None:
 
 
 async def _has_consumed_all(link: KafkaLink, store: EventStore) -> bool:
-    """Whether every record of the case's topics was taken."""
+    """Return True if the receiver has consumed every record in the case's topics."""
     async with AIOKafkaConsumer(**link.cluster.client_options) as consumer:
         ends = await consumer.end_offsets(_list_partitions(link))
     offsets = await ConsumerOffsets(store, await cluster_id(link.cluster)).load_all()

@@ -1,4 +1,6 @@
-"""Whatever a consumer fetches and whatever goes wrong, a broker with sessions reads for it just what it asks for."""
+"""With fetch sessions, the broker reads exactly the partitions and offsets that the consumer requests, even after
+errors.
+"""
 
 from dataclasses import dataclass, field
 from types import SimpleNamespace
@@ -16,12 +18,15 @@ from shared.transport.workarounds.fetch_sessions import enable_fetch_sessions
 UNKNOWN_SESSION = 70
 WRONG_EPOCH = 71
 FetchOffsets = dict[tuple[str, int], int]
-"""From where each partition is read."""
+"""The offset from which each partition is read."""
 
 
 @dataclass
 class FakeSessionBroker:
-    """A client whose broker keeps one session as Kafka does. `named`: how many partitions it was last told of."""
+    """A fake client whose broker keeps one fetch session, as Kafka does.
+
+    `named` counts the partitions in the last request.
+    """
 
     version: Any = FetchRequest_v11
     number: int = 0

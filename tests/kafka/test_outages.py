@@ -1,4 +1,6 @@
-"""A broker that freezes, dies or comes back empty, and a store that is away: nothing is lost, nothing doubled."""
+"""No event is lost or duplicated when a broker freezes, dies or comes back empty, or when the database is
+unavailable.
+"""
 
 import asyncio
 import logging
@@ -41,7 +43,7 @@ CASE_EVENTS = ("ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted
 
 @pytest.fixture(scope="module")
 def broker(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Broker]:
-    """A broker of this module's own, since it is ill-treated."""
+    """Start a separate broker for this module, because its tests freeze, kill and wipe it."""
     with_data = Broker(tmp_path_factory.mktemp("trouble"))
     try:
         with_data.start()
@@ -53,7 +55,7 @@ def broker(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Broker]:
 
 @pytest.fixture
 async def own_link(broker: Broker, cipher: DeadLetterCipher) -> KafkaLink:
-    if not broker.is_running:  # a test that failed left it so
+    if not broker.is_running:  # a failed test left it stopped
         broker.start()
     link = KafkaLink(KafkaCluster(broker.bootstrap, prefix=f"{uuid4().hex[:8]}."), cipher)
     await create_topics(link.cluster, partitions=1)
@@ -97,7 +99,8 @@ class TestBrokerOutage:
     ) -> None:
         async with run_loops(own_link.relay(intake), own_link.receive(commission)):
             rows = await append_sample_events(intake, *CASE_EVENTS)
-            await wait_for_copies(commission, 3)  # a receiver that hasn't begun yet fails, for its node to begin anew
+            # a receiver that has not started yet would fail, expecting its node to restart it
+            await wait_for_copies(commission, 3)
             rows += [row for _ in range(20) for row in await append_sample_events(intake, *CASE_EVENTS)]
             broker.kill()
             rows += [row for _ in range(20) for row in await append_sample_events(intake, *CASE_EVENTS)]
@@ -121,7 +124,7 @@ class TestWipedBroker:
         async with run_loops(own_link.relay(intake), own_link.receive(commission)):
             rows += await append_sample_events(intake, "WithdrawalRequested")
             await assert_all_received(commission, rows)
-        # One cursor for each cluster's id; the first three facts stayed where they were.
+        # There is one checkpoint per cluster id. The first three events kept their positions.
         assert await intake.pool.fetchval("select count(*) from cursors where name like 'kafka:%'") == 2
         assert [row.global_position for row in (await wait_for_copies(commission, 4))[:3]] == [
             row.global_position for row in before
@@ -165,7 +168,7 @@ class TestMoveToAnotherCluster:
                 (_, new) = await wait_for_dead_letters(commission, 2)
                 await wait_for_copies(commission, 3)
         assert old.location.cluster != new.location.cluster == await cluster_id(link.cluster)
-        for location in (old.location, new.location):  # the second changes nothing: what is there is there
+        for location in (old.location, new.location):  # the second retry changes nothing: the event is already stored
             await retry_dead_letter(commission, location, own_link.cipher)
         await assert_all_received(commission, rows)
 
@@ -193,23 +196,23 @@ class TestMoveToAnotherCluster:
 def three_brokers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[BrokerCluster]:
     with BrokerCluster(tmp_path_factory.mktemp("three"), 3, "password") as brokers:
         yield brokers
-        for broker in range(3):  # a clean stop of three takes its time
+        for broker in range(3):  # a clean stop of three brokers is slow
             brokers.kill(broker)
 
 
 async def count_brokers(cluster: KafkaCluster) -> int:
-    """How many brokers the cluster says it has; none while nobody says it."""
+    """Return the number of brokers in the cluster's metadata, or 0 if no broker responds."""
     return len((await fetch_metadata(cluster, [])).get("brokers", []))
 
 
 async def get_replica_counts(cluster: KafkaCluster) -> set[tuple[int, int]]:
-    """On how many brokers our topics' partitions are to be, and on how many they are; nothing while nobody says it."""
+    """Return the (assigned, in-sync) replica counts of our partitions, or an empty set if no broker responds."""
     topics = (await fetch_metadata(cluster, [cluster.prefix + name for name in BY_NAME])).get("topics", [])
     return {(len(p["replicas"]), len(p["isr"])) for topic in topics for p in topic["partitions"]}
 
 
 async def fetch_metadata(cluster: KafkaCluster, topics: list[str]) -> dict[str, Any]:
-    """What a broker says; nothing when the client asks the one that is down."""
+    """Return the cluster's metadata, or an empty dict if the client picked the broker that is down."""
     admin = AIOKafkaAdminClient(**cluster.client_options)
     try:
         await admin.start()
@@ -255,7 +258,7 @@ class TestOneOfThreeBrokersDown:
             )
 
         monkeypatch.setattr(AIOKafkaAdminClient, "_send_to_controller", send_first_to_dead_broker)
-        three_brokers.kill(2)  # the third, of number 3
+        three_brokers.kill(2)  # the third broker, whose node id is 3
         try:
             await create_topics(
                 KafkaCluster(three_brokers.bootstrap, "admin", "password", prefix="asked."), partitions=1
@@ -274,7 +277,7 @@ class TestLeaderKilled:
         await create_topics(link.cluster, partitions=1, replication=3)
         async with run_loops(link.relay(intake), link.receive(commission)):
             rows: list[NewEventRow] = []
-            for killed in range(3):  # one of them leads
+            for killed in range(3):  # one of them is the leader
                 rows += await append_sample_events(
                     intake, *["ExecutorAssigned"] * 30, subject=subject_id, first_version=30 * killed + 1
                 )
@@ -291,7 +294,7 @@ class TestLeaderKilled:
 
 @dataclass(frozen=True)
 class Standby:
-    """What a store held at some moment; taking the store's place, it has lost what came after."""
+    """A copy of a store's state at one moment. Failing over to it loses everything that came later."""
 
     postgres: EmbeddedPostgres
     store: EventStore

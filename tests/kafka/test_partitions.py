@@ -1,4 +1,4 @@
-"""A subject's facts lie where every other client of Kafka would look for them."""
+"""A subject's events go to the same partition that any other Kafka client would choose."""
 
 import pytest
 
@@ -8,7 +8,8 @@ from shared.transport.partitions import CachingPartitioner
 @pytest.mark.parametrize(
     ("key", "of_three", "of_ten"),
     [
-        # Kafka's own examples of its murmur2, without their sign's bit; the remainders by 3 are those of the digit sums.
+        # Kafka's own murmur2 examples, with the sign bit cleared. A number and its digit sum have the same remainder
+        # modulo 3.
         (b"foobar", 0, 6),  # -790332482 -> 1357151166, digit sum 36
         (b"21", 0, 0),  # -973932308 -> 1173551340, digit sum 30
         (b"a-little-bit-long-string", 2, 2),  # -985981536 -> 1161502112, digit sum 20

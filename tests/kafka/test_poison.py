@@ -1,4 +1,7 @@
-"""Records that can't enter the log are parked, each with its reason; others pass; mended ones are taken up."""
+"""Invalid records are dead-lettered with a reason while others continue.
+
+They can be retried once the cause is fixed.
+"""
 
 from uuid import UUID, uuid4
 
@@ -42,7 +45,7 @@ class TestPoisonRecords:
         async with run_loops(link.receive(commission)):
             dead_letter_list = await wait_for_dead_letters(commission, len(POISON_KINDS))
             received_rows = await wait_for_copies(commission, len(POISON_KINDS))
-        # Bad and good take turns on one partition, so the bad ones have the even offsets.
+        # Invalid and valid records alternate on one partition, so the invalid ones have even offsets.
         assert get_reasons_by_offset(dead_letter_list) == {
             2 * n: reason for n, (_, reason) in enumerate(POISON_KINDS.values())
         }
@@ -172,7 +175,7 @@ class TestRetryDeadLetter:
 
 
 async def _delete_conflicting_event(store: EventStore) -> None:
-    """Take the wrong fact out, as only the database's owner can."""
+    """Delete the conflicting event. Only the database's owner may do that."""
     name = await store.pool.fetchval("select current_user")
     connection = await asyncpg.connect(store.dsn.replace(f"//{name}@", f"//{name}_owner@"))
     try:

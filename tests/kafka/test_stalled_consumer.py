@@ -1,4 +1,4 @@
-"""A consumer that knows no living broker any more begins anew, at the addresses that it began with."""
+"""A consumer that knows no live broker is detected, so that it can restart from the bootstrap addresses."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -17,7 +17,7 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 @pytest.fixture
 async def consumer(link: KafkaLink, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[AIOKafkaConsumer]:
-    """One that asks for news five times a second, and is patient for three seconds."""
+    """Yield a consumer that refreshes metadata five times a second and counts as stalled after three seconds."""
     monkeypatch.setattr(module, "METADATA_REFRESH_SECONDS", 1.0)
     async with AIOKafkaConsumer(
         link.cluster.prefix + "ApplicationAdmitted", **link.cluster.client_options, metadata_max_age_ms=200
@@ -26,7 +26,7 @@ async def consumer(link: KafkaLink, monkeypatch: pytest.MonkeyPatch) -> AsyncIte
 
 
 def leave_only_a_dead_broker(consumer: AIOKafkaConsumer) -> None:
-    """As if the last that told it of the cluster had been alone, and had died."""
+    """Make the consumer believe that the cluster has a single broker, which is dead."""
     metadata = consumer._client.cluster
     metadata._brokers = {9: BrokerMetadata(9, "127.0.0.1", 1, None)}
 
@@ -48,7 +48,7 @@ class TestStalledConsumer:
             patch.setattr(consumer._client, "send", failing)
             await asyncio.wait({consumer._fetcher.error_future}, timeout=TEST_TIMEOUT_SECONDS)
         await asyncio.wait_for(wait_until_stalled(link.cluster, consumer), TEST_TIMEOUT_SECONDS)
-        with pytest.raises(KafkaError):  # by which whoever receives begins anew
+        with pytest.raises(KafkaError):  # this error makes the receiver restart
             await consumer.stop()
         await consumer._client.close()
 

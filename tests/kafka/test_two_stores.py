@@ -1,4 +1,4 @@
-"""Facts of one service in another's log, over a real Kafka."""
+"""One service's events reach another service's event store over a real Kafka."""
 
 from dataclasses import replace
 from uuid import uuid4
@@ -114,7 +114,7 @@ async def _is_relay_caught_up(store: EventStore, cluster: KafkaCluster) -> bool:
 
 
 async def _is_topic_visible(link: KafkaLink, topic: str) -> bool:
-    """A broker tells of topics some time after they were created, one after another."""
+    """Return True once the broker lists the topic. New topics appear with a delay, in the order of creation."""
     return await _count_partitions(link, topic) > 0
 
 

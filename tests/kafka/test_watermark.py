@@ -1,4 +1,4 @@
-"""A watermark that overtakes facts doesn't hold until they have been taken."""
+"""A watermark that arrives before earlier events is not saved until those events are stored."""
 
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
@@ -25,7 +25,7 @@ OTHER_PARTITION = TopicPartition("ApplicationAdmitted", 1)
 
 @dataclass
 class FakeConsumer:
-    """A member of the group; another member reads what is elsewhere. `asked`: what it was asked for, in order."""
+    """A fake group member; another member reads OTHER_PARTITION. `requests` records the calls to it, in order."""
 
     ends: dict[TopicPartition, int]
     unknown_topic: str = ""
@@ -51,7 +51,7 @@ def tracker(commission: EventStore) -> WatermarkTracker:
 
 
 async def advance_offsets(store: EventStore, next_offsets: dict[TopicPartition, int]) -> None:
-    """Some process of the service has taken so much of each."""
+    """Advance the stored offsets, as one of the service's processes would."""
     offsets = ConsumerOffsets(store, "cluster")
     await offsets.initialize(dict.fromkeys(next_offsets, 0))
     await offsets.advance(store.pool, next_offsets)
@@ -70,7 +70,7 @@ async def wait_for_watermark(store: EventStore, expected: datetime) -> None:
 
 
 async def wait_for_requests(consumer: FakeConsumer, *expected_requests: str) -> None:
-    """Until it was asked so: what follows from the answers alone comes at once."""
+    """Wait until the consumer has received exactly these requests. Their direct effects follow at once."""
 
     async def has_requests() -> bool:
         return consumer.requests == list(expected_requests)
@@ -89,7 +89,7 @@ class TestWatermarkWithUnreadEvents:
             tracker.on_batch_stored({"intake": TEN_OCLOCK})
             await wait_for_requests(consumer, "ends")
             assert await read_watermark(commission) is None
-            consumer.ends[where] = 9  # sent meanwhile; what counts is what was there when it was told
+            consumer.ends[where] = 9  # sent meanwhile; only the end offset at the watermark's arrival counts
             await advance_offsets(commission, {where: 5})
             tracker.on_batch_stored({})
             await wait_for_watermark(commission, TEN_OCLOCK)

@@ -1,4 +1,4 @@
-"""What a record says, and which records are refused, without any broker."""
+"""Encoding events as Kafka records, and rejecting invalid records. These tests need no broker."""
 
 import json
 from collections.abc import Callable
@@ -127,6 +127,9 @@ class TestEventSizeLimit:
 
 
 def test_event_body_validates_without_encryption_keys() -> None:
-    """The bodies are checked by their form alone: who lacks a person's key reads nothing but passes the fact on."""
+    """Only the body's structure is validated.
+
+    A service without the person's key cannot read the field but accepts the event.
+    """
     example = json.loads((EXAMPLES / "ApplicationRefused.v1.json").read_text())
     assert Personal.model_validate(example["reasons"]).text is None

@@ -1,4 +1,4 @@
-"""A store for each test of the kernel, and one vault for all."""
+"""Fixtures for the kernel's tests: an empty event store for each test, and one shared vault."""
 
 from collections.abc import AsyncIterator
 
@@ -23,7 +23,7 @@ truncate events, cursors, held, answers, watermarks, parked_records, views
 
 @pytest.fixture(scope="session")
 async def scratch_databases(postgres: EmbeddedPostgres) -> tuple[ScratchDatabase, ScratchDatabase]:
-    """Two migrated databases that every test finds empty: to make new ones takes longer than most tests."""
+    """Create two migrated databases that are emptied for each test. Creating new ones takes longer than most tests."""
     one, two = await create_scratch_database(postgres), await create_scratch_database(postgres)
     for scratch_database in (one, two):
         await migrate(scratch_database.owner_dsn, scratch_database.name)
@@ -32,7 +32,7 @@ async def scratch_databases(postgres: EmbeddedPostgres) -> tuple[ScratchDatabase
 
 @pytest.fixture
 async def store(scratch_databases: tuple[ScratchDatabase, ScratchDatabase]) -> AsyncIterator[EventStore]:
-    """The log of the service under test."""
+    """Yield the event store of the service under test."""
     store = await _reset_and_open("archive", scratch_databases[0])
     yield store
     await store.close()
@@ -40,7 +40,7 @@ async def store(scratch_databases: tuple[ScratchDatabase, ScratchDatabase]) -> A
 
 @pytest.fixture
 async def other_connection(scratch_databases: tuple[ScratchDatabase, ScratchDatabase]) -> AsyncIterator[EventStore]:
-    """The log of a second service."""
+    """Yield the event store of a second service."""
     store = await _reset_and_open("library", scratch_databases[1])
     yield store
     await store.close()
@@ -48,7 +48,7 @@ async def other_connection(scratch_databases: tuple[ScratchDatabase, ScratchData
 
 @pytest.fixture(scope="session")
 async def vault(postgres: EmbeddedPostgres) -> AsyncIterator[Vault]:
-    """A key is a person's, and each test has persons of its own."""
+    """Yield one vault for all tests. They do not interfere, because each test creates its own persons."""
     vault = await open_empty_vault(postgres)
     yield vault
     await vault.pool.close()
@@ -63,7 +63,7 @@ async def _reset_and_open(service: str, scratch_database: ScratchDatabase) -> Ev
 
 @pytest.fixture
 async def second_process_store(store: EventStore) -> AsyncIterator[EventStore]:
-    """The same store in another process."""
+    """Open the same event store again, as a second process of the service would."""
     other = await EventStore(store.service, store.dsn).open()
     yield other
     await other.close()

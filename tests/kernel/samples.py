@@ -1,4 +1,4 @@
-"""A lending library small enough to see the kernel through: loans, their public facts, and rows made by hand."""
+"""A tiny lending library for testing the kernel: a loan aggregate, its integration events and hand-made event rows."""
 
 import json
 from collections.abc import Iterable
@@ -100,7 +100,7 @@ def build_row(
     origin: str | None = None,
     id: UUID | None = None,
 ) -> NewEventRow:
-    """A row as a writer hands it in; its hash isn't a real one."""
+    """Build an event row to append. Its hash is a dummy."""
     meta = json.dumps({"class_version": 1, "hash": "0"})
     return NewEventRow(id or uuid4(), stream, version, subject, kind, data, meta, datetime.now(UTC), origin)
 
@@ -108,7 +108,7 @@ def build_row(
 def build_foreign_event(
     subject: str, version: int, kind: str = "Noted", service: str = "library", data: str = "{}"
 ) -> NewEventRow:
-    """A public fact that came from another service."""
+    """Build an integration event that was copied from another service."""
     return build_row(f"{service}:{subject}", version, subject, kind, data, origin=service)
 
 
@@ -117,12 +117,12 @@ async def append_rows(store: EventStore, *rows: NewEventRow) -> None:
 
 
 async def read_all_events(store: EventStore) -> list[EventRow]:
-    """Everything in the log, in its order."""
+    """Return all events in the store, in order."""
     return await store.pool.fetch("select * from events order by tx, position")
 
 
 async def is_caught_up(store: EventStore, subscription: str, event_filter: str = "subject is not null") -> bool:
-    """Whether this follower has come to the end of the log."""
+    """Return True if the subscription has reached the end of the event store."""
     checkpoint = await store.pool.fetchrow("select tx, position from cursors where name = $1", subscription)
     return checkpoint is not None and GlobalPosition(*tuple(checkpoint)) >= await store.get_head_position(event_filter)
 

@@ -1,4 +1,4 @@
-"""Appending: all of a command or nothing, at the versions that were read, whatever else is being written."""
+"""Appending is atomic per command and checks the expected versions, whatever else is being written."""
 
 import asyncio
 from collections import Counter
@@ -52,7 +52,7 @@ class TestConcurrentAppends:
         appends = [append_rows(store, build_row("contested", 1), build_row(f"own-{n}", 1)) for n in range(50)]
         outcomes = await asyncio.gather(*appends, return_exceptions=True)
         assert Counter(type(o) for o in outcomes) == {type(None): 1, Conflict: 49}
-        assert len(await read_all_events(store)) == 2  # the winner's two rows, nothing of the others
+        assert len(await read_all_events(store)) == 2  # only the winner's two rows
 
     async def test_unstorable_event_does_not_block_other_appends(self, store: EventStore) -> None:
         good = [append_rows(store, build_row(f"good-{n}", 1)) for n in range(20)]
@@ -64,7 +64,7 @@ class TestConcurrentAppends:
     async def test_appending_streams_in_opposite_order_does_not_deadlock(
         self, store: EventStore, postgres: EmbeddedPostgres
     ) -> None:
-        """Two pools: within one, group commit would put all into one statement."""
+        """Use two pools, because group commit would combine one pool's appends into a single statement."""
         second_store = await EventStore(store.service, store.dsn).open()
         forwards, names = [f"s{n}" for n in range(40)], [f"s{n}" for n in reversed(range(40))]
         for version in range(1, 11):
@@ -77,7 +77,7 @@ class TestConcurrentAppends:
         assert Counter(s for s, _ in await list_stream_versions(store)) == dict.fromkeys(forwards, 10)
 
     async def test_each_stream_is_stored_in_version_order(self, store: EventStore, vault: Vault) -> None:
-        """Eight commands at once on three loans, each decided again after a conflict."""
+        """Eight concurrent tasks renew three loans, retrying after each conflict."""
 
         async def renew_often(title: str) -> None:
             for _ in range(10):
@@ -133,7 +133,7 @@ class TestConnectionLossDuringAppend:
             kills = written = 0
             while kills < 10 or not unknown:
                 kills += await admin.fetchval(TERMINATE_SESSIONS_SQL, get_database_name(store))
-                while len(acknowledged) == written:  # or a slow machine would never get to write anything
+                while len(acknowledged) == written:  # otherwise a slow machine would never get to write anything
                     await asyncio.sleep(0.01)
                 written = len(acknowledged)
             await admin.close()
@@ -145,7 +145,7 @@ class TestConnectionLossDuringAppend:
         assert acknowledged <= present.keys()
 
     async def test_lost_connection_raises_outcome_unknown_not_conflict(self, store: EventStore) -> None:
-        """The statement waits behind a lock; its backend is ended meanwhile."""
+        """The insert waits for a lock, and its server process is terminated meanwhile."""
         holder = await asyncpg.connect(store.dsn)
         async with holder.transaction():
             await holder.execute(
@@ -191,7 +191,7 @@ class TestServiceRolePrivileges:
 
 class TestWithoutPrimaryKey:
     async def test_without_primary_key_same_version_is_written_twice(self, postgres: EmbeddedPostgres) -> None:
-        """The negative control, on a database of its own."""
+        """This is the negative control. It uses its own database."""
         store = exclude_from_reuse(await open_empty_store(postgres, "archive"))
         admin = await asyncpg.connect(postgres.dsn(get_database_name(store)))
         await admin.execute("alter table events drop constraint events_pkey")
@@ -207,7 +207,7 @@ def get_database_name(store: EventStore) -> str:
 
 
 async def _is_stored(store: EventStore, stream: str, version: int) -> bool:
-    """Whether it happened after all; asked until the store answers."""
+    """Return True if the event was committed after all. Retry until the database responds."""
     while True:
         try:
             query = "select exists(select from events where stream = $1 and version = $2)"

@@ -1,4 +1,4 @@
-"""A fact is validated once, and what was opened in it is shown to nobody, and soon kept nowhere, once its person is erased."""
+"""An event is validated only once. After an erasure, its decrypted data is never returned and soon leaves memory."""
 
 import gc
 from types import SimpleNamespace
@@ -34,11 +34,11 @@ from tests.support.waiting import eventually, run_in_background
 
 PERSONS = UUID(int=1), UUID(int=2)
 KEYS = [{person: bytes([n]) * 32 for person in PERSONS} for n in range(2)]
-"""The keys that the facts are sealed with, and those that the same persons may be given later."""
+"""Two key sets: the one that encrypts the events, and one that the same persons might get later."""
 
 
 async def lend_to_new_person(store: EventStore, vault: Vault) -> tuple[UUID, str]:
-    """A book lent to somebody with a name that nobody else has."""
+    """Lend a book to a new person with a unique name. Return the person's id and name."""
     person, name = uuid4(), f"Асан {uuid4()}"
     await vault.create_key(person)
     work = begin_loan_work(store, vault)
@@ -49,7 +49,7 @@ async def lend_to_new_person(store: EventStore, vault: Vault) -> tuple[UUID, str
 
 
 async def read_borrowers(work: UnitOfWork) -> tuple[Personal | None, Personal | None]:
-    """As the private fact and as the public one name them."""
+    """Return the borrower as read from the domain event and from the integration event."""
     loan = await work.load(Loan, "loan:abai")
     [opened] = await work.load_events("abai")
     return loan.borrower, work.parse_event(LoanOpened, opened).borrower
@@ -155,7 +155,7 @@ async def _as_awaitable(value: bool) -> bool:
 
 
 def build_encrypted_row(borrower: UUID | None) -> Any:
-    """A row as the log has it."""
+    """Build a stand-in for a stored event row, with the borrower's name encrypted."""
     event = LoanOpened(
         happened_at=MARCH_2019, title="abai", borrower=borrower and Personal(person=borrower, text=str(borrower))
     )

@@ -1,4 +1,4 @@
-"""Tasks brought to their end."""
+"""Tasks are cancelled reliably and get time to clean up."""
 
 import asyncio
 
@@ -17,7 +17,7 @@ class TestCancelAndWait:
                 running.set()
                 await asyncio.sleep(3600)
             finally:
-                await asyncio.sleep(1.2)  # a broker on a loaded machine lets nobody go sooner
+                await asyncio.sleep(1.2)  # closing a broker connection can take this long on a loaded machine
                 closed.set()
 
         task = asyncio.create_task(run_with_slow_cleanup())

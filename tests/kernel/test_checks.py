@@ -1,4 +1,4 @@
-"""What is looked at page by page is the same as if it were looked at whole."""
+"""Consistency checks give the same result page by page as they would in one pass."""
 
 import pytest
 
@@ -23,7 +23,7 @@ TITLES = ("abai", "auezov", "mukagali")
 
 @pytest.fixture
 async def store_with_loans(store: EventStore, vault: Vault) -> EventStore:
-    """Three loans, each renewed: two private and two public facts of each."""
+    """Store three renewed loans, each with two domain events and two integration events."""
     for title in TITLES:
         for command in (open_loan, renew_loan):
             work = begin_loan_work(store, vault)
@@ -33,7 +33,7 @@ async def store_with_loans(store: EventStore, vault: Vault) -> EventStore:
 
 
 async def check_all_streams(store: EventStore, page_size: int) -> tuple[list[Wrong], int]:
-    """What is found in pages of so many, and how many pages there were."""
+    """Check all streams page by page. Return the problems and the number of pages."""
     problems: list[Wrong] = []
     after, pages = ChainLink(), 0
     while True:
@@ -46,7 +46,7 @@ async def check_all_streams(store: EventStore, page_size: int) -> tuple[list[Wro
 
 class TestStreamIntegrityCheck:
     async def test_hash_chain_is_verified_across_page_boundaries(self, store_with_loans: EventStore) -> None:
-        # Twelve facts: pages of 5, 5 and 2, which cut streams of two in their middle.
+        # Twelve events in pages of 5, 5 and 2, so page boundaries split the two-event streams.
         assert await check_all_streams(store_with_loans, 5) == ([], 3)
 
     async def test_copied_stream_may_have_gaps_but_not_altered_events(
@@ -71,7 +71,7 @@ class TestEventCopiesCheck:
             await insert_copies(connection, rows)
         await append_rows(
             other_connection, build_foreign_event("abai", 1, service="press")
-        )  # another source's is no part of it
+        )  # another source's events are not included
         events: list[Fact] = []
         after = StreamVersion()
         while True:

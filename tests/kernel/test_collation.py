@@ -1,4 +1,4 @@
-"""A store in a database with an ordinary collation, as an older release made it on the operator's own server."""
+"""Upgrade an event store that an older release created with a language collation on the operator's own server."""
 
 import subprocess
 from collections.abc import AsyncIterator
@@ -24,7 +24,7 @@ from tests.support.stores import ScratchDatabase, create_scratch_database
 
 @pytest.fixture
 def language_locale(locales: Path) -> str:
-    """A locale that the run's server knows."""
+    """Compile a locale with a language collation for the test server, and return its name."""
     source = Path(__file__).with_name("ordinary.locale")
     result = subprocess.run(
         ["localedef", "--force", "-i", source, "-f", "UTF-8", locales / "ordinary"], capture_output=True
@@ -37,7 +37,7 @@ def language_locale(locales: Path) -> str:
 async def legacy_database(
     language_locale: str, embedded_postgres: EmbeddedPostgres, monkeypatch: pytest.MonkeyPatch
 ) -> ScratchDatabase:
-    """Migrated when nothing was said about collations."""
+    """Create a database that was migrated before collations were enforced."""
     place = await create_scratch_database(embedded_postgres)
     name, admin = get_database_name(place.name), await asyncpg.connect(embedded_postgres.dsn("postgres"))
     try:
@@ -65,7 +65,7 @@ async def store(legacy_database: ScratchDatabase) -> AsyncIterator[EventStore]:
 
 
 async def check_collation(legacy_database: ScratchDatabase) -> str:
-    """What `reglament check` says of it."""
+    """Return the key phrase that `reglament check` reports about the collation."""
     message = next(
         requirement.says
         for requirement in await check_postgres_requirements(legacy_database.postgres, [legacy_database.name])
@@ -79,7 +79,7 @@ async def test_migration_fixes_collation_and_keeps_all_data(
 ) -> None:
     await open_or_renew_loan(store, vault, "abai")
     await append_rows(store, build_foreign_event("abai", 1))
-    assert await rebuild_read_model(Projector(LOAN_STREAMS, store, vault)) == 0  # what the older release did
+    assert await rebuild_read_model(Projector(LOAN_STREAMS, store, vault)) == 0  # the older release missed the stream
     assert await check_collation(legacy_database) == "made with another collation"
     await migrate(legacy_database.owner_dsn, legacy_database.name)
     assert await check_collation(legacy_database) == "sorted by their code points"

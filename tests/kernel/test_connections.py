@@ -1,4 +1,4 @@
-"""What services set for their own sessions holds on any server, and a host that vanished is found."""
+"""A service's session settings apply on any server, and a vanished host is detected."""
 
 from contextlib import nullcontext
 

@@ -1,4 +1,4 @@
-"""Copying facts into another service's log: verbatim, once, in order, and never two histories in silence."""
+"""Events are copied to another service's store verbatim, once and in order. Diverging histories are always detected."""
 
 import asyncio
 from collections.abc import AsyncIterator, Sequence
@@ -34,14 +34,14 @@ from tests.support.waiting import eventually, run_in_background
 CIPHER = DeadLetterCipher(b"the installation's secret")
 EIGHT_EVENTS = [build_foreign_event("abai", version) for version in range(1, 9)]
 ASSIGN_TRANSACTION_ID_SQL = "select pg_current_xact_id()"
-"""What a transaction has when an insert of it met a conflict."""
+"""Gives the transaction an id, as an insert that hit a conflict would."""
 Connection: TypeAlias = "asyncpg.Connection[asyncpg.Record]"
 COMPARED_COLUMNS = ("id", "stream", "version", "subject", "type", "data", "meta", "at")
 
 
 @pytest.fixture
 async def second_connection(store: EventStore) -> AsyncIterator[Connection]:
-    """A connection of another process."""
+    """Yield a connection that stands for another process."""
     connection = await asyncpg.connect(store.dsn)
     yield connection
     await connection.close()
@@ -57,7 +57,7 @@ async def copy_in_transaction(store: EventStore, rows: Sequence[NewEventRow]) ->
 
 
 async def store_two_loans(store: EventStore, vault: Vault) -> list[EventRow]:
-    """Two loans, one renewed: three private facts and three public ones, which are returned."""
+    """Open two loans and renew one. Return the three integration events."""
     for command, title in ((open_loan, "abai"), (open_loan, "auezov"), (renew_loan, "abai")):
         work = begin_loan_work(store, vault)
         await command(work, title)
@@ -132,7 +132,7 @@ class TestDivergedHistory:
 
 
 class TestConcurrentCopiers:
-    """The first has begun to write all eight when the second comes with four of them."""
+    """The first worker has started to insert eight events when the second arrives with four of them."""
 
     async def test_concurrent_copiers_keep_stream_order(self, store: EventStore, second_connection: Connection) -> None:
         async with store.pool.acquire() as first, first.transaction():
@@ -146,7 +146,7 @@ class TestConcurrentCopiers:
     async def test_concurrent_copiers_mix_stream_order_without_the_lock(
         self, store: EventStore, second_connection: Connection
     ) -> None:
-        """The negative control."""
+        """This is the negative control."""
         async with store.pool.acquire() as first, first.transaction():
             await first.execute(ASSIGN_TRANSACTION_ID_SQL)
             await second_connection.execute(INSERT_COPIES_SQL, *zip(*EIGHT_EVENTS[:4], strict=True))

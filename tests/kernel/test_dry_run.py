@@ -1,4 +1,4 @@
-"""Commands that are only tried, whatever becomes of the store meanwhile."""
+"""Dry runs write nothing, and keep working after database outages, cancellations and restarts."""
 
 import asyncio
 from collections.abc import AsyncIterator

@@ -1,4 +1,4 @@
-"""Under load a commit waits for the commands that are about to come; otherwise for nobody."""
+"""Under load, a commit waits for commands that are about to write. Otherwise it does not wait."""
 
 import asyncio
 from itertools import count
@@ -37,7 +37,7 @@ class FakeStore:
 
 @pytest.fixture
 def unlimited_commit_wait(monkeypatch):
-    """Whoever waits, waits however slow the machine is."""
+    """Make a waiting commit keep waiting, however slow the machine is."""
     monkeypatch.setattr(group_commit, "MAX_WAIT_SECONDS", 2 * TEST_TIMEOUT_SECONDS)
     monkeypatch.setattr(group_commit, "SLOW_COMMAND_SECONDS", 2 * TEST_TIMEOUT_SECONDS)
 
@@ -104,7 +104,9 @@ async def test_many_concurrent_writers_of_one_stream_take_turns(store, vault):
 
     await asyncio.gather(*(node.execute(renew, SYSTEM_ACTOR) for _ in range(writer_count)))
     assert len(await store.read_stream("loan:abai")) == 1 + writer_count
-    assert next(attempts) <= 3 * writer_count  # twice each, and once more whom a late first attempt overtook
+    assert (
+        next(attempts) <= 3 * writer_count
+    )  # twice each, and once more for a command that lost to a late first attempt
 
 
 async def test_conflict_within_a_group_does_not_split_the_commit(store):

@@ -1,4 +1,4 @@
-"""Each fact's hash holds the one before it, so nothing in a stream changes unnoticed."""
+"""Each event's hash includes the previous hash, so any change to a stream is detected."""
 
 import hashlib
 import json
@@ -35,7 +35,7 @@ async def store_twice_renewed_loan(store: EventStore, vault: Vault) -> None:
 
 
 async def tamper_and_read(store: EventStore, postgres: EmbeddedPostgres, statement: str) -> list[EventRow]:
-    """The loan's stream after somebody with full rights changed the table."""
+    """Run a statement as the superuser, and return the loan's stream afterwards."""
     admin = await asyncpg.connect(postgres.dsn(store.dsn.split("/")[3].split("?")[0]))
     await admin.execute(statement)
     await admin.close()

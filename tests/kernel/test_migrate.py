@@ -1,4 +1,4 @@
-"""Migrations go forward only, each once, unchanged, whoever starts at the same time."""
+"""Migrations run forward only, exactly once and unchanged, even when several processes start together."""
 
 import asyncio
 from pathlib import Path

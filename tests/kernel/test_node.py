@@ -1,4 +1,4 @@
-"""A service at work: commands once under their key, loops that start again."""
+"""A running service executes each command once per idempotency key, and restarts loops that fail."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -67,7 +67,7 @@ def build_key(name: str = "k", body: str = "body", scope: str = "account POST /l
 
 
 async def open_unique_loan(work: UnitOfWork) -> str:
-    """A command whose result is another one each time that it is decided."""
+    """Open a loan with a random title, so that every execution gives a different result."""
     return await open_loan(work, f"book-{uuid4()}")
 
 
@@ -80,7 +80,7 @@ async def count_loans(store: EventStore) -> int:
 
 
 async def test_recording_without_reading_raises_instead_of_retrying(node: Node) -> None:
-    """Deciding it again, forty times, would end the same."""
+    """Retrying the command forty times would give the same result."""
     run_count = 0
 
     async def record_without_reading(work: UnitOfWork) -> str:
@@ -208,7 +208,7 @@ async def test_plan_cached_for_small_table_does_not_scan_large_table(
     await owner.execute(INSERT_MANY_SQL[table], 0, 0)
     await owner.execute(f"analyze {table}")
     async with store.pool.acquire() as connection:
-        for _ in range(10):  # the server keeps a plan from the sixth time on
+        for _ in range(10):  # PostgreSQL caches a generic plan from the sixth execution on
             assert await connection.fetchrow(*query)
         await owner.execute(INSERT_MANY_SQL[table], 1, 1000)
         async with connection.transaction():
@@ -239,12 +239,12 @@ class TestConnectionLostDuringCommit:
     async def test_commands_take_effect_once_despite_repeated_connection_loss(
         self, node: Node, postgres: EmbeddedPostgres
     ) -> None:
-        """Sessions are ended again and again while eight clients send one command after another."""
+        """Database sessions are terminated repeatedly while eight clients send commands."""
         done = asyncio.Event()
         name = node.store.dsn.split("/")[3].split("?")[0]
 
         async def send(name: str) -> str:
-            """As often as needed, as a client does who gets no answer."""
+            """Retry until the command succeeds, as a client does when it gets no response."""
             while True:
                 with suppress(Unavailable):
                     return (await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key(name))).result
@@ -362,7 +362,7 @@ class TestStartedNode:
 
 
 class TestReadOnlyDatabase:
-    """As a server does that became a standby, or whose disk is full."""
+    """The database is read-only, as when the server has become a standby or its disk is full."""
 
     async def test_read_only_database_is_reported_and_commands_are_unavailable(
         self, store: EventStore, vault: Vault, monkeypatch: pytest.MonkeyPatch
@@ -399,7 +399,7 @@ class TestRestoredNodeWithMissingEvents:
 
 
 def lose_connection_on_first_commit(store: EventStore, when: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The connection is lost at the first commit, just before or just after it took effect."""
+    """Simulate a lost connection on the first commit, just before or just after it takes effect."""
     commit, lost = store._commit, False
 
     async def commit_losing_first(batches: list[AppendBatch]) -> Exception | None:
@@ -431,7 +431,7 @@ async def is_projected(store: EventStore, subject: str) -> Any:
 
 
 class TestRetryHeldEvents:
-    """By the reactions and by a view."""
+    """Both the reactor and a projection have dead-lettered the same event."""
 
     @pytest.fixture
     async def held_event(self, store: EventStore) -> EventRow:

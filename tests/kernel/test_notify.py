@@ -1,4 +1,4 @@
-"""Bells between two processes of one service: each log object stands for a process."""
+"""LISTEN/NOTIFY between two processes of one service. Each event store object stands for one process."""
 
 import asyncio
 
@@ -17,7 +17,7 @@ TERMINATE_SESSIONS_SQL = "select pg_terminate_backend(pid) from pg_stat_activity
 
 @pytest.fixture
 def no_polling(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Followers read when rung, and not otherwise."""
+    """Disable polling, so that subscriptions read only when notified."""
     monkeypatch.setattr(following, "IDLE_POLL_SECONDS", 3600)
 
 
@@ -79,7 +79,7 @@ class TestNotificationsBetweenProcesses:
         assert wakeup.is_set()
         wakeup.clear()
         await eventually(lambda: asyncio.sleep(0, not store.commit_signal.is_set()))
-        await asyncio.sleep(0.1)  # time enough for its own notice to come back
+        await asyncio.sleep(0.1)  # long enough for its own notification to come back
         assert not wakeup.is_set()
         notifying.cancel()
 

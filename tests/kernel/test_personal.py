@@ -1,4 +1,4 @@
-"""Personal fields lie sealed under one key per person, and are gone for good with that key."""
+"""Personal fields are encrypted with one key per person, and become unreadable forever when that key is deleted."""
 
 from uuid import UUID, uuid4
 
@@ -31,7 +31,7 @@ async def lend_to_person(store: EventStore, vault: Vault, person: UUID) -> None:
 
 
 async def read_borrower_names(work: UnitOfWork) -> tuple[str | None, str | None]:
-    """The borrower's name, as the private facts and as the public one give it."""
+    """Return the borrower's name as read from the domain events and from the integration event."""
     loan = await work.load(Loan, "loan:abai")
     [opened, *_] = await work.load_events("abai")
     public = work.parse_event(LoanOpened, opened)

@@ -1,4 +1,4 @@
-"""Sessions go from one user to the next, whole, whatever befalls who has one or waits for one."""
+"""The pool hands on only healthy connections, whatever happens to the task that holds or awaits one."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -19,7 +19,7 @@ TAKE_LOCK_SQL = "select pg_advisory_xact_lock(7)"
 
 @pytest.fixture
 async def pool(postgres: EmbeddedPostgres) -> AsyncIterator[Pool[Any]]:
-    """Of one session, so that whoever keeps it is noticed."""
+    """Yield a pool with a single connection, so that a leak is noticed."""
     pool = await open_pool(postgres.dsn("postgres"), 1, asyncpg.Record)
     yield pool
     await pool.close()
@@ -33,13 +33,13 @@ async def other_connection(postgres: EmbeddedPostgres) -> AsyncIterator[Any]:
 
 
 async def wait_until_blocked(other: Any) -> None:
-    """Until somebody's statement waits for the lock."""
+    """Wait until a statement is blocked on the advisory lock."""
     while not await other.fetchval("select exists(select from pg_locks where locktype = 'advisory' and not granted)"):
         await asyncio.sleep(0.001)
 
 
 async def let_tasks_run() -> None:
-    """Everybody comes to where they have to wait."""
+    """Yield to the event loop until all other tasks are blocked."""
     for _ in range(10):
         await asyncio.sleep(0)
 

@@ -1,4 +1,4 @@
-"""All read models of a service kept up to date together: what one of them meets hinders no other."""
+"""All of a service's projections run in one loop, and a problem in one does not block the others."""
 
 import asyncio
 from collections.abc import Sequence
@@ -108,7 +108,7 @@ async def test_lagging_reactor_skips_irrelevant_events(store: EventStore, vault:
 
 
 async def test_concurrent_refold_leaves_no_stale_rows(store: EventStore, vault: Vault) -> None:
-    """Somebody retries, and commits only once the follower, which has read the facts already, waits for it."""
+    """A retry commits only after the subscription has read the events and is blocked on the checkpoint."""
     retrying, tasks = await asyncpg.connect(store.dsn), list[asyncio.Task[None]]()
 
     async def retry() -> None:

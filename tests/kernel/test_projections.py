@@ -1,4 +1,4 @@
-"""Read models: always what the facts say, whether folded live or built anew, while people write."""
+"""Read models always match their events, whether they are updated live or rebuilt during concurrent writes."""
 
 import asyncio
 from collections.abc import Sequence
@@ -102,7 +102,7 @@ class TestLiveProjection:
         assert await read_renewals(store) == {"abai": 0}
 
     async def test_event_arrival_order_does_not_affect_read_model(self, store: EventStore, vault: Vault) -> None:
-        """A renewal that comes before its opening waits, and is taken up with it."""
+        """A renewal that arrives before its loan was opened is deferred, and is folded together with the opening."""
         data = LoanRenewed(happened_at=MARCH_2019, days=7).model_dump_json()
         await append_rows(store, build_foreign_event("abai", 2, "LoanRenewed", data=data))
         await project_until_caught_up(store, vault)
@@ -151,7 +151,7 @@ class TestFailingFold:
         self, store: EventStore, vault: Vault, unstorable_text: str
     ) -> None:
         def fold(subject: str, rows: list[EventRow], keys: KeyRing) -> ReadModelRows:
-            name = unstorable_text if subject == "abai" else "\\u0000"  # six signs that mean nothing
+            name = unstorable_text if subject == "abai" else "\\u0000"  # six ordinary characters, not a NUL
             return [{"subject": subject, "renewals": 0, "borrower": name}]
 
         await record_loan_opened(store, vault, "abai")
@@ -163,7 +163,7 @@ class TestFailingFold:
 
 @pytest.fixture
 def small_rebuild_chunks(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A rebuild takes a few subjects at once, so that it reads ahead and writes behind."""
+    """Make a rebuild use small chunks, so that its reading, folding and writing overlap."""
     monkeypatch.setattr("shared.kernel.projections.rebuild.SUBJECTS_PER_CHUNK", 7)
 
 
@@ -211,7 +211,9 @@ class TestRebuild:
         assert await read_all_loan_rows(store) == expected_rows
 
     async def test_rebuild_loses_no_concurrent_events(self, store: EventStore, vault: Vault) -> None:
-        """Nothing is written afterwards, so what the follower had done during the rebuild must be done again."""
+        """Nothing is written afterwards, so the subscription must replay the events that it handled during the
+        rebuild.
+        """
         await store_thirty_loans(store, vault)
         view = build_projector(store, vault)
         async with run_in_background(run_projections([view])):
@@ -229,7 +231,7 @@ class TestRebuild:
     async def test_rebuild_resumes_subject_whose_dependency_arrives_meanwhile(
         self, store: EventStore, vault: Vault
     ) -> None:
-        """What a rebuild finds waiting, another follower's fact may complete before the switch."""
+        """The rebuild defers a subject, and the missing event arrives before the tables are swapped."""
         data = LoanRenewed(happened_at=MARCH_2019, days=7).model_dump_json()
         await append_rows(store, build_foreign_event("abai", 2, "LoanRenewed", data=data))
         slow = asyncio.Event()
@@ -388,7 +390,7 @@ def build_projection_with_length() -> Projection:
 
 
 async def store_thirty_loans(store: EventStore, vault: Vault) -> None:
-    """Thirty, renewed twice each."""
+    """Store thirty loans, each renewed twice."""
     for n in range(30):
         await record_loan_opened(store, vault, f"t{n}")
     for _ in range(2):
@@ -404,7 +406,7 @@ async def lend_to_named_person(store: EventStore, vault: Vault, title: str, name
 
 
 async def erase_person(store: EventStore, vault: Vault, person: UUID) -> None:
-    """The key first, then the fact that tells."""
+    """Delete the person's key, and then store the erasure event."""
     await vault.delete_key(person)
     await append_rows(store, build_row(f"intake:{person}", 1, str(person), "ApplicantErased", origin="intake"))
 

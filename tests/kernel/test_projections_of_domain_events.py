@@ -15,7 +15,7 @@ TABLE_DDL = "create table {table}(subject text primary key, happened int not nul
 
 
 async def load_no_context(*_: Any) -> None:
-    """A loan's own facts say all."""
+    """Load nothing, because the fold needs only the loan's own events."""
 
 
 def fold(subject: str, rows: list[Any], _: None) -> ReadModelRows:

@@ -1,4 +1,4 @@
-"""Reactions: each fact leads to its command exactly once, and one that can't be taken holds back only its subject."""
+"""Each event triggers its reaction exactly once. An event that cannot be handled blocks only its own subject."""
 
 import asyncio
 import json
@@ -38,7 +38,7 @@ REACTOR_NAME = "archive-reactions"
 
 
 async def when_noted_then_open_loan(work: UnitOfWork, event: EventRow) -> None:
-    """A loan of its own for each fact."""
+    """Open a separate loan for each event."""
     await open_loan(work, f"{event.subject}-{event.version}")
 
 
@@ -50,7 +50,7 @@ def build_reactor(store: EventStore, vault: Vault, reaction: Reaction = when_not
 
 
 async def run_reactor(store: EventStore, vault: Vault, reaction: Reaction = when_noted_then_open_loan) -> None:
-    """Until it has come to the end of what lies there now."""
+    """Run the reactor until it has handled all stored events."""
     async with run_in_background(build_reactor(store, vault, reaction).run()):
         await eventually(lambda: is_caught_up(store, REACTOR_NAME))
 
@@ -232,7 +232,7 @@ class TestFailingReaction:
 
 class TestEventArrivesDuringRetry:
     async def test_new_event_is_not_queued_behind_a_released_dead_letter(self, store: EventStore, vault: Vault) -> None:
-        """The follower has seen the parked fact and is about to put the new one behind it."""
+        """The subscription has seen the dead letter and is about to queue the new event behind it."""
         await append_rows(store, build_foreign_event("bad", 1))
         await run_reactor(store, vault, build_failing_reaction("bad-1"))
         await append_rows(store, build_foreign_event("bad", 2))
@@ -248,7 +248,7 @@ class TestEventArrivesDuringRetry:
         assert await count_loans(store) == {"bad-1": 1, "bad-2": 1}
 
     async def test_retry_notices_event_queued_while_it_runs(self, store: EventStore, vault: Vault) -> None:
-        """The other way round: the new one is put behind while the retry decides."""
+        """The new event is queued while the retry is still running."""
         await append_rows(store, build_foreign_event("bad", 1))
         await run_reactor(store, vault, build_failing_reaction("bad-1"))
         await append_rows(store, build_foreign_event("bad", 2))
@@ -280,7 +280,7 @@ class TestDeferredEvent:
         assert await list_held_summary(store) == []
 
     async def test_deferred_event_resumes_when_awaited_subject_arrives(self, store: EventStore, vault: Vault) -> None:
-        """As all the cases do that run by an edition."""
+        """In production, every case waits in this way for its edition."""
         await append_rows(
             store, build_foreign_event("abai", 1), build_foreign_event("auezov", 1), build_foreign_event("abai", 2)
         )
@@ -376,7 +376,7 @@ def build_failing_reaction(loan: str) -> Reaction:
 
 
 def build_waiting_reaction(awaited_version: str) -> Reaction:
-    """Every fact waits for the one at `subject@version`."""
+    """Return a reaction that defers every event until the event at `subject@version` has arrived."""
     subject, version = awaited_version.split("@")
 
     async def reaction(work: UnitOfWork, event: EventRow) -> None:

@@ -1,4 +1,4 @@
-"""Commands that read at the same instant share a statement, and none of them can tell."""
+"""Concurrent reads share one SQL query, and each caller gets the same result as it would alone."""
 
 import asyncio
 from uuid import uuid4
@@ -12,7 +12,7 @@ from tests.kernel.samples import append_rows, build_foreign_event, build_row
 
 
 class PausedStore:
-    """A store that answers when it is told to."""
+    """A fake store that responds only when the test releases it."""
 
     def __init__(self):
         self.statements, self.release = [], asyncio.Event()
@@ -62,7 +62,7 @@ async def test_cancelled_read_does_not_affect_its_batch():
 
 
 async def read_in_one_batch(log, *read_requests):
-    """The facts' versions and the answer of each, when they come while another reads."""
+    """Run the requests while another read is active. Return each one's event versions and idempotency record."""
     found = await asyncio.gather(
         *map(log.read_for_command, (ReadRequest([], {}), *read_requests)), return_exceptions=True
     )

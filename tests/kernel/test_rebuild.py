@@ -1,4 +1,4 @@
-"""A rebuild by several processes: the same rows as by one, and nothing switched when one of them dies."""
+"""A rebuild in worker processes gives the same rows as in one process, and swaps nothing in if a worker dies."""
 
 import os
 from collections.abc import Sequence
@@ -27,7 +27,7 @@ TEST_PID = os.getpid()
 
 
 def fold_recording_pid(subject: str, rows: Sequence[EventRow], keys: Keys) -> ReadModelRows:
-    """Only in another process."""
+    """Fold a loan, and store the id of the folding process in its `renewals` column."""
     return [{**row, "renewals": os.getpid()} for row in fold_loan(subject, list(rows), keys)]
 
 

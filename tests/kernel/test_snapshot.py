@@ -1,4 +1,4 @@
-"""An aggregate that is kept between commands is always what its log says."""
+"""An aggregate that is cached between commands always matches its stored events."""
 
 from dataclasses import dataclass, field
 from uuid import uuid4
@@ -25,7 +25,7 @@ async def load_loan_days(log, vault):
 
 @pytest.fixture
 async def cached_loan(store, vault):
-    """14 + 7 days, and read since."""
+    """Store a loan of 14 + 7 days, and read it so that it is cached."""
     await run_command(store, vault, open_loan)
     await run_command(store, vault, renew_loan)
     assert await load_loan_days(store, vault) == 21

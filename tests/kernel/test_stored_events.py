@@ -1,4 +1,4 @@
-"""Private facts in the store: by names of their own, and readable in every form that they ever had."""
+"""Domain events are stored under stable names, and every older version can still be read."""
 
 from datetime import UTC, datetime
 from typing import Any, ClassVar
@@ -18,7 +18,10 @@ EVENT_TIME = datetime(2019, 3, 11, tzinfo=UTC)
 
 
 class Shelf(Aggregate):
-    """Its first events said `name`; the second form says `label`; the third counts in centimetres, not metres."""
+    """An aggregate whose event has three versions.
+
+    Version 2 renames `name` to `label`; version 3 changes metres to centimetres.
+    """
 
     class Built(Aggregate.Created):
         class_version: ClassVar[int] = 3

@@ -1,4 +1,4 @@
-"""What a command rests on without writing to it can't change before the command has committed."""
+"""A stream that a command depends on, but does not write, cannot change before the command commits."""
 
 import asyncio
 from typing import Any
@@ -17,7 +17,7 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 
 class Shelf(Aggregate):
-    """Loans may be made from it until it is shut."""
+    """A shelf that lends books until it is shut."""
 
     is_lockable = True
 
@@ -55,7 +55,7 @@ async def create_shelf(store: EventStore, vault: Vault) -> None:
 
 
 async def prepare_loan(store: EventStore, vault: Vault, title: str) -> UnitOfWork:
-    """A loan that was decided on, while the shelf was open, and isn't committed yet."""
+    """Return an uncommitted unit of work that opens a loan and depends on the shelf being open."""
     shelf_work = begin_shelf_work(store, vault)
     shelf = await shelf_work.load(Shelf, "shelf:poems")
     assert shelf.open
@@ -129,7 +129,7 @@ class TestStreamLock:
     async def test_concurrent_loans_commit_or_conflict_while_shelf_is_shut(
         self, store: EventStore, vault: Vault
     ) -> None:
-        """A loan that is taken was committed before the shelf was shut."""
+        """A loan either commits before the shelf is shut, or gets a conflict."""
         await create_shelf(store, vault)
         second = await EventStore(store.service, store.dsn).open()
         loans = [await prepare_loan(store if n % 2 else second, vault, f"t{n}") for n in range(20)]

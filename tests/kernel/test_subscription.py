@@ -1,4 +1,4 @@
-"""Following a log: nothing is missed, effect and cursor are one, and trouble passes."""
+"""Subscriptions miss no event, commit effect and checkpoint atomically, and survive transient errors."""
 
 import asyncio
 from collections import Counter
@@ -28,7 +28,7 @@ TERMINATE_SESSIONS_SQL = "select count(pg_terminate_backend(pid)) from pg_stat_a
 
 
 async def write_in_transactions(store: EventStore, writer: int) -> None:
-    """As a busy service does: the row has its number long before the commit shows it."""
+    """Write as a busy service does: each row gets its position well before its commit makes it visible."""
     connection = await asyncpg.connect(store.dsn)
     for version in range(1, EVENTS_PER_WRITER + 1):
         async with connection.transaction():
@@ -47,7 +47,7 @@ class TestSubscriptionWithConcurrentWriters:
             seen.extend(rows)
 
         async def read_by_sequence() -> None:
-            """The negative control: it remembers the highest number that it saw."""
+            """Read after the highest position seen so far. This is the negative control."""
             last = 0
             while not done.is_set():
                 rows = await store.pool.fetch("select position from events where position > $1 order by position", last)
@@ -78,7 +78,7 @@ class TestSubscriptionWithConcurrentWriters:
 
 
 def build_counting_handler(store: EventStore) -> Any:
-    """A handler whose effect writes one row for each fact, into a stream of the fact's own."""
+    """Return a handler whose effect writes one row per event, to a stream named after that event's stream."""
 
     async def handler(rows: list[EventRow]) -> Effect:
         effects = [build_row(f"effect:{r.stream}", r.version) for r in rows]
@@ -210,7 +210,7 @@ class TestEffectAndCheckpointAtomicity:
         assert await count_effects(store) == expected
 
     async def test_saving_checkpoint_before_effect_loses_events(self, store: EventStore) -> None:
-        """The negative control: a crash between the two commits."""
+        """This is the negative control. It simulates a crash between two separate commits."""
         expected = await store_hundred_events(store)
         rows = await store.read_after(
             await following.get_or_create_checkpoint(store, "reader"), "subject is not null", 30
@@ -226,14 +226,14 @@ class TestEffectAndCheckpointAtomicity:
 
 class TestRepeatedConflicts:
     async def test_subscription_shrinks_its_batch_until_it_commits(self, store: EventStore) -> None:
-        """A command writes the very streams that the effect writes, again and again."""
+        """A command keeps writing to the same streams as the effect."""
         await append_rows(store, *(build_row(f"s{n}", 1, f"s{n}") for n in range(40)))
         sizes: list[int] = []
 
         async def handler(rows: list[EventRow]) -> Effect:
             sizes.append(len(rows))
             versions = {r.stream: len(await store.read_stream(f"effect:{r.stream}")) + 1 for r in rows}
-            if len(rows) > 1:  # whoever decides on many streams at once is overtaken in one of them
+            if len(rows) > 1:  # a batch with several streams conflicts in one of them
                 contested_stream = f"effect:{rows[-1].stream}"
                 await append_rows(store, build_row(contested_stream, versions[rows[-1].stream]))
             effect_rows = [build_row(f"effect:{s}", v) for s, v in versions.items()]
@@ -243,8 +243,8 @@ class TestRepeatedConflicts:
             run_subscription(store, "reader", handler, event_filter="subject is not null", limit=40)
         ):
             await eventually(lambda: is_caught_up(store, "reader"))
-        assert sizes[:5] == [40, 5, 1, 2, 1]  # an eighth of 40, then of 5, but one at least; then twice as much
-        assert sizes.count(1) == 40  # each got through alone
+        assert sizes[:5] == [40, 5, 1, 2, 1]  # divided by eight twice (minimum 1), then doubled
+        assert sizes.count(1) == 40  # each event was committed alone
 
     async def test_persistent_conflict_ends_the_subscription(self, store: EventStore) -> None:
         await append_rows(store, build_row("a", 1, "a"))
@@ -296,7 +296,7 @@ class TestIdleSubscription:
             await eventually(was_received_twice)
 
     async def test_commit_wakes_idle_subscription(self, store: EventStore, monkeypatch: pytest.MonkeyPatch) -> None:
-        """Without its net, only the bell can wake it."""
+        """Polling is disabled, so only a notification can wake the subscription."""
         monkeypatch.setattr(following, "IDLE_POLL_SECONDS", 3600)
         received = asyncio.Event()
 

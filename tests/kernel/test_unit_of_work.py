@@ -1,4 +1,4 @@
-"""One unit of work: read, decide, write all of it at the versions that were read."""
+"""A unit of work reads, decides and then writes everything atomically at the versions that it read."""
 
 import json
 from uuid import UUID
@@ -64,7 +64,7 @@ class TestUnitOfWorkCommit:
             await second.commit()
 
     async def test_commit_between_two_reads_causes_a_conflict(self, store: EventStore, vault: Vault) -> None:
-        """A decision may stand on the first reading, so writing behind the second would hide what was missed."""
+        """The decision may be based on the first read, so appending after the second would hide the missed event."""
         await commit_new_loan(store, vault)
         late, quick = begin_loan_work(store, vault), begin_loan_work(store, vault)
         await late.load_events("abai")
@@ -118,7 +118,7 @@ class TestRecordIntegrationEvent:
             )
 
     async def test_recorded_event_is_passed_to_the_loaded_subject(self, store: EventStore, vault: Vault) -> None:
-        """So a second decision in the same unit of work sees the first."""
+        """This lets a second decision in the same unit of work see the first."""
         observed: list[tuple[int, str]] = []
 
         class Observer:

@@ -1,4 +1,4 @@
-"""Texts for the rules: those of the product, changed copies of them, and an invented one without any fault."""
+"""Procedures for lint tests: the built-in ones, modified copies of them, and a fictional one without contradictions."""
 
 from collections.abc import Callable
 from functools import cache
@@ -23,7 +23,7 @@ def built_in_procedures() -> dict[str, ProcedureText]:
 
 
 def with_changes(text: ProcedureText, *changes: Change) -> ProcedureText:
-    """The same text with something else written in it."""
+    """Return a copy of the procedure with these changes applied to its data."""
     data = text.procedure.model_dump(mode="json", by_alias=True, exclude_unset=True)
     for change in changes:
         change(data)
@@ -31,17 +31,17 @@ def with_changes(text: ProcedureText, *changes: Change) -> ProcedureText:
 
 
 def finding_keys(text: ProcedureText) -> set[str]:
-    """The keys of what the rules find, with the numbers that they compared."""
+    """Return the keys of the procedure's lint findings, including the compared numbers."""
     return {finding.key for finding in lint_procedure(text).findings}
 
 
 def finding_names(text: ProcedureText) -> set[str]:
-    """What the rules find, whatever the numbers."""
+    """Return the keys of the procedure's lint findings, without the compared numbers."""
     return {key.partition("=")[0] for key in finding_keys(text)}
 
 
 def consistent_procedure() -> ProcedureText:
-    """A text in which nothing contradicts anything: 5 + 1 + 3 + 2 working days are the 11 that it states."""
+    """Return a procedure without contradictions: its 5 + 1 + 3 + 2 working days equal the stated total of 11."""
     council = built_in_procedures()["shymkent-2019/infrastructure"]
     act = Act.model_validate(council.act.model_dump(mode="json") | {"code": "invented-2030"})
     total = {"term": {"working_days": 11}, "from": {"moment": "receipt"}, "paragraph": "annex 2 §5"}

@@ -1,9 +1,10 @@
-"""Counts the sub-items of each paragraph in the text of an act: `python -m tests.lint.sub_items TEXT …`.
+"""Count the sub-items of each paragraph in the text of an act: `python -m tests.lint.sub_items TEXT …`.
 
-Used when an act's data are written, and whenever somebody doubts its `sections`. A sub-item is whatever the text numbers
-itself (`1)`, `1-іс-қимыл`); of a paragraph that numbers nothing, its own paragraphs in order, without the one that ends with
-a colon; of the way through the portal, those up to its last process or condition (`7-үдеріс`, `2-шарт`). Part 0 is the act
-itself; each list of paragraphs that begins anew is the next part.
+Use it to write or verify the `sections` in an act's data. A sub-item is anything that the text numbers, such as `1)` or
+`1-іс-қимыл`. In a paragraph without numbers, each block of text is a sub-item, except an introduction that ends with a
+colon. In a description of the portal flow, blocks count up to the last process or condition (`7-үдеріс`, `2-шарт`).
+
+Part 0 is the act itself. Each time the paragraph numbers restart, the next part begins.
 """
 
 import re
@@ -20,7 +21,7 @@ PARAGRAPH_INDENT = " " * 6
 
 
 class SubItemCount(NamedTuple):
-    """One list of sub-items; a paragraph may hold several, one after another."""
+    """The number of sub-items in one list. A paragraph may contain several lists."""
 
     part: int
     paragraph: int
@@ -36,7 +37,7 @@ def count_sub_items(text: str) -> list[SubItemCount]:
 
 
 def _iter_list_lengths(blocks: list[str]) -> Iterator[int]:
-    """How many each list has. A list ends where the next begins with 1."""
+    """Yield the length of each list in a paragraph. A new list begins where the numbering restarts at 1."""
     numbers = [int(match[1]) for block in blocks if (match := SUB_ITEM_PATTERN.match(block))]
     if not numbers:
         steps = [i for i, block in enumerate(blocks, 1) if PORTAL_STEP_PATTERN.match(block)]
@@ -63,7 +64,7 @@ def _iter_paragraphs(text: str) -> Iterator[tuple[int, int, list[str]]]:
 
 
 def _iter_text_blocks(text: str) -> Iterator[str]:
-    """Paragraphs as printed, without headings; what a page's end broke off is put together again."""
+    """Yield the blocks of text without headings. A block that a page break split is joined again."""
     block = ""
     for piece in re.split(rf"\n\s*\n|\n(?={PARAGRAPH_INDENT}|- \d)", text):
         line = " ".join(piece.split()).lstrip("-* ")

@@ -1,4 +1,4 @@
-"""A region's own act written from one at hand: `reglament act new`."""
+"""Tests of `reglament act new`, which writes a region's own act as a copy of an existing one."""
 
 from pathlib import Path
 

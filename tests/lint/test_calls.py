@@ -1,4 +1,7 @@
-"""A call that closes when work has ended costs its terms a day; whoever writes one is told. Shymkent works until 18:30."""
+"""Tests of the lint warning for a call that closes after working hours, which delays time limits by a day.
+
+Shymkent's working day ends at 18:30.
+"""
 
 import pytest
 

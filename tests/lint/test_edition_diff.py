@@ -1,4 +1,4 @@
-"""What changed from one edition to another is told in words, whatever field it is."""
+"""Tests that a change to any field between two editions is described in words."""
 
 import json
 from collections.abc import Callable, Iterator
@@ -18,7 +18,9 @@ Change = Callable[[dict[str, Any], dict[str, Any]], object]
 
 
 def describe_change(change: Change) -> list[tuple[str, str]]:
-    """What is told of an edition in which the act or the procedure was changed so."""
+    """Apply a change to the act or procedure and return the description of each difference, with the role it
+    affects.
+    """
     data = json.loads(COUNCIL.text)
     change(data["act"], data["procedure"])
     return [(c.affects, c.description) for c in compare_editions(COUNCIL.edition, Edition.model_validate(data))]
@@ -88,7 +90,7 @@ class TestEditionDiff:
 
 
 def _iter_nested_models(annotation: Any) -> Iterator[type[BaseModel]]:
-    """Every model that a value of this type may hold."""
+    """Yield every pydantic model that a value of this type may contain."""
     for part in get_args(annotation):
         yield from _iter_nested_models(part)
     if isinstance(annotation, type) and issubclass(annotation, BaseModel) and annotation not in SCALAR_MODELS:

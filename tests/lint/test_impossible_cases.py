@@ -1,4 +1,4 @@
-"""A worked case that can't be is refused before it is run, with the place and how to mend it."""
+"""Tests that an impossible worked case is rejected before it runs, with the error's location and how to fix it."""
 
 from collections.abc import Callable
 from datetime import date
@@ -25,7 +25,7 @@ def load_ideas_procedure(act: str) -> Procedure:
 
 
 def faults_after_change(act: str, name: str, change: Change) -> list[tuple[str, str]]:
-    """The place and what is said of it, in a copy of the case with something else written in it."""
+    """Apply a change to a copy of a worked case and return the location and message of each fault."""
     case_data = yaml.safe_load((BUILT_IN_ACTS_DIR / act / "cases" / IDEAS / f"{name}.yaml").read_text())
     change(case_data)
     case_faults = find_faults(WorkedCase.model_validate(case_data), load_ideas_procedure(act))
@@ -137,7 +137,10 @@ def test_case_that_starts_before_the_act_is_in_force_is_reported() -> None:
 
 
 def test_skipped_step_does_not_need_to_be_performed() -> None:
-    """The fire service found faults, so that no fee is asked for; here the head decides right after the fee."""
+    """The fire service found faults, so the fee is skipped.
+
+    In this variant the head's decision follows the fee directly.
+    """
     act = Path(__file__).parents[1] / "reglament/mysal-2023"
     text = (act / "guest-house.yaml").read_text().replace("after: [inspection]", "after: [fee]")
     refused = yaml.safe_load((act / "cases/guest-house/refused.yaml").read_text())

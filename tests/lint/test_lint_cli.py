@@ -1,4 +1,4 @@
-"""`reglament lint` and `reglament procedures` as somebody at a terminal sees them."""
+"""Tests of the `reglament lint` and `reglament procedures` commands."""
 
 import json
 import re
@@ -20,7 +20,7 @@ def run_cli(*arguments: str | Path) -> Result:
 
 @pytest.fixture
 def act_copy(tmp_path: Path) -> Path:
-    """Karaganda's act, to be changed."""
+    """A temporary copy of Karaganda's act that the test may modify."""
     return Path(shutil.copytree(KARAGANDA, tmp_path / "karaganda-2019"))
 
 
@@ -172,7 +172,10 @@ class TestLintOfAFolder:
         assert f"office: {expected}" in result.stderr
 
     def test_applicants_time_to_pay_is_not_counted_in_the_total(self) -> None:
-        """2 days for the check and 1 for the notice, 2 working days for the decision; the fee's 5 days aren't the office's."""
+        """The check has 2 days, the notice 1 day and the decision 2 working days.
+
+        The applicant's 5 days to pay do not count.
+        """
         result = run_cli("lint", Path(__file__).parents[1] / "reglament/mysal-2023")
         assert "the total, 15 days: the actions count otherwise, 3 days, 2 working days, 15 minutes" in result.stdout
 
@@ -296,7 +299,7 @@ def _without_sections(act: Path) -> list[str]:
 class TestLintOfAFolderOfActs:
     @pytest.fixture
     def acts_folder(self, act_copy: Path) -> Path:
-        """A folder with Karaganda's act, to which others come."""
+        """A folder that contains Karaganda's act. Tests add other acts to it."""
         return act_copy.parent
 
     def test_subfolder_with_yaml_but_no_act_file_is_refused(self, acts_folder: Path) -> None:

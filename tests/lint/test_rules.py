@@ -1,6 +1,6 @@
-"""The contradictions of the texts are found by rule: each goes when its cause is mended, and comes where it is made.
+"""Tests of the lint rules: each finding disappears when its cause is fixed, and appears when the cause is introduced.
 
-What is expected was read in the texts; see the table of contradictions beside each finding's paragraph.
+The expected findings come from reading the acts. See the table of contradictions at each finding's paragraph.
 """
 
 import re
@@ -77,7 +77,7 @@ class TestBuiltInProcedureFindings:
 
 
 def _with_other_codes_and_paragraphs(text: ProcedureText) -> ProcedureText:
-    """Every action called otherwise, every paragraph twenty later."""
+    """Return a copy with every action renamed and every paragraph number increased by twenty."""
 
     def rename(data: Any) -> Any:
         if isinstance(data, dict):
@@ -175,7 +175,9 @@ INJECTED_CONTRADICTIONS: list[tuple[str, Change]] = [
 
 
 def add_parallel_actions(p: dict[str, Any]) -> None:
-    """The extract is registered within 1 day, beside the 2 days in which the executor prepares it; it waits for both."""
+    """Add a 1-day action that runs in parallel to the 2-day preparation of the extract, and an action that waits for
+    both.
+    """
     extract = action(p, "extract")
     issue = extract["steps"].pop()
     register = {
@@ -199,7 +201,7 @@ def add_parallel_actions(p: dict[str, Any]) -> None:
 
 
 def add_assumed_action(p: dict[str, Any]) -> None:
-    """An action that stands in no text."""
+    """Add an assumed action that does not appear in the act's text."""
     notify = {
         "code": "tell-admission",
         "kind": "notify",
@@ -227,7 +229,7 @@ TOTAL_CASES: list[tuple[dict[str, Any], str | None]] = [
     # from the sitting on: 3 + 2
     ({"term": {"working_days": 5}, "from": {"latest": "decide"}}, None),
     ({"term": {"working_days": 6}, "from": {"latest": "decide"}}, "6/5"),
-    # how many days a month has, no term says
+    # months cannot be converted to days
     ({"term": {"months": 1}, "from": {"moment": "receipt"}}, None),
 ]
 
@@ -305,7 +307,7 @@ def _move_last_actions_to_another_section(p: dict[str, Any]) -> None:
 
 
 class TestADeclaredContradiction:
-    """Of the product's texts: the most important numbers misprinted, where another reading of them is declared."""
+    """A declaration covers only the numbers that it names. These tests misprint key numbers in the built-in acts."""
 
     @pytest.mark.parametrize(
         ("code", "action_code", "days", "key"),

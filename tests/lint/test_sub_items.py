@@ -1,4 +1,4 @@
-"""Sub-items are counted as the texts number them."""
+"""Tests that sub-items are counted the way an act's text numbers them."""
 
 from tests.lint.sub_items import SubItemCount, count_sub_items
 
@@ -61,9 +61,9 @@ class TestCountSubItems:
         assert count_sub_items(SAMPLE_ACT_TEXT) == [
             SubItemCount(0, 1, 1),
             SubItemCount(0, 2, 2),
-            SubItemCount(1, 1, 3),  # numbered by the actions themselves; a page's end breaks none in two
+            SubItemCount(1, 1, 3),  # numbered as actions; a page break does not split an item
             SubItemCount(1, 2, 2),  # two lists in one paragraph
             SubItemCount(1, 2, 3),
-            SubItemCount(1, 3, 2),  # nothing numbered: its own paragraphs
-            SubItemCount(1, 4, 4),  # the way through the portal, without what is said after it
+            SubItemCount(1, 3, 2),  # no numbers: each block of text counts
+            SubItemCount(1, 4, 4),  # the portal flow, without the text after it
         ]

@@ -1,4 +1,4 @@
-"""Notification over real PostgreSQL, with a legal clock that a test moves."""
+"""Fixtures that run the notification service on real PostgreSQL, with a legal clock that tests can move."""
 
 import json
 from collections.abc import AsyncIterator
@@ -36,7 +36,7 @@ SECRET = b"secret of the tests"
 
 @dataclass
 class NotificationHarness:
-    """A node at work, without its sweep and reminders, which a test calls itself; stories are told into its log."""
+    """A running notification node. Its escalation and reminder loops are off, so that tests can run them explicitly."""
 
     store: EventStore
     vault: Vault
@@ -47,20 +47,21 @@ class NotificationHarness:
         return CaseStory(self.store, self.vault, uuid4(), account or uuid4())
 
     async def wait_until_idle(self) -> None:
-        """Every reader has come to the end of the log, and none wrote anything more."""
+        """Wait until all projections and reactions have processed every event."""
         readers = [*(v.name for v in self.node.projections), self.node.reactor.name]
 
         async def is_idle() -> bool:
             checkpoints = [await get_or_create_checkpoint(self.store, name) for name in readers]
-            newest = await self.store.pool.fetchrow(
-                SELECT_NEWEST_POSITION_SQL
-            )  # asked after: what a reader wrote came with its cursor
+            # Read this last: a subscriber commits its events with its checkpoint.
+            newest = await self.store.pool.fetchrow(SELECT_NEWEST_POSITION_SQL)
             return newest is None or min(checkpoints) >= newest.global_position
 
         await eventually(is_idle)
 
     async def advance_to_approval(self, story: CaseStory, outcome: str = "granted") -> None:
-        """Admitted on 26 November, and told so; approved on Monday 9 December 10:00; it is 15:00 of that day."""
+        """Play a case from its admission on 26 November to its approval on Monday 9 December 10:00. The clock then
+        reads 15:00.
+        """
         self.clock.at = utc(11, 26, 9, 5)
         await story.register()
         await story.admit()
@@ -76,7 +77,7 @@ class NotificationHarness:
     async def cabinet_state(
         self, story: CaseStory, language: Language = "en", now: datetime | None = None
     ) -> dict[str, Any]:
-        """As the cabinet tells it."""
+        """Return the application's state as the cabinet API renders it."""
         await self.wait_until_idle()
         row = await projections.find_application(self.store, story.application)
         assert row is not None
@@ -97,7 +98,7 @@ async def vault(postgres: EmbeddedPostgres) -> AsyncIterator[Vault]:
 
 @pytest.fixture(scope="session")
 async def database(postgres: EmbeddedPostgres) -> ScratchDatabase:
-    """One database for all these tests: making one takes longer than most of them."""
+    """One database for all notification tests, because creating one takes longer than most tests."""
     new_database = await create_scratch_database(postgres)
     await migrate(new_database.owner_dsn, new_database.name)
     return new_database
@@ -117,7 +118,7 @@ async def harness(database: ScratchDatabase, vault: Vault) -> AsyncIterator[Noti
 
 
 async def _truncate_database(database: ScratchDatabase) -> None:
-    """As on the first day: no facts, no read models."""
+    """Remove all events and read models."""
     connection = await asyncpg.connect(database.owner_dsn)
     try:
         await connection.execute("truncate events, cursors, held, answers, watermarks, openings, views")

@@ -1,4 +1,4 @@
-"""A mail server as the tests need one: it speaks SMTP over a real socket, and answers a recipient as it is told to."""
+"""A fake SMTP server for tests. It listens on a local socket and gives scripted replies."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -10,7 +10,11 @@ from email.message import EmailMessage
 
 @dataclass
 class FakeSmtpServer:
-    """What it took, in order. `senders`, `answers`: what the next senders, recipients are told; 250 once they are used up."""
+    """An SMTP server that records the e-mails it accepts.
+
+    `sender_replies` and `recipient_replies` are the replies to the next MAIL and RCPT commands. When they run out, the
+    reply is 250.
+    """
 
     port: int = 0
     accepted: list[EmailMessage] = field(default_factory=list)

@@ -1,4 +1,4 @@
-"""A sitting over one application, told into notification's log, and a round of the loop that mails its letters."""
+"""A test helper that schedules a sitting for one application and runs the mail loop for its letters."""
 
 from datetime import UTC, datetime, timedelta
 from uuid import UUID, uuid4
@@ -20,7 +20,7 @@ STARTS_AT = utc(12, 5, 5)
 
 
 class SittingScenario:
-    """The sitting, its members Asel and Dana, and the mail server."""
+    """A sitting with two members, Asel and Dana, and a fake mail server."""
 
     def __init__(self, harness: NotificationHarness, story: CaseStory, server: FakeSmtpServer) -> None:
         self.harness, self.story, self.server = harness, story, server
@@ -52,7 +52,7 @@ class SittingScenario:
         await self.receive_event("intake", member, contact_given)
 
     async def run_mail_round(self, legal_time: datetime, after: timedelta = timedelta()) -> int:
-        """One round over the letters at this legal instant, so long after now by system time; how many were attempted."""
+        """Run one mail round at this legal time, `after` from now in system time. Return the number of attempts."""
         await self.harness.wait_until_idle()
         self.harness.clock.at = legal_time
         round_ = MailRound(self.harness.node, self.settings, datetime.now(UTC) + after, {})

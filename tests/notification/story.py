@@ -1,4 +1,4 @@
-"""A case told fact by fact into notification's log, as copies of what its owners wrote."""
+"""A test helper that writes a case's events into the notification store, as if received from the other services."""
 
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -46,7 +46,7 @@ def official_caller(role: Role = Role.CHANCELLERY, provider: str = PROVIDER) -> 
 
 
 class CaseStory:
-    """One application. Instants are those of tests/histories/…/granted.json unless a test says otherwise."""
+    """Writes the events of one application. Default times are those of tests/histories/…/granted.json."""
 
     def __init__(self, store: EventStore, vault: Vault, application: UUID, account: UUID) -> None:
         self.log, self.vault = store, vault
@@ -69,7 +69,7 @@ class CaseStory:
         await self.deliver(row)
 
     async def add_event(self, source: str, event: CaseFact) -> NewEventRow:
-        """Written by its owner, and come at once unless it is under way."""
+        """Add an event of the service `source`, and deliver it at once unless `hold_back_events` is set."""
         self.versions[source] = self.versions.get(source, 0) + 1
         row = self._build_row(source, self.subject, self.versions[source], event, await self.keys())
         self.events.append(CaseEvent(row.id, source, row.version, row.type, event))
@@ -88,7 +88,7 @@ class CaseStory:
         return NewEventRow(uuid4(), stream, version, subject, event.name(), data, "{}", datetime.now(UTC), source)
 
     async def build_step_done(self, source: str, step: str, at: datetime, **more: Any) -> StepDone:
-        """The common part, as the owner of the step makes it."""
+        """Build the `step` field of an event, as the service that performs the step would."""
         return (await self.load_case(source)).build_step_done(step, at=at, **more)
 
     async def load_case(self, source: str) -> Case:
@@ -100,7 +100,7 @@ class CaseStory:
     def personal(self, text: str) -> Personal:
         return Personal(person=self.person, text=text)
 
-    # -- the facts of the case, in order
+    # -- the events of the case, in order
 
     async def register(self, shift: timedelta = timedelta(0)) -> NewEventRow:
         await self.vault.create_key(self.person)
@@ -256,6 +256,6 @@ class CaseStory:
 
 
 async def advance_watermarks(store: EventStore, until: datetime | None = None) -> None:
-    """Every source has sent all up to this instant (system time), now by default."""
+    """Record that all other services have published their events up to this system time (default: now)."""
     for source in ("intake", "expertise", "commission"):
         await store.pool.execute(SET_WATERMARK_SQL, source, until or datetime.now(UTC))

@@ -1,4 +1,4 @@
-"""The cabinet over HTTP."""
+"""Tests of the personal cabinet's HTTP API."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -144,6 +144,6 @@ class TestReadYourWrites:
 
 
 async def _is_request_waiting(house: NotificationHarness) -> bool:
-    """A reader has put up its bell."""
+    """Return True once a request is waiting for a commit notification."""
     await get_or_create_checkpoint(house.store, "cabinet")
     return bool(house.store.reader_wakeups)

@@ -1,4 +1,6 @@
-"""The cabinet's rows: folded from facts in any order, the same after a rebuild, without personal data once erased."""
+"""Tests of the cabinet read model: independent of event order, stable across rebuilds, and free of erased personal
+data.
+"""
 
 import json
 import random
@@ -175,7 +177,10 @@ class TestCustomMessageTexts:
 
 
 class TestContractMessage:
-    """Approved on Monday 9 December; by §7.7 the notice of the decision opens the contract."""
+    """The protocol is approved on Monday 9 December.
+
+    Under §7.7, the notice of the decision opens the contract for signing.
+    """
 
     @pytest.fixture(autouse=True)
     async def drawn_contract(self, harness: NotificationHarness, story: CaseStory) -> None:

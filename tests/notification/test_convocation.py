@@ -1,4 +1,6 @@
-"""Members are convened and reminded by e-mail, with the sitting for their calendar, and read the same in the portal."""
+"""Tests that members get invitations and reminders by e-mail, with a calendar entry, and can read them in the
+portal.
+"""
 
 from collections.abc import AsyncIterator
 from datetime import UTC, datetime, timedelta
@@ -41,7 +43,7 @@ class TestSittingEmails:
     async def test_member_with_an_address_gets_one_invitation_in_their_language(
         self, scenario: SittingScenario
     ) -> None:
-        assert await scenario.run_mail_round(CONVENED_AT) == 2  # one of them to nobody
+        assert await scenario.run_mail_round(CONVENED_AT) == 2  # One of the two members has no address.
         [mail] = scenario.server.accepted
         assert (mail["To"], mail["Subject"]) == ("asel@example.kz", "Invitation to a sitting")
         text = mail.get_body(("plain",))

@@ -1,4 +1,4 @@
-"""A case whose edition hasn't come waits and says which; no other case waits with it."""
+"""Tests that a case whose edition has not arrived is deferred, names that edition, and blocks no other case."""
 
 from datetime import timedelta
 from uuid import uuid4
@@ -18,7 +18,7 @@ SELECT_AWAITED_SQL = "select awaits from held where reader = 'cabinet' and subje
 
 @pytest.fixture
 async def case_without_edition(harness: NotificationHarness, story: CaseStory) -> CaseStory:
-    """Registered under an edition that says something else and was never told here."""
+    """A case registered under an edition that this service has not received."""
     waiting = await harness.new_story()
     edition = story.published.edition
     other = edition.procedure.model_copy(update={"code": "other-ideas"})

@@ -1,4 +1,4 @@
-"""What a mail program shows of a letter."""
+"""Tests of e-mail headers as a mail client decodes them."""
 
 from email import message_from_bytes, policy
 from uuid import uuid4

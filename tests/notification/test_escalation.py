@@ -1,4 +1,4 @@
-"""The sweep: overdue is told once, never while a source may hold a timely act, and taken back when the act was timely."""
+"""Tests that an overdue action is escalated once, never while a source lags, and withdrawn if it was done on time."""
 
 import asyncio
 import json
@@ -100,8 +100,10 @@ class TestOverdueCheck:
 
 
 class TestMovedDeadline:
-    """The check was escalated; then a suspension of Tuesday 26 November comes, until Thursday 28: Friday 29, Monday 2
-    December is a day off, Tuesday 3."""
+    """After the check is escalated, a suspension from Tuesday 26 to Thursday 28 November arrives.
+
+    The two working days are then Friday 29 November and Tuesday 3 December; Monday is a day off.
+    """
 
     @pytest.fixture(autouse=True)
     async def late_suspension(self, harness: NotificationHarness, story: CaseStory) -> None:
@@ -147,7 +149,7 @@ class TestMovedDeadline:
 
 
 async def insert_orphan_task(house, due):
-    """A check of an application that there isn't."""
+    """Insert an overdue task for an application that does not exist."""
     changed = "jsonb_build_object('subject', 'nobody', 'untold', $1::timestamptz)"
     select_sql = f"select (jsonb_populate_record(q, {changed})).* from views.queue q limit 1"
     await house.log.pool.execute(f"insert into views.queue {select_sql}", due)

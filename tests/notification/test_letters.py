@@ -1,4 +1,4 @@
-"""Who is told what about a sitting, from its facts alone. Reminders go out 24 hours before it begins."""
+"""Tests of the letters derived from a sitting's events. Reminders are sent 24 hours before the sitting starts."""
 
 from datetime import datetime, timedelta
 from uuid import UUID
@@ -33,7 +33,7 @@ def letters_for(*bodies: SittingScheduled | SittingCancelled) -> list[Letter]:
 
 
 def summarise(derived: list[Letter]) -> list[tuple[UUID, str, datetime]]:
-    """To whom, what, when; in the order of time."""
+    """Return (member, template, time) for each letter, in order of time."""
     return sorted(((x.member, x.template, x.goes_at) for x in derived), key=lambda s: (s[2], s[0].int, s[1]))
 
 

@@ -1,4 +1,4 @@
-"""The live cabinet over a real server and real sockets."""
+"""Tests of the live cabinet WebSocket, on a real server."""
 
 import asyncio
 import json
@@ -38,7 +38,7 @@ SHORT_SEND_TIMEOUT_SETTINGS = LiveSettings(heartbeat_seconds=600, send_seconds=0
 
 @dataclass
 class CabinetServer:
-    """The cabinet served on a port; its dispatcher can be looked at."""
+    """The cabinet app running on a local port, with its dispatcher exposed for inspection."""
 
     port: int
     dispatcher: Dispatcher

@@ -1,4 +1,4 @@
-"""Somebody's open work over a socket: sent whole when it changes, and to nobody whose it isn't."""
+"""Tests of the live work queue WebSocket: it sends the full first page on each change, and only to its owner."""
 
 from uuid import UUID
 

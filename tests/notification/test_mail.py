@@ -1,4 +1,4 @@
-"""Messages of the cabinet go out by e-mail, through a mail server on a real socket."""
+"""Tests that cabinet messages are e-mailed, using a fake SMTP server on a local socket."""
 
 import asyncio
 import json
@@ -40,7 +40,7 @@ async def run_mail_round(
     after: timedelta = timedelta(),
     not_before: dict[UUID, datetime] | None = None,
 ) -> int:
-    """One round of the loop, so long after now; how many attempts it made."""
+    """Run one round of the mail loop, `after` from now, and return the number of attempts."""
     await house.wait_until_idle()
     await rebuild_read_model(Projector(MAIL, house.store, house.vault))
     settings = MailSettings(host="127.0.0.1", port=smtp.port, sender="cabinet@reglament.example")
@@ -48,7 +48,7 @@ async def run_mail_round(
 
 
 async def delivery_events(house: NotificationHarness, story: CaseStory) -> list[str]:
-    """What came of deliveries, as everybody is told it."""
+    """Return the names of the published delivery events."""
     names = [row.type for row in await house.published_events(story)]
     return [name for name in names if name in ("NoticeDelivered", "NoticeNotDelivered")]
 
@@ -56,7 +56,7 @@ async def delivery_events(house: NotificationHarness, story: CaseStory) -> list[
 async def give_contact(
     story: CaseStory, email: str, language: Language = "kk", hour: int = 6, by: UUID | None = None
 ) -> None:
-    """In the applicant's own account; `by` somebody else for them."""
+    """Set the contact details in the applicant's account. `by` is the actor, if it is someone else."""
     contact_given = ContactGiven(happened_at=utc(11, 25, hour, 30), email=story.personal(email), language=language)
     row = story._build_row("intake", str(story.account), 1, contact_given, await story.keys())
     await story.deliver(row._replace(meta=json.dumps({"account": str(by or story.account)})))
@@ -184,7 +184,7 @@ class TestApplicantEmail:
     async def test_unreachable_server_does_not_use_up_attempts(
         self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
     ) -> None:
-        """Six attempts would be the last; ten rounds without a server are none."""
+        """The limit is six attempts, but ten rounds without a server count as none."""
         unreachable = FakeSmtpServer(port=1)
         for hours in range(10):
             with pytest.raises(MailServerUnavailable):
@@ -209,7 +209,7 @@ class TestApplicantEmail:
     ) -> None:
         await run_mail_round(
             harness, FakeSmtpServer(port=smtp.port, recipient_replies=[]), timedelta(days=-8)
-        )  # the view is built
+        )  # Builds the read model.
         await asyncio.gather(run_mail_round(harness, smtp), run_mail_round(harness, smtp))
         assert len(smtp.accepted) == 1
 
@@ -220,7 +220,7 @@ class TestApplicantEmail:
 
 
 class TestDeliveryAggregate:
-    """By itself: pauses of 15, 30, 60, 240 and 720 minutes."""
+    """The retry delays are 15, 30, 60, 240 and 720 minutes."""
 
     def new_delivery(self) -> Delivery:
         return Delivery(UUID(int=1), UUID(int=2), None, FIRST_ATTEMPT_AT)

@@ -1,4 +1,4 @@
-"""What a socket sends: the newest state of each application, never one twice, with a cursor that loses nothing."""
+"""Tests that a WebSocket's mailbox sends only the newest state of each application, once, with a lossless cursor."""
 
 from typing import Any
 from uuid import UUID
@@ -77,7 +77,7 @@ class TestResume:
             [cabinet_row(FIRST_APPLICATION, 2, 3), cabinet_row(SECOND_APPLICATION, 1, 2)], GlobalPosition(7, 2)
         )
         assert drain(mailbox) == [(SECOND_APPLICATION, 1)]
-        # the third fact of the log isn't taken up by the view yet, so the cursor still names what shows it
+        # The read model's checkpoint is still before the third event, so the cursor keeps that version in `ahead`.
         assert mailbox.cursor == LiveCursor(GlobalPosition(7, 2), {FIRST_APPLICATION: 2})
         mailbox.add_rows([cabinet_row(FIRST_APPLICATION, 2, 3)], GlobalPosition(7, 3))
         assert mailbox.cursor == LiveCursor(GlobalPosition(7, 3), {})

@@ -1,4 +1,4 @@
-"""The cabinet's words: whole in each language, with values that stand apart from the words."""
+"""Tests that the cabinet's built-in message texts are complete in each language and use placeholders correctly."""
 
 import re
 from string import Formatter

@@ -1,4 +1,4 @@
-"""What waits for somebody in all roles is one list, counted as a whole: all, overdue, today, a colleague's."""
+"""Tests of an official's combined task list across all roles, and its counts: all, overdue, today and colleagues'."""
 
 from datetime import date, timedelta
 from uuid import UUID
@@ -21,7 +21,7 @@ CHECK_TITLE = "Checking the documents"
 
 @pytest.fixture
 async def get_work(harness):
-    """What somebody in these roles reads."""
+    """A function that fetches the task list of an account with the given roles."""
     transport = httpx.ASGITransport(notification_app(harness.node, SIGNING_KEY.public_key(), SECRET))
     async with httpx.AsyncClient(transport=transport, base_url="http://test") as http:
 
@@ -39,7 +39,7 @@ async def get_work(harness):
 
 @pytest.fixture
 async def two_open_checks(harness, story):
-    """Checks due on Wednesday and on Thursday, 18:30 in Almaty."""
+    """Two cases whose checks are due on Wednesday and Thursday at 18:30 in Almaty."""
     other = await harness.new_story()
     await story.register()
     await other.register(shift=timedelta(days=1))
@@ -93,7 +93,7 @@ async def test_official_of_another_provider_sees_no_tasks(get_work, two_open_che
 class TestAbsentExecutor:
     @pytest.fixture(autouse=True)
     async def absent_executor(self, harness, two_open_checks):
-        """Erlan has the first check; on Tuesday and Wednesday Dana acts for him."""
+        """The first check is assigned to Erlan. Dana is his deputy on Tuesday and Wednesday."""
         story, _ = two_open_checks
         await harness.vault.create_key(ERLAN)
         keys = await harness.vault.load_keys([ERLAN])

@@ -1,4 +1,4 @@
-"""Whoever something new waits for is written to: once a day, in the own language, with the way to the own work."""
+"""Tests of the e-mail that tells officials about new tasks: once a day, in their language, with links."""
 
 from datetime import UTC, date, datetime, timedelta
 from uuid import UUID
@@ -62,7 +62,7 @@ async def add_official(harness, story):
 
 @pytest.fixture
 async def run_mail_round(harness, smtp):
-    """Who was written to what, so long after now."""
+    """A function that runs one mail round, `after` from now, and returns (recipient, subject) of each new e-mail."""
 
     async def run(after=timedelta()):
         await harness.wait_until_idle()

@@ -1,4 +1,4 @@
-"""Telling the applicant: by itself after the check, by the chancellery after the approval."""
+"""Tests of notices to the applicant: automatic after the check, and by the chancellery after the approval."""
 
 import json
 
@@ -25,7 +25,7 @@ class TestAutomaticNotice:
         [row] = await harness.published_events(story)
         data = json.loads(row.data)
         assert (row.type, data["template"], data["channel"]) == ("ApplicantNotified", "check-admitted", "cabinet")
-        # §5.2: the telling belongs to the check's action, 2 working days from the registration: Wednesday 18:30.
+        # §5.2: the notice is part of the check's action, due 2 working days after registration: Wednesday 18:30.
         step = data["step"]
         assert (step["step"], step["outcome"], step["paragraph"]) == ("tell-admission", "admitted", "§5.2")
         assert (step["happened_at"], step["due"]) == ("2019-11-26T09:05:00Z", "2019-11-27T12:30:00Z")

@@ -1,4 +1,6 @@
-"""What is due sooner, or only, where a step ends in a certain way: told from the start, and to the head once it is over."""
+"""Tests time limits that apply to only one outcome of a step: they are shown from the start and escalated when they
+expire.
+"""
 
 from datetime import UTC, datetime, timedelta
 from typing import cast
@@ -22,12 +24,14 @@ INFRASTRUCTURE = "shymkent-2019/infrastructure"
 
 
 def november_time(day: int, hour: int, minute: int = 0) -> datetime:
-    """November 2019 in Shymkent."""
+    """Return a local time in Shymkent in November 2019."""
     return datetime(2019, 11, day, hour - 6, minute, tzinfo=UTC)
 
 
 class AssignedCase:
-    """Registered and given to an executor on Monday 4 November, 10:00; the refusal's 2 working days end on Wednesday the 6th."""
+    """A case registered and assigned on Monday 4 November, 10:00. The 2 working days for a refusal end on Wednesday the
+    6th.
+    """
 
     def __init__(self, procedure: str) -> None:
         self.published = load_all_editions()[procedure]
@@ -43,7 +47,7 @@ class AssignedCase:
 
     @property
     def case(self) -> Case:
-        unread = cast("ApplicationRegistered", None)  # a deadline asks nothing of it
+        unread = cast("ApplicationRegistered", None)  # Deadlines do not read the registration.
         return Case("intake", str(UUID(int=1)), self.events, unread, self.published)
 
     def add_event(self, body: CaseFact, source: str = "intake") -> None:

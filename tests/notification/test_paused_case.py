@@ -1,4 +1,4 @@
-"""What the cabinet shows while the clock of a case stands still, and of a total that was worked out anew."""
+"""Tests what the cabinet shows while a case's time limits are paused, and when its overall deadline is recalculated."""
 
 from datetime import datetime, timedelta
 
@@ -10,7 +10,7 @@ from tests.notification.story import CaseStory, utc
 
 
 async def request_corrections(story: CaseStory) -> NewEventRow:
-    """On Tuesday 26 November 11:00, with time until Friday 29, 18:30."""
+    """Register a case and request corrections on Tuesday 26 November 11:00, due on Friday 29 November 18:30."""
     await story.register()
     return await story.add_event(
         "intake",

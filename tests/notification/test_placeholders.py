@@ -1,4 +1,4 @@
-"""A state as it is kept: what the edition says stands there as marks, which the reader's words take the place of."""
+"""Tests that the placeholders in a stored cabinet state are replaced with text in the reader's language."""
 
 import json
 from typing import Any

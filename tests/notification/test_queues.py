@@ -1,4 +1,4 @@
-"""Queues: each role sees its own open work of its provider, the most urgent first."""
+"""Tests of the work queues: each role sees its own open tasks at its provider, most urgent first."""
 
 from collections.abc import AsyncIterator
 from datetime import date, timedelta

@@ -1,4 +1,4 @@
-"""What people are given by lists, in whatever order it comes to be known."""
+"""Tests that benefits from beneficiary lists are shown, whatever the order in which the events arrive."""
 
 from collections.abc import AsyncIterator
 from datetime import UTC, date, datetime
@@ -23,7 +23,7 @@ BENEFIT = Giving(what="war-equated", count="5", sum="10605.00", first=date(2016,
 
 
 class BeneficiaryListPart:
-    """One person on it."""
+    """One part of a beneficiary list, with a single person."""
 
     def __init__(self, harness: NotificationHarness) -> None:
         self.harness, self.application, self.person = harness, uuid4(), uuid4()

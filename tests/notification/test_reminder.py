@@ -1,4 +1,4 @@
-"""Before a long term ends whoever is to act is reminded: seven days before, of terms of twenty working days and more."""
+"""Tests that a reminder is sent seven days before a time limit of twenty or more working days ends."""
 
 from datetime import datetime, timedelta
 from typing import cast
@@ -16,7 +16,7 @@ WEEK = timedelta(days=7)
 
 
 def case_in_expertise(*reminders: ActionDueSoon) -> Case:
-    """Shymkent, innovation projects: the materials are with the institute, whose term is 60 working days (§5.5)."""
+    """Return a Shymkent innovation case whose materials are with the institute, which has 60 working days (§5.5)."""
     builder = EventBuilder()
     before: list[CaseEvent] = []
     for step, outcome in (("register", "done"), ("assign", "done"), ("check", "admitted"), ("send", "done")):
@@ -26,7 +26,7 @@ def case_in_expertise(*reminders: ActionDueSoon) -> Case:
         *(CaseEvent(UUID(int=90), "notification", 1, event.name(), event) for event in reminders),
     ]
     published = load_all_editions()["shymkent-2019/innovation-projects"]
-    registration = cast("ApplicationRegistered", None)  # a deadline asks nothing of it
+    registration = cast("ApplicationRegistered", None)  # Deadlines do not read the registration.
     return Case("notification", str(UUID(int=1)), events, registration, published)
 
 

@@ -1,5 +1,7 @@
-"""The timeline of committed histories. Instants and deadlines worked by hand from the act (Almaty, UTC+6; a working day
-ends at 18:30, 12:30 UTC)."""
+"""Tests the timelines of the committed case histories against deadlines calculated by hand from the acts.
+
+Almaty is UTC+6, so a working day ends at 12:30 UTC (18:30 local time).
+"""
 
 from datetime import datetime
 
@@ -87,7 +89,7 @@ class TestRefusedCase:
 
 
 class TestRefusalOnlyTimeLimit:
-    """Shymkent §5.3 times the refusal only."""
+    """In Shymkent, §5.3 sets a time limit only for a refusal."""
 
     def test_admitting_check_is_not_listed_as_a_timed_action(self) -> None:
         codes = [a.action.code for a in completed_actions(f"{SHYMKENT}/granted")]

@@ -1,4 +1,4 @@
-"""The operator's page of regulations, before an interface that answers as it is told to."""
+"""Tests of the operator's pages for acts, against a stub API."""
 
 import pytest
 from starlette.responses import JSONResponse

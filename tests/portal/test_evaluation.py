@@ -1,4 +1,4 @@
-"""What the pages of an evaluation make of the interfaces' answers."""
+"""Tests of how the evaluation pages present the API's responses."""
 
 import httpx
 import pytest

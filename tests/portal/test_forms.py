@@ -1,4 +1,4 @@
-"""A command's form, from its schema to what is sent."""
+"""Tests of command forms, from the JSON Schema to the request body."""
 
 import pytest
 
@@ -71,7 +71,7 @@ async def test_typed_time_is_read_in_the_acts_time_zone():
 
 
 async def test_two_digit_year_is_still_converted_to_utc():
-    """Almaty was 5:07:48 ahead then."""
+    """In that year, Almaty's UTC offset is its local mean time, +5:07:48."""
     assert (await body_for(starts_at="0019-12-12T15:00"))["starts_at"] == "0019-12-12T09:52:12+00:00"
 
 

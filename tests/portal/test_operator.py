@@ -1,4 +1,4 @@
-"""What the pages of those who run an installation make of the interfaces' answers."""
+"""Tests of how the operator's and auditor's pages present the API's responses."""
 
 import re
 
@@ -28,7 +28,7 @@ def event_json(name, second, cause=None, service="intake", trace="a", rests_on=(
 
 
 def outline(line):
-    """Names, with what stands beside each."""
+    """Reduce a causal chain to event names, each with its side chains."""
     return [(f["id"], [outline(other) for other in f["beside"]]) if f["beside"] else f["id"] for f in line]
 
 

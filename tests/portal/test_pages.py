@@ -1,4 +1,4 @@
-"""Pages of the portal before an interface that answers as it is told to."""
+"""Tests of the portal's pages, against a stub API."""
 
 import base64
 import json
@@ -27,7 +27,11 @@ def fake_token(account="a1", role="head", seconds=900):
 
 
 def stub_api(**responses):
-    """`answers`: by the last part of the path; a number is a problem's status, a response is itself."""
+    """Return a stub API client and the list of requests that it receives.
+
+    `responses` is keyed by the last segment of the path. An integer is an error status, and a response object is sent
+    as is.
+    """
 
     async def endpoint(request):
         requests.append((request.method, request.url.path, dict(request.headers)))
@@ -244,7 +248,7 @@ async def test_unsupported_lang_parameter_falls_back_to_accept_language():
 
 
 async def test_each_scan_upload_gets_its_own_idempotency_key():
-    """A key that was used for other content is refused."""
+    """The API rejects an idempotency key that was already used for different content."""
     api, requests = stub_api(documents={"id": "d1", "after": ""}, register={"id": "a", "after": ""})
     papers = {"format": "documents", "upload": "/documents", "items": {"oneOf": [{"const": "plan", "title": "План"}]}}
     command = {
@@ -487,7 +491,7 @@ async def test_case_page_shows_the_terms_of_the_signed_contract(signed_case):
 
 @pytest.mark.parametrize("status", [403, 404])
 async def test_case_page_omits_a_contract_that_the_visitor_cannot_read(signed_case, status):
-    """404: an official who has applied for something too."""
+    """The API returns 404 to an official who is also an applicant."""
     api, _ = stub_api(**{CASE_ID: signed_case, f"{CASE_ID}x": status, "commands": []})
     response = await portal_browser(api, session=fake_token(role="head")).get(
         f"/cases/{CASE_ID}", headers={"Accept-Language": "ru"}

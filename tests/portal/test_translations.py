@@ -1,4 +1,4 @@
-"""What the pages say themselves."""
+"""Tests of the portal's own translated texts."""
 
 import re
 from pathlib import Path
@@ -19,7 +19,7 @@ def test_no_translation_key_is_defined_in_two_files():
 
 
 def test_no_translation_key_is_repeated_in_the_main_file():
-    """The second would silently be said in place of the first."""
+    """YAML would silently keep only the second definition."""
     names = re.findall(r"^([a-z-]+):", (Path(PORTAL_DIR) / "words.yaml").read_text(), re.M)
     assert sorted(names) == sorted(set(names))
 

@@ -1,4 +1,4 @@
-"""An invented procedure and facts about one application of it, for the rules that no act in the folder needs yet."""
+"""Builders for an invented procedure and its events, to test rules that no built-in act uses yet."""
 
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
@@ -17,12 +17,12 @@ BLANK_NAMES = {"kk": "-", "ru": "-", "en": "-"}
 
 
 def procedure_data(code: str = "karaganda-2019/new-business-ideas") -> dict[str, Any]:
-    """A procedure of the folder as its file writes it, to be changed by a test."""
+    """Return a built-in procedure as the plain data of its file, for a test to modify."""
     return load_all_editions()[code].edition.procedure.model_dump(mode="json", by_alias=True, exclude_unset=True)
 
 
 def modified_edition(code: str, offices: dict[str, Office] | None = None, **overrides: Any) -> PublishedEdition:
-    """A procedure of the folder with more said in it, as another edition."""
+    """Return a new edition of a built-in procedure with some fields replaced."""
     act = load_all_editions()[code].edition.act.model_copy(update={"offices": offices or {}})
     return to_published_edition(Edition(act=act, procedure=Procedure.model_validate(procedure_data(code) | overrides)))
 
@@ -39,7 +39,7 @@ def build_action(code: str, *steps: dict[str, Any], **overrides: Any) -> dict[st
 
 
 def build_procedure(actions: Sequence[dict[str, Any]], ends: Sequence[str] = ("notify",)) -> Procedure:
-    """A procedure of these actions; it ends when all the steps in `ends` are complete."""
+    """Build a procedure from these actions. It ends when all steps in `ends` are complete."""
     overrides = {
         "actions": list(actions),
         "ends": [{"after": list(ends), "outcome": "told", "assumed": True}],
@@ -50,7 +50,7 @@ def build_procedure(actions: Sequence[dict[str, Any]], ends: Sequence[str] = ("n
 
 
 class EventBuilder:
-    """The facts of one application, written one minute after another, each source counting its own versions."""
+    """Builds the events of one application, one minute apart, with a separate version counter for each service."""
 
     def __init__(self) -> None:
         self.events: list[CaseEvent] = []
@@ -82,7 +82,7 @@ class EventBuilder:
         return event
 
 
-# Registered, checked, sat on, recorded with signers, told.
+# A short procedure: register, check, hold a sitting, sign the protocol, notify.
 SHORT_PROCEDURE = build_procedure(
     [
         build_action("register", {"kind": "register", "role": "chancellery"}),
@@ -111,12 +111,12 @@ SHORT_PROCEDURE = build_procedure(
 
 
 def done_and_open_codes(case_progress: Progress) -> tuple[list[str], list[str]]:
-    """Done and open, by code."""
+    """Return the codes of the completed steps and of the open steps."""
     return [c.step.code for c in case_progress.done], [o.step.code for o in case_progress.open_steps]
 
 
 class ShortCase(EventBuilder):
-    """A case of the short procedure, told up to the sitting."""
+    """The events of a case of the short procedure, up to and including the sitting."""
 
     def __init__(self) -> None:
         super().__init__()

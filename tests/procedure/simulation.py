@@ -1,4 +1,4 @@
-"""A worked case played without any service: its acts become facts, and `progress` says what may come next."""
+"""Simulates a worked example case without any service, by turning each of its acts into events."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -17,11 +17,11 @@ from shared.procedure.kinds import DECISION_OUTCOMES, STEP_KINDS
 
 SIGNERS: tuple[str, ...] = ("member-1", "member-2")
 UNUSED_REGISTRATION = cast("ApplicationRegistered", None)
-"""What a registration says beside its facts' common part is asked for nowhere here."""
+"""A stand-in for the registration event, whose own fields the simulation never reads."""
 
 
 class SimulatedCase:
-    """The facts of a worked case, each written by the service that carries its step."""
+    """The events of a worked example case, each attributed to the service that performs its step."""
 
     def __init__(self, published: PublishedEdition, worked: WorkedCase) -> None:
         self.published, self.events, self.decision = published, list[CaseEvent](), ""
@@ -44,7 +44,9 @@ class SimulatedCase:
         return parse_local_time(text, self.zone)
 
     def _registration_moments(self, act: CaseAct) -> dict[str, datetime]:
-        """What the registration states: the receipt, and the close of the call that was open then."""
+        """Return the moments that the registration states: the receipt, the close of the open call, and a list's
+        day.
+        """
         receipt = self.parse_instant(act.receipt or act.at)
         procedure_calls = self.published.edition.procedure.calls
         open_call = procedure_calls.find_open(receipt, self.zone) if procedure_calls else None
@@ -74,7 +76,7 @@ class SimulatedCase:
         yield from SIGNERS if act.do == "sign-protocol" else (act.party,)
 
     def _protocol_signers(self, act: CaseAct) -> dict[str, tuple[str, ...]]:
-        """Whom a drawn protocol lists to sign it."""
+        """Return the signers that a `draw-protocol` act lists, by signing step."""
         return (
             {s.code: SIGNERS for s in self.case.get_steps_of_kind("sign-protocol")} if act.do == "draw-protocol" else {}
         )
@@ -90,7 +92,7 @@ class SimulatedCase:
         return act.outcome or act.counter or taken or decided
 
     def _complete_automatic_steps(self, at: datetime) -> None:
-        """What the system does by itself says what the step before it ended with."""
+        """Complete the open automatic steps, each with the outcome of the step before it."""
         for opened in self.case.progress.open_steps:
             if opened.step.automatic:
                 previous = opened.dependencies[0].step

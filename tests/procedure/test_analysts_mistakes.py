@@ -1,4 +1,4 @@
-"""What somebody gets wrong who writes a permit or a benefit for the first time is refused before any case can stand still."""
+"""Tests that typical mistakes of a first-time regulation author are rejected before a case can get stuck."""
 
 import shutil
 from pathlib import Path

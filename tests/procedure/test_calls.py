@@ -1,4 +1,4 @@
-"""Calls for applications: from the opening until just before the close, in the act's zone."""
+"""Tests that a call for applications is open from its opening until just before its close, in the act's time zone."""
 
 from datetime import datetime
 from typing import Any

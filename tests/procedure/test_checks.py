@@ -1,4 +1,4 @@
-"""Data that hang together badly aren't loaded, and say in which file and line and how to mend them."""
+"""Tests that an inconsistent procedure is not loaded, and that the error gives the file, the line and the fix."""
 
 from collections.abc import Callable
 from pathlib import Path
@@ -207,7 +207,7 @@ class TestUnpreparedResult:
 
 class TestProcedureWithoutDecision:
     def test_procedure_without_a_deciding_step_is_rejected(self) -> None:
-        """A result repeats a decision; it makes none."""
+        """Result steps have the outcomes `granted` and `refused`, but they only repeat a decision."""
         undecided = build_procedure(
             [
                 build_action("register", {"kind": "register", "role": "chancellery"}),
@@ -248,7 +248,7 @@ class TestFormChecks:
 
 
 class TestResultOnlyForGrants:
-    """Prepared once the applicant knows of the grant; a refusal ends with its notice."""
+    """The result is prepared only after the applicant is notified of a grant. A refusal ends with its notice."""
 
     @pytest.fixture
     def data(self) -> dict[str, Any]:
@@ -286,7 +286,7 @@ class TestYamlPositions:
         [
             (("code",), 1),
             (("actions", 0, "term"), 4),
-            (("actions", 1, "from", "first"), 6),  # what is missing stands where it ought to
+            (("actions", 1, "from", "first"), 6),  # A missing key gets the line of its parent.
             (("actions", 1, "actor"), 5),
         ],
     )

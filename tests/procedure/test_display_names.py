@@ -1,4 +1,4 @@
-"""What people call services, papers and questions: short, complete in three languages, and in no digest."""
+"""Tests that display names of services, documents and form fields are short and do not affect edition digests."""
 
 import shutil
 from datetime import UTC, datetime
@@ -31,10 +31,10 @@ RELEASED_DIGESTS = {
     "shymkent-2019/innovation-projects": "e33a473e806da9957834c74ce8ebe241fbe58ddd0411e10fa1f2c5a6f11f8017",
     "shymkent-2019/new-business-ideas": "dd227e5f54e68d7f231bac5ab921194ebe418c1018563557e22f9489268491d0",
 }
-"""As they were published with their first release; cases run on them."""
+"""The digests of the built-in editions at their first release. Existing cases refer to them."""
 CLERK = Caller(account=UUID(int=1), grants=(), language="ru", expires_at=datetime(2031, 1, 1, tzinfo=UTC))
 MAX_NAME_LENGTH = 60
-"""Characters that a phone shows in two lines."""
+"""The number of characters that fit on two lines of a phone screen."""
 
 
 def find_too_long(names: Names) -> list[str]:
@@ -43,7 +43,7 @@ def find_too_long(names: Names) -> list[str]:
 
 @pytest.fixture
 def operator_act(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """An operator's act, without words of its own."""
+    """The folder of an operator's act that has no wording file."""
     folder = Path(shutil.copytree(Path(__file__).parents[1] / "reglament" / "tobyl-2021", tmp_path / "tobyl"))
     monkeypatch.setenv("REGLAMENT_REGULATIONS", str(folder))
     return folder

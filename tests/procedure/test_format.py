@@ -1,4 +1,4 @@
-"""What the format accepts, what it refuses and where it says so, and that an edition is named by its text."""
+"""Tests of the regulation format: the built-in acts, rejected input, and the digests of editions."""
 
 import json
 from collections.abc import Callable
@@ -37,7 +37,7 @@ INNOVATION = EDITIONS["shymkent-2019/innovation-projects"].procedure
 
 
 def list_time_limits(procedure: Procedure) -> list[str]:
-    """Each action's paragraph and term, as a table."""
+    """Return one line per action, with its paragraph and time limit."""
     return [f"{a.paragraph} {a.term.count} {a.term.unit}" if a.term else f"{a.paragraph} -" for a in procedure.actions]
 
 
@@ -116,7 +116,7 @@ class TestShymkentInnovation:
         assert {INNOVATION.steps[code][0].code for code in steps} == {"protocol"}
 
 
-# Read in the texts: paragraph, term and the moment that it runs from, action by action.
+# Taken from the legal texts: each action's paragraph, time limit and starting moment.
 EXPECTED_ACTIONS = {
     "karaganda-2019/innovation-projects": [
         "§6.1 20 minutes receipt", "§6.2 1 working_days register", "§6.3 3 working_days check",
@@ -352,7 +352,7 @@ class TestEdition:
 
 
 class TestLegacyEdition:
-    """Who signs was told as two readings, one of them in use."""
+    """Older editions give the protocol's signers as two readings, one of which is in use."""
 
     def test_edition_with_legacy_signer_readings_still_loads(self) -> None:
         data = json.loads(to_published_edition(EDITIONS["karaganda-2019/new-business-ideas"]).text)

@@ -1,4 +1,4 @@
-"""The page for lawyers and the published schema say what the format is: their example loads, and every file fits."""
+"""Tests that the format's documentation and JSON Schema match the code: the example loads, and every act validates."""
 
 import json
 import re
@@ -26,7 +26,7 @@ FORMAT_DOCS = "".join(
 
 @pytest.fixture
 def example_act(tmp_path: Path) -> Path:
-    """The page's act and procedure, as somebody would copy them."""
+    """A folder with the example act, procedure and case, copied from the documentation."""
     act, procedure, case = re.findall(r"```yaml\n(.*?)```", FORMAT_DOCS, re.S)[:3]
     (tmp_path / "act.yaml").write_text(act)
     (tmp_path / "support.yaml").write_text(procedure)
@@ -79,7 +79,7 @@ class TestFormatDocumentation:
 
 
 def _load_act_files() -> list[tuple[Path, dict[str, Any]]]:
-    """Every file of the product's acts, dates as text."""
+    """Load every YAML file of the built-in acts, with dates as strings."""
     return [
         (p, json.loads(json.dumps(yaml.safe_load(p.read_text()), default=str)))
         for p in sorted(BUILT_IN_ACTS_DIR.glob("*/*.yaml"))

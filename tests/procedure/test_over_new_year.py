@@ -1,4 +1,4 @@
-"""Terms of the assistance at the turn of 2015: 1, 2, 4 and 7 January 2016 are days off."""
+"""Tests social assistance deadlines around New Year 2016, when 1, 2, 4 and 7 January are days off."""
 
 from datetime import date
 

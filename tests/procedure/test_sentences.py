@@ -1,4 +1,4 @@
-"""What is wrong in a regulation's files is told in each language."""
+"""Tests that error messages about regulation files exist in every language."""
 
 import ast
 import re
@@ -21,7 +21,7 @@ def string_literals(node: ast.AST) -> Iterator[str]:
 
 
 def translated_templates(source: Source) -> Iterator[str]:
-    """Each sentence that is said at once, or from a name that it was given in the same function."""
+    """Yield each template passed to `translate`, as a literal or through a variable of the same function."""
     for function in source.functions():
         assignments = [
             n for n in ast.walk(function) if isinstance(n, ast.Assign) and isinstance(n.targets[0], ast.Name)

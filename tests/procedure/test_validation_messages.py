@@ -1,4 +1,6 @@
-"""Each fault of a file is told once, with the line of what is wrong, in words of the format's page."""
+"""Tests that each error in a regulation file is reported once, with its line, in the terms of the format's
+documentation.
+"""
 
 from pathlib import Path
 
@@ -11,7 +13,7 @@ KARAGANDA_DIR = BUILT_IN_ACTS_DIR / "karaganda-2019"
 
 
 def load_errors_after_edit(tmp_path: Path, name: str, old: str, new: str) -> tuple[list[str], int]:
-    """What is told of a copy of Karaganda's data with something else in this file, each with its line; and the line changed."""
+    """Edit a copy of the Karaganda act and load it. Return the error messages and the number of the edited line."""
     for file in ("act.yaml", "new-business-ideas.yaml"):
         (tmp_path / file).write_text((KARAGANDA_DIR / file).read_text())
     text = (tmp_path / name).read_text()

@@ -1,4 +1,4 @@
-"""The cases worked by hand beside each procedure come out so by the rules alone, before any service runs them."""
+"""Tests that the rules alone, without any service, reproduce the hand-calculated example cases of each procedure."""
 
 import pytest
 

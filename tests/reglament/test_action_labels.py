@@ -1,4 +1,4 @@
-"""Worked cases as a play: every act has words and somebody who does it."""
+"""Tests for demo playback data: every scripted action has a title and an actor."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""How old a backup may be that is restored."""
+"""Tests for the age limit on backups that may be restored."""
 
 import json
 from datetime import UTC, datetime
@@ -11,7 +11,7 @@ from reglament.storage.restore import require_recent_backup
 
 
 def write_vault_backup(folder: Path, demonstration: bool) -> Path:
-    """As a backup of 18 December 2026 has it."""
+    """Write the metadata of a vault backup taken on 18 December 2026."""
     (folder / "installation.json").write_text(json.dumps({"demonstration": demonstration}))
     (folder / "taken.json").write_text(json.dumps({"at": "2026-12-18T10:00:00+00:00"}))
     return folder

@@ -1,4 +1,4 @@
-"""A case in the terminal: what was done and told, by its own hours and in its order, however wide the terminal is."""
+"""Tests for the terminal output of a case: timeline order, time zone, indentation and line width."""
 
 from io import StringIO
 from typing import Any
@@ -81,7 +81,7 @@ class TestEventWithoutStep:
             "meta": {"role": "institute-head"},
             "data": {"happened_at": "2024-10-16T04:30:00Z"},
         }
-        # five hours ahead of UTC since March 2024, as in all of the country
+        # All of Kazakhstan has been five hours ahead of UTC since March 2024.
         [event] = explain.tell({**CASE_STATE, "timeline": []}, [stored_event])["facts"]
         assert event["at"] == "2024-10-16T09:30:00+05:00"
 

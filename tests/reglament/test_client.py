@@ -1,4 +1,4 @@
-"""A caller of the REST interface that reads what it has just written."""
+"""Tests for the REST client: error messages, and retries while a read model catches up."""
 
 import httpx
 import pytest
@@ -12,7 +12,7 @@ NOT_FOUND_RESPONSE = httpx.Response(404, json={"code": "not-found"})
 
 
 def make_client(*responses: httpx.Response) -> Client:
-    """One whose server answers so, one after another."""
+    """Return a client whose mock server gives these responses in order."""
     remaining = iter(responses)
     return Client(httpx.AsyncClient(base_url="http://x", transport=httpx.MockTransport(lambda _: next(remaining))))
 

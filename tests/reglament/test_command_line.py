@@ -1,4 +1,4 @@
-"""The command line as a whole."""
+"""Tests for the command line as a whole: import time, help texts and argument validation."""
 
 import os
 import subprocess

@@ -1,4 +1,4 @@
-"""Pages of other sites ask the interfaces from a browser, where the operator names the site."""
+"""Tests for CORS: websites listed in ORIGINS may call the APIs from a browser."""
 
 import pytest
 

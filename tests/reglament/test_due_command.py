@@ -1,4 +1,4 @@
-"""`reglament due`, as a person or a program types it."""
+"""Tests for `reglament due`, run as a subprocess with arguments or JSON lines."""
 
 import json
 import os
@@ -18,13 +18,13 @@ def run_due(*arguments: str, lines: str = "", **environment: str) -> subprocess.
 
 class TestDueWithArguments:
     def test_due_prints_the_deadline_and_its_explanation(self) -> None:
-        """12:50 in Almaty: ten minutes to the break, ten after it."""
+        """From 12:50 in Almaty, ten minutes pass before the lunch break and ten after it."""
         output = run_due("2019-09-02T12:50+06:00", "20m").stdout.splitlines()
         assert output[0] == "2019-09-02T14:40:00+06:00"
         assert "  Time limit: 20 minutes" in output
 
     def test_due_uses_bundled_time_zones_not_the_systems(self, tmp_path: Path) -> None:
-        """Until March 2024 it was an hour later in Almaty, as it still is in Omsk: what an old system says of both."""
+        """Simulate outdated system data: until March 2024, Almaty had the offset that Omsk still has."""
         (tmp_path / "Asia").mkdir()
         (tmp_path / "Asia/Almaty").write_bytes((files("tzdata") / "zoneinfo/Asia/Omsk").read_bytes())
         output = run_due("2026-11-02T10:00+05:00", "2wd", PYTHONTZPATH=str(tmp_path)).stdout.splitlines()
@@ -37,7 +37,7 @@ class TestDueWithArguments:
         assert "3wd" in result.stderr
 
     def test_due_accepts_input_with_a_byte_order_mark(self) -> None:
-        """As Notepad and PowerShell write it."""
+        """Notepad and PowerShell start their files with a byte order mark."""
         request = {"zone": "Asia/Almaty", "from": "2019-03-07T11:00+06:00", "term": {"working_days": 3}}
         assert run_due(lines=f"\ufeff{json.dumps(request)}\n").stdout.startswith("2019-03-13T18:30:00+06:00")
 
@@ -53,12 +53,14 @@ class TestDueWithArguments:
 
 class TestDueWithProvider:
     def test_due_uses_the_providers_time_zone(self) -> None:
-        """Monday 2 September 2019, 09:30 in Atyrau (+05): one hour."""
+        """Count one hour from 09:30 on Monday 2 September 2019 in Atyrau (UTC+5)."""
         output = run_due("2019-09-02T09:30+05:00", "1h", "--provider", "atyrau-entrepreneurship").stdout.splitlines()
         assert output[0] == "2019-09-02T10:30:00+05:00"
 
     def test_due_uses_the_providers_own_working_hours(self, tmp_path: Path) -> None:
-        """Tobyl's department works from 08:00 to 17:00, also on Saturdays: one working day from Friday 5 February 2021."""
+        """Count one working day from Friday 5 February 2021. Tobyl's department works 08:00 to 17:00, Saturdays
+        included.
+        """
         act = shutil.copytree(Path(__file__).parent / "tobyl-2021", tmp_path / "tobyl-2021") / "act.yaml"
         hours = '{week: [mon, tue, wed, thu, fri, sat], hours: ["08:00", "17:00"], break: ["12:00", "13:00"], assumed: true}'
         act.write_text(f"{act.read_text()}working_time: {{tobyl-entrepreneurship: {hours}}}\n")
@@ -77,7 +79,7 @@ class TestDueWithProvider:
 
 class TestDueWithJsonLines:
     def test_due_answers_each_json_line_and_continues_after_a_bad_one(self) -> None:
-        """Friday 6 September 2019, one working day: Monday 9, 18:30."""
+        """One working day from Friday 6 September 2019 ends on Monday the 9th at 18:30."""
         good = '{"zone": "Asia/Almaty", "from": "2019-09-06T04:00Z", "term": {"working_days": 1}}'
         result = run_due("--json", lines=f"{good}\nnonsense\n\n{good}\n")
         output = [json.loads(line) for line in result.stdout.splitlines()]

@@ -1,4 +1,4 @@
-"""A table of facts imported from the command line into a running installation."""
+"""Tests for `reglament evaluation import` and `list` against a running installation."""
 
 import json
 import os
@@ -24,7 +24,7 @@ BODY_NAME = {"kk": "Басқарма", "ru": "Управление", "en": "Depa
 
 
 class EvaluatorCli:
-    """An evaluator who has logged in, and an evaluation that is open."""
+    """Runs `reglament evaluation` as a logged-in evaluator, and holds the id of an open evaluation."""
 
     def __init__(self, folder: Path, evaluation: str) -> None:
         self.folder, self.evaluation = folder, evaluation
@@ -79,7 +79,7 @@ class TestImport:
             "bin,name,kind,region,date,reporter,source,net-result\n990140000385,A,llp,61,2022-12-31,B,register: 1,5\n"
         )
         result = evaluator_cli.run("import", evaluator_cli.evaluation, str(invalid_table))
-        # the last digit doesn't check the others: 990140000384 is the number
+        # The check digit is wrong: the valid BIN is 990140000384.
         assert (result.returncode, result.stdout.splitlines()[1].partition(":")[0]) == (2, "A2")
 
     async def test_list_shows_the_evaluation_with_its_body(self, evaluator_cli: EvaluatorCli) -> None:

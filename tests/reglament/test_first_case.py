@@ -1,4 +1,4 @@
-"""The case that a new demonstration begins with, while others already use the pages."""
+"""Tests for the sample case that a new demo plays on its first start."""
 
 import asyncio
 from io import StringIO

@@ -1,4 +1,4 @@
-"""The invented applicant answers whatever a region's form asks."""
+"""Tests that the demo applicant can answer any question in a region's application form."""
 
 import pytest
 from jsonschema import Draft202012Validator

@@ -1,4 +1,4 @@
-"""Where an installation lies when nobody names a folder, and what it keeps of its logs there."""
+"""Tests for the default location of the data folder and for log rotation."""
 
 from pathlib import Path
 
@@ -11,7 +11,7 @@ from reglament.storage.log_files import LogRotator
 
 @pytest.fixture(autouse=True)
 def working_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """An empty folder to be in."""
+    """Change into an empty working directory and unset REGLAMENT_HOME."""
     directory = tmp_path / "here"
     directory.mkdir()
     monkeypatch.chdir(directory)

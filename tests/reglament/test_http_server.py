@@ -1,4 +1,4 @@
-"""What the HTTP server of a process bears from its callers, byte by byte."""
+"""Tests for how the HTTP server handles oversized, malformed and unusual requests on a raw socket."""
 
 import asyncio
 from collections.abc import AsyncIterator, Iterable, Iterator
@@ -14,7 +14,7 @@ TIMEOUT_SECONDS = 20
 
 
 async def body_length_app(scope: Scope, receive: Receive, send: Send) -> None:
-    """Answers with how long the body was."""
+    """ASGI app that responds with the length of the request body."""
     length, more = 0, True
     while more:
         message = await receive()
@@ -37,7 +37,7 @@ async def open_raw_connection() -> AsyncIterator[tuple[asyncio.StreamReader, asy
 
 
 async def send_in_pieces(pieces: Iterable[bytes]) -> tuple[int, str]:
-    """Status of the answer to what is sent piece by piece, until there is an answer; and its body, where its length is told."""
+    """Send the pieces until the server responds. Return the status, and the body if it has a Content-Length."""
     async with open_raw_connection() as (reader, writer):
         response_head = asyncio.ensure_future(reader.readuntil(b"\r\n\r\n"))
         for piece in pieces:

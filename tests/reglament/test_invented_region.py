@@ -1,7 +1,7 @@
-"""A region that nobody here has seen: written as data into a folder of its own, and run without a changed line of code.
+"""Tests that the acts of fictional regions run from their own data folder without any code change.
 
-Its executor registers, the institute is asked before the head checks, a call closes, the notice and the result go side by
-side and the issue waits for both.
+Tobyl's procedure is deliberately unusual: the executor registers, the institute is consulted before the head checks,
+calls close, and the notice and the result run in parallel before the issue.
 """
 
 import json
@@ -23,7 +23,7 @@ PROCEDURE = "tobyl-2021/startups"
 
 @pytest.fixture
 def act_folder(tmp_path: Path) -> Path:
-    """Where an operator put the region's data, beside nothing of ours."""
+    """Copy Tobyl's act to a folder outside the product, as an operator would."""
     return Path(shutil.copytree(Path(__file__).parent / "tobyl-2021", tmp_path / "regulations" / "tobyl"))
 
 
@@ -58,7 +58,7 @@ class TestDistrictWithoutCommission:
     def test_mysal_worked_case_runs_to_its_expected_outcome(
         self, act_folder: Path, service: str, case: str, outcome: str, last_valid_day: str | None
     ) -> None:
-        """`last`: the day on which what was given ends, three years from the decision of 26 March 2024."""
+        """`last_valid_day` is when the granted right ends: three years after the decision of 26 March 2024."""
         result = run_reglament(act_folder, "demo", "--json", "--procedure", f"mysal-2023/{service}", "--case", case)
         assert result.returncode == 0, result.stderr
         report = json.loads(result.stdout.splitlines()[-1])

@@ -1,4 +1,4 @@
-"""A PostgreSQL that somebody else runs: its administrator is no superuser, other systems have databases there."""
+"""Tests for running on a managed PostgreSQL: the administrator is no superuser and other systems share the server."""
 
 from pathlib import Path
 
@@ -48,7 +48,7 @@ async def settings(postgres: EmbeddedPostgres, tmp_path: Path) -> Settings:
 async def test_postgres_tls_accepts_only_the_right_certificate(
     postgres: EmbeddedPostgres, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """By what docker-compose.yml hands on to the process that looks at the server first."""
+    """Use the variables that docker-compose.yml passes to the `provision` process, which checks the server first."""
     for name in ("right", "wrong"):
         (tmp_path / name).mkdir()
     (right, tls), (wrong, _) = (

@@ -1,4 +1,4 @@
-"""Whether a log was restored behind its neighbours' copies is told by how far each stream goes."""
+"""Tests for detecting events lost in a restore, by comparing each stream with other services' copies."""
 
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
@@ -17,7 +17,7 @@ from tests.support.stores import open_empty_store
 
 @dataclass
 class Installation:
-    """A log of each service, in databases of other names than an installation's."""
+    """One test event store per service, in databases with test-specific names."""
 
     postgres: EmbeddedPostgres
     stores: dict[str, EventStore]
@@ -27,7 +27,7 @@ class Installation:
         return self.postgres.dsn(self.names[name], user)
 
     async def add_events(self, service: str, *positions: tuple[str, int]) -> None:
-        """Public facts of commission's, as its own or as copies."""
+        """Add the commission's public events to a service's store, as originals or as copies."""
         rows = [build_foreign_event(subject, version, service="commission") for subject, version in positions]
         await append_rows(
             self.stores[service], *(f._replace(origin=None) if service == "commission" else f for f in rows)
@@ -57,7 +57,8 @@ class TestSubscriberAheadInOneStream:
         self, installation: Installation
     ) -> None:
         await installation.add_events("commission", ("a", 1), ("b", 1), ("b", 2), ("c", 1))
-        await installation.add_events("intake", ("a", 1), ("a", 2), ("a", 3))  # fewer in all
+        # Fewer events in total than the commission has.
+        await installation.add_events("intake", ("a", 1), ("a", 2), ("a", 3))
         others = {"intake": 0, "expertise": 0, "notification": 0, "scoring": 0}
         assert await record_missing_events(installation) == {**others, "commission": 2}
         assert await installation.list_missing() == [("commission:a", 2), ("commission:a", 3)]
@@ -68,7 +69,7 @@ class TestSubscribersOnlyBehind:
         await installation.add_events("commission", ("a", 1), ("a", 2), ("b", 1))
         await append_rows(installation.stores["commission"], build_row("sitting:a", 1))
         await installation.add_events("intake", ("a", 1))
-        await installation.add_events("notification", ("a", 2))  # the first is parked
+        await installation.add_events("notification", ("a", 2))  # Version 1 is a dead letter.
         assert (await record_missing_events(installation))["commission"] == 0
 
 

@@ -1,4 +1,4 @@
-"""A log that was brought to another PostgreSQL by `pg_dump`: its transaction ids are still to come there."""
+"""Tests for an event store moved with `pg_dump`, whose transaction ids lie in the new server's future."""
 
 from collections.abc import AsyncIterator
 
@@ -49,7 +49,9 @@ async def test_subscribers_resume_without_gaps_after_a_moved_store_is_adopted(
     assert not await is_moved_store(store_database.owner_dsn)
     await simulate_move(store_database)
     await append_rows(store, build_foreign_event("written there", 1))
-    assert await read_unprocessed_subjects(store, REACTION_SUBSCRIPTION) == []  # as if nothing had come
+    assert (
+        await read_unprocessed_subjects(store, REACTION_SUBSCRIPTION) == []
+    )  # The subscriber would skip the new events.
     assert await is_moved_store(store_database.owner_dsn)
     await adopt_moved_store(store_database.owner_dsn, store_database.name)
     assert not await is_moved_store(store_database.owner_dsn)
@@ -67,7 +69,8 @@ async def test_concurrent_write_is_not_mistaken_for_a_moved_store(
 ) -> None:
     connection = await asyncpg.connect(store_database.owner_dsn)
     async with connection.transaction():
-        await connection.execute("select pg_current_xact_id()")  # as planning does
+        # Take a transaction id first, as query planning does.
+        await connection.execute("select pg_current_xact_id()")
         await append_rows(store, build_foreign_event("written meanwhile", 1))
         assert not await connection.fetchval(IS_MOVED_STORE_SQL)
     await connection.close()

@@ -1,4 +1,4 @@
-"""The command line beside a running installation: a case looked into, kept up, backed up and brought back."""
+"""Tests for the operator's commands against a running installation: inspection, maintenance, backup and restore."""
 
 import json
 import os
@@ -34,7 +34,7 @@ CASE_NUMBER = "KRG/2019/000001"
 
 
 class RunningDemo:
-    """A running demonstration with one refused case in it; `proxy`: an office's, which finds no way back to this machine."""
+    """A running demo with one refused case. `proxy` is an unreachable HTTP proxy that the commands must not use."""
 
     def __init__(self, system: SystemProcess, proxy: str) -> None:
         self.system, self.proxy = system, proxy
@@ -127,7 +127,8 @@ class TestDiagnosticCommands:
     async def test_verify_finds_no_differences_in_a_healthy_installation(self, demo: RunningDemo) -> None:
         report = demo.run_json("verify")
         assert (report["clean"], report["differences"]) == (True, [])
-        # The calendar, ten editions, the names of thirteen officials, the registration and the refusal; the notice of it.
+        # Intake: the calendar, ten editions, thirteen officials' names, the registration and the refusal. Notification:
+        # the notice.
         assert (report["facts"]["intake"], report["facts"]["notification"]) == (26, 1)
 
     async def test_verify_prints_a_difference_and_exits_with_1(self, demo: RunningDemo) -> None:

@@ -1,4 +1,4 @@
-"""What a process answers itself: each route says whom it is for, each command takes a key or needs none."""
+"""Test that each of a process's own routes declares its roles and whether it needs an idempotency key."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""A proxy that the environment names: what is sent in clear, and so the token, never goes there."""
+"""Tests that unencrypted requests, and the tokens in them, never go through a proxy set in the environment."""
 
 import ast
 import asyncio
@@ -19,12 +19,12 @@ PROXY_ARGUMENTS_BY_CALL = {
     "connect": {"proxy"},
     "websockets.connect": {"proxy"},
 }
-"""What opens a connection, and by which argument it is told whether a proxy may be on the way."""
+"""Calls that open a connection, with the arguments that control whether they use a proxy."""
 
 
 @asynccontextmanager
 async def recording_proxy(received: list[bytes]) -> AsyncIterator[str]:
-    """Its address; `came`: the beginning of all that it was sent."""
+    """Yield the URL of a fake proxy that appends the first line of each request to `received`."""
 
     async def record_request(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         received.append(await reader.readline())
@@ -75,7 +75,7 @@ def test_unusable_proxy_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def find_connection_calls() -> Iterator[tuple[str, set[str | None]]]:
-    """Where the product opens a connection, with the arguments that it names."""
+    """Yield each place where the product opens a connection, with the proxy arguments that it passes."""
     for source in list_sources("reglament", "services", "shared", "deploy"):
         for node in ast.walk(source.tree):
             if isinstance(node, ast.Call) and ast.unparse(node.func) in PROXY_ARGUMENTS_BY_CALL:

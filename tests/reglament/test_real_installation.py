@@ -1,4 +1,4 @@
-"""A real installation: no demonstration, the machine's own clock, an act of our own in force today, first accounts by hand."""
+"""Tests for a real (non-demo) installation: system clock, a custom act in force today, accounts created by hand."""
 
 import json
 import os
@@ -34,7 +34,7 @@ EXECUTOR_IIN = make_valid_number("80062230002")
 
 
 def write_act(folder: Path) -> None:
-    """Karaganda's procedure as another region's, in force since 2020."""
+    """Write a copy of Karaganda's procedure as another region's act, in force since 2020."""
     edition = load_all_editions()["karaganda-2019/new-business-ideas"].edition
     act = edition.act.model_dump(mode="json", by_alias=True, exclude_unset=True)
     act |= {"code": "invented-region", "in_force": {"since": "2020-01-01", "assumed": True}}

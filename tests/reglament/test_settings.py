@@ -1,4 +1,4 @@
-"""What a process of a distributed installation takes from its environment and its secrets."""
+"""Tests for reading a distributed process's settings from environment variables and secret files."""
 
 from pathlib import Path
 

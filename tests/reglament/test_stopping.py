@@ -1,4 +1,4 @@
-"""An installation that stops while something still holds on to it."""
+"""Test for shutting down an embedded installation while a resource is still in use."""
 
 import asyncio
 from pathlib import Path

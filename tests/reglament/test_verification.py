@@ -1,4 +1,4 @@
-"""How `verify` waits for what is on its way."""
+"""Test for how `reglament verify` waits for events in transit."""
 
 from typing import Any
 
@@ -14,7 +14,10 @@ DELAYED_EVENT = ["intake:b", 1, "id-b", "bb"]
 
 
 class FakeServices(Client):
-    """Intake has two facts, each in a part of its own. Commission never gets the first; the second comes late."""
+    """Fake API in which intake has two events in separate ranges.
+
+    Commission never gets the first and gets the second late.
+    """
 
     def __init__(self) -> None:
         self.polls = 0
@@ -31,7 +34,8 @@ class FakeServices(Client):
         if service != "commission":
             return [LOST_EVENT if first else DELAYED_EVENT]
         self.polls += not first
-        return [DELAYED_EVENT] if not first and self.polls > 2 else []  # not when it is compared, nor when it is listed
+        # Absent for the digest comparison and the first listing.
+        return [DELAYED_EVENT] if not first and self.polls > 2 else []
 
 
 class TestEventsInTransit:

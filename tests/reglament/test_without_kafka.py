@@ -1,4 +1,4 @@
-"""An installation over Kafka where no Kafka answers."""
+"""Test for starting in Kafka mode when no broker is reachable."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""An answer of the released program beside today's: what changed or is gone, where, in words."""
+"""Compares a response of the released version with the current one, and describes what changed or disappeared."""
 
 import json
 import re
@@ -10,18 +10,18 @@ from tests.released.releases import optional_list
 
 HERE = Path(__file__).parent
 UNCOMPARED_MEDIA_TYPES = ("application/pdf", "application/vnd.", "text/html", "image/")
-"""Of these only that they come is compared, not how they look."""
+"""For these media types, only the status and the type are compared, not the content."""
 VOLATILE_PATH_PATTERN = re.compile(r"\.(correlation|cursor)$")
-"""Differs from one request to the next."""
+"""Matches fields whose values differ from one request to the next."""
 DTSTAMP_PATTERN = re.compile(r"^DTSTAMP:.*\n?", re.MULTILINE)
 PROSE_PATH_PATTERN = re.compile(
     r"because|\.role_name$|\.status\.title$|\.messages\[\d+\]\.(title|text)$|^\[2\]\.(title|detail|fix)$"
 )
-"""Said anew at each reading, and free to be said better."""
+"""Matches texts that are rendered on each read. Their wording may change between releases."""
 
 
 def load_accepted_differences() -> list[re.Pattern[str]]:
-    """The differences that a mended fault makes, as `corrected.txt` names them, each with its reason."""
+    """Load the patterns of differences caused by bug fixes from `corrected.txt`. Each line must give a reason."""
     lines = [line for line in (HERE / "corrected.txt").read_text().splitlines() if line and not line.startswith("#")]
     reasons = {pattern.strip(): reason.strip() for pattern, _, reason in (line.partition(" # ") for line in lines)}
     assert all(reasons.values()), "a line of corrected.txt has no reason"
@@ -46,7 +46,7 @@ def is_reworded(was: Any, now: Any, at: str, translated: Collection[str]) -> boo
 
 
 def find_differences(old: Any, new: Any, path: str = "", translated: Collection[str] = ()) -> Iterator[str]:
-    """Each value that isn't as it was. What was added is fine: keys, rows with names of their own, lines of a calendar."""
+    """Yield each changed or removed value. Added keys, named rows and calendar lines are allowed."""
     if (
         old == new
         or VOLATILE_PATH_PATTERN.search(path)
@@ -66,7 +66,7 @@ def find_differences(old: Any, new: Any, path: str = "", translated: Collection[
 
 
 def _filter_to_old_rows(old: list[Any], new: list[Any]) -> list[Any]:
-    """Of today's rows those that there were, where rows have names."""
+    """Return only the new rows that also exist in the old list, if rows have identifiers."""
     names = [_row_id(row) for row in old]
     return new if None in names else [row for row in new if _row_id(row) in names]
 

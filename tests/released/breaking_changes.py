@@ -1,6 +1,6 @@
-"""What a client of the released interface would miss in today's: each thing that is gone, or narrower than it was.
+"""Finds breaking changes between the released API description and the current one.
 
-Additions say nothing here. What is sent (`taken`) may only widen; what is answered may only be said more exactly.
+Additions are allowed. The schema of an input (`is_input`) may only widen, and that of a response may only narrow.
 """
 
 from collections.abc import Iterator
@@ -16,12 +16,14 @@ METHODS = ("get", "put", "post", "delete", "patch", "head")
 
 @dataclass(frozen=True)
 class SchemaDocument:
-    """One description, whose references lead within itself."""
+    """An OpenAPI or JSON Schema document whose references are all internal."""
 
     root: Schema
 
     def alternatives(self, schema: Any) -> list[Schema]:
-        """Each form that a value may have: references followed, alternatives and lists of types taken apart."""
+        """Return each alternative of a schema, with references resolved and `anyOf`, `oneOf` and type lists
+        expanded.
+        """
         if not isinstance(schema, dict):
             return [{}]
         if reference := schema.get("$ref"):
@@ -42,12 +44,12 @@ class SchemaDocument:
 
 @dataclass(frozen=True)
 class SchemaComparison:
-    """The released description beside today's."""
+    """Compares a released API description with the current one."""
 
     released: SchemaDocument
     current: SchemaDocument
     cache: dict[Any, list[str]] = field(default_factory=dict)
-    """What was found about two schemas that have names, and taken or not."""
+    """The results for pairs of named schemas, by their references and direction."""
 
     def compare_operations(self) -> Iterator[str]:
         for path, methods in self.released.root["paths"].items():
@@ -100,7 +102,10 @@ class SchemaComparison:
                 )
 
     def compare_schemas(self, was: Any, now: Any, label: str, is_input: bool) -> Iterator[str]:
-        """Each form that there was has to be there still; an answer has no form of another type than before."""
+        """Yield the breaking changes between two schemas.
+
+        Each old alternative must remain, and a response may not gain a type.
+        """
         names = tuple(s.get("$ref", "") if isinstance(s, dict) else "" for s in (was, now))
         if all(names):
             if (names, is_input) not in self.cache:
@@ -118,7 +123,7 @@ class SchemaComparison:
                 yield f"{label} may be {new}"
 
     def _closest_match_problems(self, was: Schema, today: list[Schema], label: str, is_input: bool) -> list[str]:
-        """What the one of today's forms lacks that lacks least."""
+        """Return the problems of the current alternative that best matches the released one."""
         results: list[list[str]] = []
         for now in sorted(today, key=lambda now: now != was):
             results.append(list(self._compare_alternative(was, now, label, is_input)))
@@ -150,19 +155,19 @@ class SchemaComparison:
 
 
 def _merge_schemas(common: Schema, form: Schema) -> Schema:
-    """What holds for all alternatives, and for this one."""
+    """Merge the keywords shared by all alternatives into one alternative."""
     properties = {**form.get("properties", {}), **common.get("properties", {})}
     required = [*common.get("required", []), *form.get("required", [])]
     return {**common, **form} | ({"properties": properties, "required": required} if properties else {})
 
 
 def _parameter_schema(document: SchemaDocument, parameter: Schema) -> Schema:
-    """A parameter is a text or isn't there: nobody can send null."""
+    """Return a parameter's schema without null, because a parameter is either a string or absent."""
     return {"anyOf": [form for form in document.alternatives(parameter.get("schema")) if form.get("type") != "null"]}
 
 
 def _compare_enums(was: Schema, now: Schema, label: str, is_input: bool) -> Iterator[str]:
-    """Values that are listed one by one."""
+    """Yield the enum or const values that were removed, and new enum restrictions on an input."""
     before, today = (s.get("enum", [s["const"]] if "const" in s else None) for s in (was, now))
     if is_input and today is not None and before is None:
         yield f"{label} takes {today} alone"
@@ -179,10 +184,10 @@ def _compare_bounds(was: Schema, now: Schema, label: str) -> Iterator[str]:
 
 
 def compare_openapi(was: Schema, now: Schema) -> list[str]:
-    """What is gone or narrower in today's OpenAPI description."""
+    """Return the breaking changes in the current OpenAPI description."""
     return list(SchemaComparison(SchemaDocument(was), SchemaDocument(now)).compare_operations())
 
 
 def compare_json_schema(was: Schema, now: Schema, is_input: bool) -> list[str]:
-    """The same of one JSON Schema: as whoever writes such documents meets it, or (not `taken`) who reads them."""
+    """Return the breaking changes in one JSON Schema, for its writers (`is_input`) or for its readers."""
     return list(SchemaComparison(SchemaDocument(was), SchemaDocument(now)).compare_schemas(was, now, "", is_input))

@@ -1,5 +1,8 @@
-"""The forms in which facts lie in the logs. `python -m tests.released.stored` writes today's into stored.json, unless a fact of
-a form that stands there could no longer be read."""
+"""Records the schemas of all stored events, so that later releases can be checked against them.
+
+`python -m tests.released.stored` writes the current schemas to stored.json, unless an event of a recorded schema would
+become unreadable.
+"""
 
 import json
 import sys
@@ -22,7 +25,7 @@ ANNOTATION_KEYS = ("title", "description", "examples")
 
 
 def all_event_classes() -> dict[str, type[BaseModel]]:
-    """Private and public facts of every service, by stored name and version."""
+    """Return the domain and integration event classes of every service, by stored name and version."""
     by_name: dict[str, type[BaseModel]] = {}
     for service, public in OWNED.items():
         events = NODE_BUILDERS[service](EventStore(service, ""), NoVault(), SystemClock()).service.event_registry
@@ -40,7 +43,7 @@ def build_schemas(event_classes: dict[str, type[BaseModel]]) -> Schema:
 
 
 def find_unreadable_events(recorded: Schema, event_classes: dict[str, type[BaseModel]]) -> Iterator[str]:
-    """Why a fact of one of these forms can't be read as one of these classes. What an upcaster makes of it is its own test's."""
+    """Yield the reasons why a recorded event could not be read by these classes. Upcasters are tested separately."""
     now = build_schemas(event_classes)
     comparison = SchemaComparison(SchemaDocument(recorded), SchemaDocument(now))
     for name, form in recorded["facts"].items():
@@ -53,7 +56,7 @@ def find_unreadable_events(recorded: Schema, event_classes: dict[str, type[BaseM
 
 
 def _strip_annotations(schema: Any) -> Any:
-    """Without what only describes; a field may have such a name."""
+    """Remove titles, descriptions and examples from a schema, but keep properties that have those names."""
     if isinstance(schema, list):
         return [_strip_annotations(item) for item in schema]
     if not isinstance(schema, dict):

@@ -1,4 +1,4 @@
-"""A demonstration as the released program kept it: taken up by today's, whole, and answering everybody what it answered."""
+"""Tests that a backup made by the released version restores correctly and gives the same API responses as before."""
 
 import gzip
 import hashlib
@@ -32,7 +32,7 @@ UPLOADED_FILE = re.compile(r"/documents/[0-9a-f]{64}$|/scan$|/archive$")
 
 
 class RestoredInstallation:
-    """The running installation, and whoever asks it."""
+    """The restored, running installation, with a logged-in client for each person."""
 
     def __init__(self, http: httpx.AsyncClient, operator: Client, release: Path) -> None:
         self.http, self.people = http, {"operator": operator}
@@ -47,7 +47,7 @@ class RestoredInstallation:
         return self.people[person_name]
 
     async def fetch(self, person_name: str | None, path: str, language: str, recorded: Any) -> list[Any]:
-        """Status, type and content, once the answer is no older than what is known."""
+        """Return the status, media type and content of a GET, retrying until the read model has caught up."""
         headers = {"Accept-Language": language}
         if person_name is not None:
             headers["Authorization"] = f"Bearer {(await self.client_for(person_name)).token}"

@@ -1,4 +1,4 @@
-"""The comparison of interfaces lets additions pass and names what a client would miss."""
+"""Tests that the API comparison allows additions and reports breaking changes."""
 
 import copy
 from collections.abc import Callable

@@ -1,4 +1,4 @@
-"""Programs written for the released interfaces, facts and formats of data go on working."""
+"""Tests that clients of the released APIs, events and data formats keep working."""
 
 import json
 import re
@@ -35,7 +35,7 @@ LOST_BEFORE_PINNING = {
 
 @pytest.fixture(scope="module")
 def current_openapi(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:
-    """Today's OpenAPI documents by the name in their path; to be described a service needs no store."""
+    """The current OpenAPI documents, by the service name in their path. Building them needs no database."""
     home = Home.open(tmp_path_factory.mktemp("home"))
     nodes = [NODE_BUILDERS[service](EventStore(service, ""), NoVault(), SystemClock()) for service in SERVICES]
     app_by_prefix: dict[str, Any] = {
@@ -84,7 +84,7 @@ def test_no_schema_name_depends_on_a_module_path(current_openapi: dict[str, Any]
 
 @pytest.mark.parametrize("released", released_files("schemas/*.json"), ids=file_id)
 def test_data_valid_under_a_released_schema_is_still_accepted(released: Path) -> None:
-    """Facts that are stored and sent, and the data of regulations."""
+    """This covers stored and published events, and regulation files."""
     was, now = json.loads(released.read_text()), json.loads(CURRENT_SCHEMA_PATHS[released.name].read_text())
     assert (
         unexplained_differences(released.parents[1], released.stem, compare_json_schema(was, now, is_input=True)) == []
@@ -106,7 +106,7 @@ def release(request: pytest.FixtureRequest) -> Path:
 
 @pytest.fixture(scope="module")
 def asyncapi_documents(release: Path) -> tuple[Any, Any]:
-    """The description of all topics, released and today's."""
+    """The released and the current AsyncAPI document."""
     return yaml.safe_load((release / "asyncapi.yaml").read_text()), yaml.safe_load(ASYNCAPI.read_text())
 
 

@@ -1,4 +1,4 @@
-"""Whatever a release wrote into a log, every later one reads."""
+"""Tests that every release can read all events that earlier releases stored."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""Bodies for the tests: organisations of which everything is in order, but for what a test says."""
+"""Test data builders for organisations whose facts meet every criterion unless a test overrides them."""
 
 import json
 from collections.abc import Iterable, Mapping, Sequence
@@ -15,7 +15,7 @@ KIND_BY_PART = {
     "joint-stock-companies": "joint-stock-company",
     "llp-interests": "llp",
 }
-"""Which organisations each part of the sheet is about."""
+"""The kind of organisation that each part of the sheet covers."""
 REPORT_METADATA = {"source": {"kind": "document", "reference": "1-2"}, "date": "2023-02-01", "reporter": "accountant"}
 PASSING_FACTS: tuple[dict[str, Any], ...] = (
     {"fact": "net-result", "year": 2022, "amount": "10"},
@@ -35,7 +35,7 @@ PASSING_FACTS: tuple[dict[str, Any], ...] = (
 
 
 def make_bins(count: int) -> list[str]:
-    """The first BINs of ours, in order; numbers that are never issued are left out."""
+    """Return the first `count` valid test BINs, in order."""
     issued = (f"99014{n:06d}" for n in range(10_000_000))
     valid = (eleven + str(digit) for eleven in issued if (digit := compute_check_digit(eleven)) is not None)
     return list(islice(valid, count))
@@ -52,7 +52,7 @@ def get_fact_key(fact: Mapping[str, Any]) -> str:
 def build_fact_list(
     instead: Iterable[Mapping[str, Any]] = (), without: Sequence[str] = (), also: Iterable[Mapping[str, Any]] = ()
 ) -> list[dict[str, Any]]:
-    """The facts of an organisation in order: with some instead, without some, and with more reports."""
+    """Return the passing facts, with those in `instead` replaced, the keys in `without` removed, and `also` added."""
     changed = {get_fact_key(fact) for fact in instead}
     unchanged = [fact for fact in PASSING_FACTS if get_fact_key(fact) not in {*changed, *without}]
     return [REPORT_METADATA | dict(fact) for fact in (*unchanged, *instead, *also)]

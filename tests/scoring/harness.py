@@ -1,4 +1,4 @@
-"""An evaluating authority, a body that it evaluates, and whoever reports of one organisation, over HTTP on a real store."""
+"""Test harness for the scoring service: HTTP calls as evaluator, evaluated body or reporter, on a real event store."""
 
 import asyncio
 import json
@@ -24,7 +24,7 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 API_PREFIX = "/api/scoring/v1"
 SIGNING_KEY = Ed25519PrivateKey.generate()
 APRIL_2023 = datetime(2023, 4, 3, 5, tzinfo=UTC)
-"""Monday, 3 April 2023, 11:00 in Almaty, six hours ahead."""
+"""Monday 3 April 2023, 11:00 in Almaty (UTC+6)."""
 HEALTH_DEPARTMENT = {"kk": "Денсаулық сақтау басқармасы", "ru": "Управление здравоохранения", "en": "Health department"}
 EDUCATION_DEPARTMENT = {"kk": "Білім басқармасы", "ru": "Управление образования", "en": "Education department"}
 BODY_NAMES_BY_BIN = {"990140000384": HEALTH_DEPARTMENT, "990240000398": EDUCATION_DEPARTMENT}
@@ -33,7 +33,7 @@ Json = dict[str, Any]
 
 @dataclass
 class ScoringHarness:
-    """A running scoring service; `evaluation` is the one that most tests are about."""
+    """A running scoring service with test helpers. `evaluation` is the id of the evaluation under test."""
 
     node: Node
     http: AsyncClient
@@ -42,13 +42,13 @@ class ScoringHarness:
     body: str = ""
     evaluation: str = ""
 
-    # -- people
+    # -- access tokens
 
     def token(self, role: Role, **scope: Any) -> str:
         return self.token_with_grants(Grant(role=role, **scope))
 
     def token_with_grants(self, *grants: Grant) -> str:
-        """Of one account with all these grants."""
+        """Issue a token for one account that holds all these grants."""
         account = self.accounts.setdefault(grants[0].role, uuid4())
         return issue_token(SIGNING_KEY, account=account, grants=grants, language="en", lifetime=timedelta(minutes=10))
 
@@ -67,7 +67,7 @@ class ScoringHarness:
     def reporter_token(self, organisation: str) -> str:
         return self.token(Role.REPORTER, body=UUID(self.body), provider=organisation)
 
-    # -- over HTTP
+    # -- HTTP requests
 
     async def send(self, token: str, path: str, body: Any = None, method: str = "POST", **options: Any) -> Response:
         headers = {"Authorization": f"Bearer {token}", "Idempotency-Key": str(uuid4()), "Accept-Language": "en"}
@@ -75,7 +75,7 @@ class ScoringHarness:
         return await self.http.request(method, f"{API_PREFIX}{path}", json=body, headers=headers, **options)
 
     async def send_ok(self, token: str, path: str, body: Any = None, **options: Any) -> Json:
-        """A command that has to be taken; waits while the count catches up."""
+        """Send a command that must succeed and return its JSON. Retry while the read model catches up."""
         deadline = asyncio.get_running_loop().time() + TEST_TIMEOUT_SECONDS
         while True:
             response = await self.send(token, path, body, **options)
@@ -91,7 +91,7 @@ class ScoringHarness:
         return response.json()
 
     async def list_event_authors(self, organisation: str) -> list[tuple[str, str | None]]:
-        """In which role, for which organisation, each fact of this organisation was written down."""
+        """Return the role and provider recorded with each event of this organisation."""
         rows = await self.node.store.read_stream(f"organisation:{self.evaluation}:{organisation}")
         metas = [json.loads(row.meta) for row in rows]
         return [(meta["role"], meta.get("provider")) for meta in metas]
@@ -105,7 +105,7 @@ class ScoringHarness:
         assert (payload.get("code"), response.is_error) == (code, True), response.text
         return payload
 
-    # -- what happens
+    # -- steps of an evaluation
 
     def path(self, *more: str) -> str:
         return "/".join([f"/evaluations/{self.evaluation}", *more])
@@ -137,7 +137,7 @@ class ScoringHarness:
         await self.send_ok(self.evaluator_token, self.path("sending"))
 
     async def advance_to_approved(self) -> Json:
-        """Sent, agreed to, signed; the public facts about it are then in the log."""
+        """Send the sheet, agree to it as the body, and approve it."""
         await self.advance_to_sent()
         await self.send_ok(self.body_token, self.path("agreement"))
         return await self.approve()
@@ -151,7 +151,7 @@ class ScoringHarness:
         return data
 
     async def get_sheet(self, **params: Any) -> Json:
-        """The count once it has everything that was reported."""
+        """Return the sheet once it includes every reported fact."""
         async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             while True:
                 data: Json = await self.get(self.path("sheet"), **params)
@@ -160,7 +160,7 @@ class ScoringHarness:
                 await asyncio.sleep(0.01)
 
     async def list_published_events(self, kind: str) -> list[Json]:
-        """The public facts of this kind about the evaluation, as their readers have them."""
+        """Return the payloads of the evaluation's integration events of this type, in order."""
         rows = sorted(await self.node.store.read_subjects([self.evaluation]), key=lambda r: r.version)
         return [json.loads(r.data) for r in rows if r.type == kind]
 
@@ -193,7 +193,7 @@ def net_result_fact(year: int, amount: str | None, **other: Any) -> Json:
 
 
 def audits_fact(norm: str, *violations: int, **other: Any) -> Json:
-    """One audit of the norm for each number of violations; none: it wasn't audited."""
+    """Return an audits fact with one audit for each violation count. No counts means that the norm was not audited."""
     return make_fact("audits", norm=norm, audits=[{"on": "2022-09-15", "violations": v} for v in violations], **other)
 
 
@@ -202,6 +202,6 @@ def objects_fact(passporting: int = 0) -> Json:
 
 
 def complete_facts(now: str = "100.00", before: str = "50.00") -> list[Json]:
-    """All that the part of state institutions asks of one, at its best."""
+    """Return all facts required of a state institution, with values that earn the maximum points."""
     norms = [audits_fact(norm, 0) for norm in ("areas", "cars", "telephones-furniture")]
     return [net_result_fact(2022, now), net_result_fact(2021, before), *norms, objects_fact()]

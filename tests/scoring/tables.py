@@ -1,4 +1,4 @@
-"""Tables of facts to import, made for one test each."""
+"""Helpers that build and validate import tables of facts for tests."""
 
 from pathlib import Path
 
@@ -6,14 +6,17 @@ from services.scoring.importing.check import read_validated_rows, validate_fact_
 from services.scoring.sheet.facts import Organisation
 from shared.tables.check import CheckedTable
 
-# Weights 1 to 11: 9+18+8+20+18+10+11 = 94, 94 mod 11 = 6; with 22 for 11, 105, again 6; 4+20+55 = 79, 79 mod 11 = 2.
+# Check digits with weights 1 to 11: the weighted sums are 94, 105 and 79, which give 6, 6 and 2 modulo 11.
 BIN = "990240002116"
 OTHER_BIN = "990240002126"
 BIN_WITH_LEADING_ZEROS = "000140000052"
 
 
 def make_row(**cells: object) -> dict[str, object]:
-    """A good row that reports that the organisation is solvent; `cells` change or add, by the column's code with _ for -."""
+    """Return a valid row that reports solvency.
+
+    `cells` override or add columns, with `_` in place of `-` in the code.
+    """
     good = {
         "bin": BIN, "name": "«Үлгі» КМК", "kind": "state enterprise", "region": "61", "date": "2022-12-31",
         "reporter": "Chief accountant", "source": "document: No. 5", "solvent": "yes",
@@ -22,7 +25,7 @@ def make_row(**cells: object) -> dict[str, object]:
 
 
 class ImportResult:
-    """What came of importing a file as facts of 2022."""
+    """Result of validating a file as facts of 2022."""
 
     def __init__(self, file: Path) -> None:
         self.rows_file = file.with_suffix(".kept")
@@ -30,7 +33,7 @@ class ImportResult:
 
     @property
     def errors(self) -> list[tuple[str | None, str]]:
-        """(cell, code) of each problem."""
+        """The (cell, code) of each problem."""
         return [(problem.cell, problem.code) for problem in self.checked.problems]
 
     @property

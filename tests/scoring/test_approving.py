@@ -1,4 +1,4 @@
-"""What was approved stays as it was signed, whatever a later program would make of it."""
+"""Tests that an approved sheet keeps its signed text, even if a later release would serialise it differently."""
 
 import hashlib
 import json
@@ -25,7 +25,7 @@ BODY_ID = UUID(int=2)
 ACCOUNT_ID = UUID(int=3)
 NAME = Names(kk="Басқарма", ru="Управление", en="Department")
 StoredEvents = list[tuple[str, str]]
-"""Names and texts of private facts, as the log has them."""
+"""Domain events as stored: (name, JSON text)."""
 
 
 def make_figures(total: int) -> Figures:
@@ -71,7 +71,7 @@ def replay_evaluation(stored_events: StoredEvents) -> Evaluation:
 
 
 def rewrite_signed_text(stored_events: StoredEvents, **change: Any) -> StoredEvents:
-    """The log of a program that wrote its text in another form; what is signed is that text."""
+    """Return the events as an older release might have stored them, with the signed text in another format."""
     *before, (name, data) = stored_events
     text = "{ " + json.loads(data)["text"][1:-1] + ', "remark": "of an earlier form" }'
     signed_fields = {"text": text, "digest": hashlib.sha256(text.encode()).hexdigest()}
@@ -99,7 +99,7 @@ class TestApproval:
 
 class TestObjection:
     def test_objection_keeps_its_ground_after_the_ground_is_removed(self) -> None:
-        """The grounds are data: a later edition of them may name none of this code."""
+        """The grounds are configuration, so a later version may no longer have this code."""
         evaluation = make_open_evaluation()
         advance_to_sent(evaluation, total=2)
         objection = Objection(

@@ -1,4 +1,4 @@
-"""What each of those who take part may do, stage by stage, and the forms that pages ask it with."""
+"""Tests for the commands available to each role at each stage of an evaluation, and for their forms."""
 
 from collections.abc import AsyncIterator
 from typing import Any
@@ -15,14 +15,14 @@ SOURCE = {"kind": "document", "reference": "No. 7"}
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def scoring(postgres: EmbeddedPostgres) -> AsyncIterator[ScoringHarness]:
-    """The evaluation of one body for 2022, state institutions, is open."""
+    """Start the service with one open evaluation: state institutions, 2022."""
     async with start_scoring(postgres) as harness:
         await harness.open_evaluation()
         yield harness
 
 
 async def get_available_commands(scoring: ScoringHarness, *at: str, token: str | None = None) -> dict[str, Json]:
-    """By name, with what else tells several apart."""
+    """Return the available commands by name, or by `name:item` where several share a name."""
     data = await scoring.get("/".join([*(at or [scoring.path()]), "commands"]), token)
     return {":".join(filter(None, (c["name"], c["item"]))): c for c in data}
 
@@ -32,7 +32,7 @@ def list_unblocked(commands: dict[str, Json]) -> list[str]:
 
 
 def make_form_row(bin: str = CLINIC, **cells: str) -> dict[str, Any]:
-    """As the form sends it."""
+    """Return an organisation's data as the web form submits it."""
     about = {"bin": bin, "name": "Clinic", "region": "KZ-35", "date": "2023-02-01", "source": SOURCE}
     return {**about, "cells": {code.replace("_", "-"): value for code, value in cells.items()}}
 

@@ -1,4 +1,4 @@
-"""Charts, and the page that says the same in tables."""
+"""Tests for the SVG charts and for the HTML page with its equivalent tables."""
 
 from datetime import date
 from html.parser import HTMLParser
@@ -44,7 +44,8 @@ class TestPointsChart:
         bars = find_bars(render_points_chart(make_form("kk")), POINTS_COLOR)
         full_width = max(float(bar.get("width", 0)) for bar in bars)
         lengths = {round(float(bar.get("y", 0))): float(bar.get("width", 0)) / full_width for bar in bars}
-        assert [lengths[y] for y in sorted(lengths)] == [1.0, 0.0, 0.5, 1.0]  # 2, 0, 1 and 2 of 2; 2.3 isn't known
+        # 2, 0, 1 and 2 points out of 2; row 2.3 is unscored.
+        assert [lengths[y] for y in sorted(lengths)] == [1.0, 0.0, 0.5, 1.0]
 
     def test_maximum_bars_are_drawn_only_for_scored_rows(self) -> None:
         assert len(find_bars(render_points_chart(make_form("kk")), MAXIMUM_COLOR)) == 4
@@ -80,7 +81,7 @@ class TestChartMarkup:
 
 
 class PageParser(HTMLParser):
-    """The tables of a page as a screen reader has them, and every tag."""
+    """Collects a page's tags, captions and table cells, as a screen reader would see them."""
 
     def __init__(self, html: str) -> None:
         super().__init__()

@@ -1,4 +1,4 @@
-"""Whom a sheet names with a row, however many organisations there are: the count, on rows of the read model as they come."""
+"""Tests for which organisations a sheet lists per row, using records inserted directly into the read model."""
 
 from collections.abc import AsyncIterator
 from uuid import UUID
@@ -14,7 +14,7 @@ from tests.scoring.harness import APRIL_2023, ScoringHarness, start_scoring
 EDITION = find_edition_for_period(2022)
 PART = "state-institutions"
 ALL_PASSED_STANDINGS = "++." + "+.." * 4
-"""Five rows: no loss in either year, three norms kept, nothing to passport."""
+"""Standings for five rows: no loss in either year, three norms met, no assets awaiting a passport."""
 NORM_VIOLATED_STANDINGS = "++." + "-.." + "+.." * 3
 INSERT_STANDINGS_SQL = """insert into views.organisations(subject, evaluation, bin, name, region, version, facts, digest, standings, lacks)
   select $1 || bin, $1::uuid, bin, 'Organisation', 'KZ-10', 1, 6, repeat('0', 64), standings, lacks::jsonb
@@ -33,7 +33,7 @@ def make_bin(n: int) -> str:
 
 
 async def insert_standings(scoring: ScoringHarness, *standings: str, lacks: dict[int, str] | None = None) -> None:
-    """Organisations 0, 1, 2 …, each standing so; of some it is said what they lack."""
+    """Insert organisations 0, 1, 2 and so on with these standings. `lacks` gives the missing facts of some."""
     lacks_json = [(lacks or {}).get(n) for n in range(len(standings))]
     bins = [make_bin(n) for n in range(len(standings))]
     await scoring.node.store.pool.execute(INSERT_STANDINGS_SQL, scoring.evaluation, bins, list(standings), lacks_json)
@@ -53,7 +53,7 @@ class TestDecidingOrganisations:
         await insert_standings(scoring, *[ALL_PASSED_STANDINGS] * 297, *[NORM_VIOLATED_STANDINGS] * 3)
         result = await count_test_sheet(scoring, max_listed=2)
         rows = {row.number: row for row in result.sheet.rows}
-        # 3 of 300 violated the norm of row 2.1, the last by their numbers; all 300 kept that of row 2.2
+        # The last 3 of 300 violated the norm of row 2.1; all 300 met the norm of row 2.2.
         assert (rows["2.1"].outcome, rows["2.1"].named) == ("violated", (make_bin(297), make_bin(298)))
         assert (rows["2.2"].outcome, rows["2.2"].named) == ("none", (make_bin(0), make_bin(1)))
         assert (rows["2.1"].organisations, rows["2.2"].organisations, result.organisations) == (3, 300, 300)
@@ -61,7 +61,7 @@ class TestDecidingOrganisations:
 
 class TestMissingFacts:
     async def test_sheet_lists_only_the_missing_facts_that_block_a_row(self, scoring: ScoringHarness) -> None:
-        """Organisation 0 only lacks last year's result, for which nothing asks; 2 lacks the count of objects."""
+        """Organisation 0 lacks only last year's result, which is not needed. Organisation 2 lacks the objects fact."""
         lacks = {0: '[["1", "net-result:2021", "not-reported", true]]', 2: '[["3", "objects", "not-reported", false]]'}
         await insert_standings(
             scoring, "+?." + "+.." * 4, ALL_PASSED_STANDINGS, ALL_PASSED_STANDINGS[:-3] + "?..", lacks=lacks

@@ -1,4 +1,4 @@
-"""The sheet on paper: what the order's form has, in three languages, always the same bytes."""
+"""Tests for the sheet as PDF and XLSX: the official form in three languages, with deterministic output."""
 
 from dataclasses import replace
 from datetime import date
@@ -24,7 +24,7 @@ LISTED_BINS = ("990240002116", "990240002126")
 
 
 def make_sheet(part: str = "state-institutions", points: int | None = 1) -> Sheet:
-    """A sheet that gives the same points in each row, or lacks a fact in each."""
+    """Return a sheet with the same points in every row, or with a missing fact in every row for None."""
     edition, reason = find_edition_for_period(2022), Names(kk="Себебі", ru="Потому что", en="Because of that")
     rows = tuple(
         SheetRow(
@@ -56,7 +56,7 @@ def make_form(language: Language, sheet: Sheet | None = None, **about: Any) -> S
 
 
 def extract_pdf_text(content: bytes) -> str:
-    """The text of all pages, on one line."""
+    """Return the text of all pages as one line."""
     return " ".join(" ".join(page.extract_text() for page in PdfReader(BytesIO(content)).pages).split())
 
 
@@ -88,7 +88,7 @@ class TestSheetPdf:
 
 @pytest.mark.parametrize("language", LANGUAGES)
 class TestWholeSheet:
-    """One sheet in four parts, each with its own total (annex 2)."""
+    """The whole sheet has four parts, each with its own total (annex 2)."""
 
     PARTS = find_edition_for_period(2022).evaluation.parts
 
@@ -115,8 +115,9 @@ class TestWholeSheet:
         computed_label = {"kk": "Есептелген күні: ", "ru": "Рассчитан: ", "en": "Computed on: "}[language]
         note_positions = [position for position, text in enumerate(column) if str(text).startswith(computed_label)]
         assert len(note_positions) == len(title_positions)
-        assert min(note_positions) > max(title_positions)  # nothing of ours stands within the form
-        assert len(book.worksheets) == 1 + 2 * len(self.PARTS) + 1  # reasons and organisations; what one of them lacks
+        assert min(note_positions) > max(title_positions)  # Our notes come after the official form, not inside it.
+        # The form, two detail worksheets per part, and one for missing facts.
+        assert len(book.worksheets) == 1 + 2 * len(self.PARTS) + 1
 
 
 class TestPdfCharacters:
@@ -126,7 +127,9 @@ class TestPdfCharacters:
 
     def test_pdf_font_covers_every_character_allowed_in_a_bodys_name(self) -> None:
         all_letters = "".join(letter for letter in map(chr, range(0x10000)) if PRINTABLE_PATTERN.fullmatch(letter))
-        assert render_pdf(replace(make_form("kk"), body=all_letters))  # PDF/A refuses what its font can't show
+        assert render_pdf(
+            replace(make_form("kk"), body=all_letters)
+        )  # PDF/A rendering fails on a character that the font lacks.
 
     def test_pdf_prints_typst_markup_literally(self) -> None:
         body = "#panic() *x* $y$ \\ <b> @z =1+1"
@@ -176,7 +179,7 @@ class TestSheetWorkbook:
         assert [row[2] for row in cells[1:8]] == [1, None, 1, 1, 1, 1, 5]  # 2 is a heading
 
     def test_workbook_rows_are_tall_enough_for_their_text(self, language: Language) -> None:
-        """LibreOffice shows one line of a row that has none."""
+        """Without an explicit height, LibreOffice shows only the first line of a row."""
         first = load_workbook(BytesIO(render_workbook(make_form(language)))).worksheets[0]
         for row in first.iter_rows():
             lines = max(len(str(cell.value or "")) / first.column_dimensions[cell.column_letter].width for cell in row)

@@ -1,4 +1,4 @@
-"""An evaluation from its opening to its approval, over HTTP on a real store."""
+"""Tests for an evaluation's lifecycle from opening to approval, over HTTP on a real event store."""
 
 import asyncio
 import json
@@ -40,7 +40,7 @@ ARCHIVE = "050340000039"
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def scoring(postgres: EmbeddedPostgres) -> AsyncIterator[ScoringHarness]:
-    """The evaluation of one body for 2022, state institutions, is open."""
+    """Start the service with one open evaluation: state institutions, 2022."""
     async with start_scoring(postgres) as harness:
         await harness.open_evaluation()
         yield harness
@@ -181,7 +181,7 @@ class TestOpenEvaluation:
         # a violation found: row 2.1 falls from none (2) to violated (0); nothing else changes
         assert (change["row"], change["before"]["points"], change["after"]["points"]) == ("2.1", 2, 0)
         assert get_points_by_row(await scoring.get_sheet())["2.1"] == 2
-        # what couldn't be reported can't be supposed either
+        # A fact that could not be reported cannot be simulated either.
         other = {"fact": make_fact("audits", norm="areas", audits=[{"on": "2021-03-03", "violations": 1}])}
         await scoring.expect_refusal(
             scoring.evaluator_token, scoring.path("organisations", CLINIC, "effects"), other, code="misplaced-fact"
@@ -229,7 +229,7 @@ class TestOpenEvaluation:
         assert (page.status_code, page.headers["content-type"]) == (200, "text/html; charset=utf-8")
         behind = "<dt>Organisations whose newest facts aren't counted yet</dt><dd>1</dd>"
         assert behind not in unescape(page.text)
-        # as if the school's facts had been reported, and the count hadn't come that far
+        # Simulate a read model that does not have the school's facts yet.
         await scoring.report(SCHOOL, *complete_facts())
         await scoring.get_sheet()
         await scoring.node.store.pool.execute("delete from views.organisations where bin = $1", SCHOOL)
@@ -293,7 +293,7 @@ class TestClosedEvaluation:
         )
 
     async def test_reports_racing_with_closing_are_either_counted_or_refused(self, scoring: ScoringHarness) -> None:
-        """Twenty reports and the closing at once: what was taken is counted, what came later was refused."""
+        """Send twenty reports and the closing concurrently. Accepted reports are counted; later ones are refused."""
         bins = make_bins(20)
         payload = {"kind": "state-institution", "region": "KZ-35", "facts": complete_facts()}
         reports = [
@@ -323,7 +323,7 @@ class TestClosedEvaluation:
     async def test_computation_error_names_a_dead_lettered_organisation(self, scoring: ScoringHarness) -> None:
         await scoring.report(CLINIC, *complete_facts())
         await scoring.send_ok(scoring.evaluator_token, scoring.path("closing"))
-        await scoring.get_sheet()  # folded: the view has nothing to do with it any more
+        await scoring.get_sheet()  # Wait until the projection has processed the organisation.
         stream = f"organisation:{scoring.evaluation}:{CLINIC}"
         await scoring.node.store.pool.execute(
             "insert into held(reader, subject, tx, position, fact, error) values('organisations', $1, '1', 1, $2, 'ValueError')",
@@ -352,7 +352,7 @@ class TestClosedEvaluation:
     async def test_figures_are_computed_from_one_snapshot_of_the_read_model(
         self, scoring: ScoringHarness, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        """Between two statements the view is switched to rows of earlier facts, as by a rebuild."""
+        """Change the read model between two queries of the computation, as a rebuild could."""
         await scoring.report(CLINIC, *complete_facts())
 
         async def check_then_change_read_model(connection: Any, evaluation: UUID) -> None:

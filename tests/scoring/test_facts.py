@@ -1,4 +1,4 @@
-"""FACTS: what may be reported, which of several reports counts, and the published schema."""
+"""Tests for facts: validation, resolving several reports of one fact, and the published JSON Schema."""
 
 import json
 from typing import Any
@@ -23,7 +23,7 @@ def as_assumed(fact: dict[str, Any]) -> dict[str, Any]:
 
 
 def resolve_net_result(*reports: dict[str, Any]) -> str | None:
-    """The year's net result that counts, or None where the reports contradict each other."""
+    """Return the net result that counts among these reports, or None if they conflict."""
     fact = resolve_facts(build_organisation(0, "llp-interests", without=["net-result:2022"], also=reports).facts)[
         "net-result:2022"
     ]
@@ -59,13 +59,13 @@ class TestFactResolution:
 
 
 class TestPlanWithoutIndicators:
-    """Annex 1 §6 and §7.1 ask about the same key indicators."""
+    """Annex 1 §6 and §7.1 concern the same key indicators, so their facts can contradict each other."""
 
     NO_INDICATORS: dict[str, Any] = {"fact": "indicators", "indicators": []}
     NO_QUALITY: dict[str, Any] = {"fact": "plan-quality", "measurable": False, "tied": False}
 
     def check_resolved(self, *reports: dict[str, Any]) -> tuple[bool, bool]:
-        """Whether quality and indicators of the plan are known."""
+        """Return whether the plan quality fact and the indicators fact are resolved."""
         effective = resolve_facts(
             build_organisation(0, "llp-interests", without=["plan-quality", "indicators"], also=reports).facts
         )

@@ -1,4 +1,4 @@
-"""What people do to tables of facts, and what comes of it."""
+"""Tests for parsing and validating tables of facts, including the mistakes that people and spreadsheets make."""
 
 import gc
 import tracemalloc
@@ -25,7 +25,7 @@ class TestCsvImport:
         assert [organisation.bin for organisation in parsed] == ["080140003214", BIN_WITH_LEADING_ZEROS]
 
     def test_csv_import_rejects_a_short_bin_that_lacks_more_than_zeros(self, tmp_path: Path) -> None:
-        """Thirteenth month: nobody's BIN begins with 0990."""
+        """No BIN starts with 0990, because 90 is not a month."""
         assert ImportResult(write_csv(tmp_path / "facts.csv", [make_row(bin="99024000211")])).errors == [
             ("A2", "not-twelve-digits")
         ]
@@ -282,7 +282,7 @@ class TestImportTemplate:
 
 
 def test_long_cells_are_not_cached(tmp_path: Path) -> None:
-    """Each of 60 cells has 700 indicators of its own: remembered, what was made of them would take some 20 MB."""
+    """Each of the 60 cells holds 700 distinct indicators. Caching their parsed values would take about 20 MB."""
     rows = [make_row(bin=n, indicators=f"{n}: 1: 2: more is better; " * 700) for n in make_bins(60)]
     file = write_csv(tmp_path / "facts.csv", rows)
     gc.collect()

@@ -1,4 +1,4 @@
-"""A file of facts that is imported into an evaluation, over HTTP on a real store."""
+"""Tests for importing a file of facts into an evaluation, over HTTP on a real event store."""
 
 import asyncio
 import hashlib
@@ -39,7 +39,7 @@ CLEAN_AUDIT = "2022-10-03: 0"
 
 
 def make_csv_row(bin: str, now: str = "100.00", areas: str = CLEAN_AUDIT, source: str = "register: 47") -> str:
-    """All that the part of state institutions asks of one organisation."""
+    """Return a CSV row with all facts required of a state institution."""
     prefix = f"{bin},Organisation {bin},state institution,KZ-35,2023-02-01,accounting department,{source}"
     return f"{prefix},{now},50.00,{areas},{CLEAN_AUDIT},{CLEAN_AUDIT},0,0,0"
 
@@ -57,7 +57,7 @@ async def scoring(postgres: EmbeddedPostgres) -> AsyncIterator[ScoringHarness]:
 
 @pytest.fixture(autouse=True)
 def validate_in_process(monkeypatch: pytest.MonkeyPatch) -> None:
-    """In this process: one of its own would take a second for each of these small tables (test_checking_apart has it)."""
+    """Validate in this process, since a subprocess costs a second per table. test_validation_subprocess covers that."""
 
     async def validate_in_thread(validate: partial[CheckedTable], _: AsyncProgressCallback) -> CheckedTable:
         return await asyncio.to_thread(validate)
@@ -177,7 +177,7 @@ class TestValidFile:
         before = await count_events(scoring)
         response = await upload_file(scoring, make_csv(*[make_csv_row(n) for n in good], other))
         [error] = response.json()["errors"]
-        # below the headings stand as many good rows as a part has
+        # One full batch of valid rows follows the heading row.
         assert (error["pointer"], error["code"]) == (
             f"/file/C{upload.ROWS_PER_BATCH + 2}",
             "other-kind-of-organisation",
@@ -227,7 +227,7 @@ class TestImportIdempotency:
 
 
 class PausedValidation:
-    """The check of a table, which takes as long as a test wants it to."""
+    """Replacement for table validation that reports progress, then waits until the test lets it continue."""
 
     def __init__(self) -> None:
         self.started, self.resume = asyncio.Event(), asyncio.Event()
@@ -275,7 +275,7 @@ class TestImportInProgress:
         third = await upload_file(scoring, make_csv(make_csv_row(make_bins(3)[2])))
         assert (third.json()["code"], third.headers["Retry-After"]) == ("overloaded", "10")
         paused.resume.set()
-        # two files at once into one evaluation: the second may have to wait for the first's last part
+        # With two concurrent files for one evaluation, the second may be refused until the first is complete.
         assert {(await task).status_code for task in sending} <= {200, 409}
 
     async def test_cancelled_import_is_marked_broken_off(
@@ -331,7 +331,7 @@ class TestInvalidFile:
 
 class TestInterruptedImport:
     async def simulate_interrupted_import(self, scoring: ScoringHarness, content: bytes, folder: Path) -> None:
-        """The first part of the file was taken, then the process died."""
+        """Import only the first batch of a file, as if the process had then crashed."""
         first = make_bins(1)
         caller = verify_token(SIGNING_KEY.public_key(), scoring.evaluator_token)
         all_rows = _parse_organisations(content, folder)

@@ -1,4 +1,4 @@
-"""The authority sees in one list what each evaluation waits for, and finds an organisation among many."""
+"""Tests for the list of evaluations with their next steps, and for searching organisations."""
 
 from collections.abc import AsyncIterator
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""What is known of one organisation after whatever was said of it by either side."""
+"""Tests for the ManagedOrganisation aggregate: which facts count after reports from both sides."""
 
 from datetime import UTC, datetime
 from uuid import UUID
@@ -12,7 +12,7 @@ SETTLEMENT_REASON = "The act was annulled in part."
 
 
 def make_car_audit(violations: int, source: str = "Act 5") -> Audits:
-    """What an audit of cars found."""
+    """Return a fact with one audit of the norm for cars and this many violations."""
     fact = FACT_ADAPTER.validate_python(
         {
             "fact": "audits",
@@ -35,7 +35,7 @@ def make_organisation() -> ManagedOrganisation:
 
 
 def get_effective_violations(organisation: ManagedOrganisation) -> int | None:
-    """As many as count; None while that is contradictory."""
+    """Return the number of violations that counts, or None while the reports conflict."""
     fact = resolve_facts(organisation.scoring_input.facts)["audits:cars"]
     assert fact is None or isinstance(fact, Audits)
     return fact.audits[0].violations if fact else None
@@ -88,7 +88,7 @@ class TestSettledFact:
     def test_settlement_lists_the_reports_it_overrules(self) -> None:
         organisation = make_settled_organisation()
         organisation.report([make_car_audit(1, "Letter 8")], "evaluated", NOW)
-        # the authority's own report says what was settled; the two letters say otherwise
+        # The authority's own report matches the settlement; the two letters differ from it.
         overruled = [(f.source.reference, f.content) for f in organisation.overruled_facts if f.source]
         assert overruled == [("Letter 7", make_car_audit(0).content), ("Letter 8", make_car_audit(1).content)]
 

@@ -1,4 +1,4 @@
-"""Facts of the authority and of the side that it evaluates, over HTTP on a real store."""
+"""Tests for facts reported by the authority and by the evaluated side, over HTTP on a real event store."""
 
 from collections.abc import AsyncIterator
 from uuid import UUID, uuid4
@@ -16,7 +16,7 @@ SETTLEMENT = {"fact": audits_fact("cars", 3, source="Act 5"), "reason": "No. 1 w
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def scoring(postgres: EmbeddedPostgres) -> AsyncIterator[ScoringHarness]:
-    """Of two audits of cars in the clinic, the authority settled that the one with three violations counts."""
+    """Start with two conflicting car audits of the clinic, settled in favour of the one with three violations."""
     async with start_scoring(postgres) as harness:
         await harness.open_evaluation()
         await harness.report(CLINIC, *complete_facts(), audits_fact("cars", 3, source="Act 5"))
@@ -25,7 +25,7 @@ async def scoring(postgres: EmbeddedPostgres) -> AsyncIterator[ScoringHarness]:
 
 
 async def get_car_norm_points(scoring: ScoringHarness) -> int | None:
-    """The points of row 2.2."""
+    """Return the points of row 2.2, the norm for cars."""
     points: dict[str, int | None] = {row["number"]: row["points"] for row in (await scoring.get_sheet())["rows"]}
     return points["2.2"]
 
@@ -37,7 +37,7 @@ class TestAuthorityDecisions:
         await scoring.report(CLINIC, audits_fact("cars", 0, source="Act 5"), token=scoring.reporter_token(CLINIC))
         assert await get_car_norm_points(scoring) == 0
         overruled = (await scoring.get(scoring.path("organisations", CLINIC)))["set_aside"]
-        # what No. 1 said before it was settled, and what the clinic read in act 5 since
+        # The report from No. 1 before the settlement, and the clinic's later reading of Act 5.
         assert [(f["source"]["reference"], f["audits"][0]["violations"]) for f in overruled] == [
             ("Act 5", 0),
             ("No. 1", 0),

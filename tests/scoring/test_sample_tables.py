@@ -1,4 +1,4 @@
-"""The prepared tables come to the sheets that were worked out by hand beside them."""
+"""Tests that the sample tables produce the sheets that were calculated for them by hand."""
 
 from pathlib import Path
 from typing import Any

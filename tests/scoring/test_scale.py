@@ -1,4 +1,4 @@
-"""The data of the 2022 evaluation beside the order's annexes, and data that don't hold together."""
+"""Tests that the 2022 scoring rules match the annexes of order 47, and that inconsistent rules are rejected."""
 
 import shutil
 from collections.abc import Callable

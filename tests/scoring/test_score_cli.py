@@ -1,4 +1,4 @@
-"""`reglament score` and lint of the evaluation, as somebody at a terminal sees them."""
+"""Tests for `reglament score` and for linting an evaluation act."""
 
 import json
 import re
@@ -99,7 +99,7 @@ class TestScoreWithCompleteFacts:
 
 
 class TestReadmeExample:
-    """What the page beside the data tells people to write."""
+    """The example of a facts file in the README of the evaluation act."""
 
     def test_readme_example_produces_the_documented_sheet(self, folder: Path) -> None:
         (example,) = re.findall(

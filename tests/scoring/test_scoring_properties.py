@@ -1,4 +1,4 @@
-"""What holds for the sheet of any body whatever."""
+"""Property-based tests: invariants that hold for the sheet of any body."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -18,7 +18,7 @@ PART_STRATEGY = st.sampled_from(sorted(KIND_BY_PART))
 NORMS = ("areas", "cars", "telephones-furniture", "special-vehicles")
 SUBMISSIONS = [{"due_by": "2022-06-01", "given_on": day} for day in (None, "2022-05-05", "2022-07-07")]
 NO_INDICATORS: dict[str, Any] = {"fact": "indicators", "indicators": []}
-"""Contradicts that indicators are measurable or tied."""
+"""A plan without indicators, which conflicts with a report of measurable or tied indicators."""
 
 Body = list[dict[str, Any]]
 
@@ -87,7 +87,7 @@ COMPLETE_CHANGES_STRATEGY = st.fixed_dictionaries(
 def body_strategy(
     draw: st.DrawFn, changes: st.SearchStrategy[dict[str, Any]] = CHANGES_STRATEGY, min_size: int = 0
 ) -> tuple[str, Body]:
-    """A part with a body of up to four organisations of its kind; `COMPLETE` ones lack nothing."""
+    """Draw a part and up to four organisations of its kind. With `COMPLETE_CHANGES_STRATEGY`, no fact is missing."""
     part = draw(PART_STRATEGY)
     item = draw(st.lists(changes, min_size=min_size, max_size=4))
     return part, [build_organisation_json(i, part, **change) for i, change in enumerate(item)]
@@ -98,7 +98,7 @@ def score_body(part: str, body: Sequence[dict[str, Any]]) -> Sheet:
 
 
 def list_fact_positions(body: Body) -> list[tuple[int, int]]:
-    """Where in a body something could still be violated: organisation and fact."""
+    """Return the (organisation index, fact index) of every fact in a body."""
     return [(i, j) for i, item in enumerate(body) for j, _ in enumerate(item["facts"])]
 
 
@@ -115,7 +115,10 @@ VIOLATION_BY_FACT: dict[str, dict[str, Any]] = {
 
 
 def add_violation(fact: dict[str, Any]) -> dict[str, Any]:
-    """The fact with a violation in it; last year's loss is none of this year."""
+    """Return the fact changed into a violation.
+
+    Last year's result is left alone, since it is not this year's violation.
+    """
     if fact["fact"] == "net-result":
         return fact | ({"amount": "-1"} if fact["year"] == 2022 else {})
     return fact | VIOLATION_BY_FACT[fact["fact"]]
@@ -186,7 +189,7 @@ def test_organisations_of_another_kind_change_nothing(body: tuple[str, Body]) ->
 
 @given(body_strategy(), body_strategy())
 def test_what_if_prediction_matches_a_full_recount(body: tuple[str, Body], other: tuple[str, Body]) -> None:
-    """The tallies moved by one organisation are those counted anew."""
+    """Moving one organisation in the tallies must give the same result as counting all of them again."""
     part, organisations = body
     old = parse_facts(*organisations)
     new: Facts = parse_facts(

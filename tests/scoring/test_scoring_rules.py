@@ -1,4 +1,4 @@
-"""Questions and rules beside the readings that the product's data don't use, and what a change of one fact changes."""
+"""Tests for the scoring rules under alternative interpretations, and for tallies, verdicts and what-if changes."""
 
 import json
 import shutil
@@ -37,7 +37,7 @@ ENTERPRISES = "state-enterprises"
 
 
 def edition_with_choices(**answers: str) -> ScaleEdition:
-    """The edition with other answers where the text is silent."""
+    """Return the 2022 edition with different answers to its questions of interpretation."""
     data = json.loads(EDITION.text)
     for choice in data["scale"]["choices"]:
         choice["in_use"] = answers.get(choice["code"].replace("-", "_"), choice["in_use"])
@@ -49,7 +49,7 @@ def get_row(number: str, part: str = ENTERPRISES, edition: ScaleEdition = EDITIO
 
 
 def make_tally(**standings: int) -> Tally:
-    """`against=2, kept=3`: so many now, nothing of the year before."""
+    """Return a tally of this year's standings only, such as `against=2, kept=3`."""
     names: dict[str, Standing] = {"kept": "for", "against": "against", "apart": "apart", "missing": "missing"}
     return Tally.from_counts(StandingCount(names[name], None, n) for name, n in standings.items())
 
@@ -120,7 +120,7 @@ class TestAlternativeInterpretations:
 
 class TestShareRule:
     def make_graded_row(self) -> PartRow:
-        """Up to a tenth failed: 2 still."""
+        """Return the solvency row, changed to give full points while at most a tenth of the organisations fail."""
         data = json.loads(EDITION.text)
         solvency = next(c for c in data["scale"]["criteria"] if c["number"] == "7.2")
         solvency["outcomes"][0]["at_most"] = "0.1"

@@ -1,4 +1,4 @@
-"""Sheets worked by hand from the order, row by row: outcome, points, who decided, and what is missing."""
+"""Tests against sheets calculated by hand from order 47: outcomes, points, deciding organisations and missing facts."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The check of a table of facts in a process of its own, with all that it is told about the evaluation."""
+"""Tests for validating a table of facts in a subprocess."""
 
 from functools import partial
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""The sheets that were worked by hand, `sheets/<part>.yaml`, as questions with their answers."""
+"""Load the hand-calculated sheets in `sheets/<part>.yaml`, each with its input facts and expected result."""
 
 import json
 from collections.abc import Iterator
@@ -13,12 +13,12 @@ from tests.scoring.builders import build_organisation_json, nth_bin, parse_facts
 
 SHEETS_FOLDER = Path(__file__).parent / "sheets"
 ExpectedRow = tuple[str, int, list[str]]
-"""Outcome, points, and the BINs of those who decided it."""
+"""A row's outcome, its points, and the BINs of the organisations that decided it."""
 
 
 @dataclass(frozen=True)
 class WorkedSheet:
-    """One worked sheet. `missing`: row, BIN, fact and why; the total is None then."""
+    """One hand-calculated sheet. `missing` lists (row, BIN, fact, reason); if it is not empty, `total` is None."""
 
     part: str
     name: str

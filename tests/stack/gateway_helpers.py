@@ -1,4 +1,4 @@
-"""Plain ASGI apps behind a front door, each served on a port of its own."""
+"""Helpers that serve plain ASGI apps on their own ports, behind the gateway."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -15,7 +15,7 @@ from reglament.http_server import bind_socket, serve_app
 
 @asynccontextmanager
 async def running_app(app: ASGIApp) -> AsyncIterator[str]:
-    """The app's base URL."""
+    """Serve an ASGI app on a free local port and yield its base URL."""
     with bind_socket("127.0.0.1", 0) as listener:
         async with serve_app(app, listener):
             yield f"http://127.0.0.1:{listener.getsockname()[1]}"
@@ -23,7 +23,7 @@ async def running_app(app: ASGIApp) -> AsyncIterator[str]:
 
 @asynccontextmanager
 async def gateway_to_intake(upstreams: str) -> AsyncIterator[str]:
-    """A front door before intake, which answers where `told` says; its base URL."""
+    """Run a gateway that forwards intake's routes to `upstreams`, and yield its base URL."""
     async with (
         Proxies({"intake": Upstreams(upstreams)}) as proxy,
         running_app(PrefixRouter(proxy.apps, not_found_app)) as url,
@@ -33,7 +33,7 @@ async def gateway_to_intake(upstreams: str) -> AsyncIterator[str]:
 
 @asynccontextmanager
 async def gateway_to_portal(upstreams: str) -> AsyncIterator[str]:
-    """A front door before the portal, which answers where `told` says; its base URL."""
+    """Run a gateway that forwards page requests to the portal at `upstreams`, and yield its base URL."""
     async with (
         Proxies({"portal": Upstreams(upstreams)}) as proxy,
         running_app(PrefixRouter(proxy.apps, proxy.pages)) as url,
@@ -59,7 +59,7 @@ async def read_body(receive: Receive) -> bytes:
 
 
 async def close_without_response(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-    """A server that takes a request and dies over it."""
+    """Read a request's headers and close the connection, like a server that crashes."""
     await reader.readuntil(b"\r\n\r\n")
     writer.close()
 

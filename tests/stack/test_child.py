@@ -1,4 +1,4 @@
-"""A process under the supervisor, at instants of a clock that the test moves."""
+"""Unit tests of how the supervisor starts, restarts and stops one child process, on a simulated clock."""
 
 import signal
 from dataclasses import dataclass, field
@@ -10,7 +10,7 @@ from reglament.stack.child import Phase, SupervisedProcess
 
 @dataclass
 class FakeProcess:
-    """A process of the test's making."""
+    """A fake process that records the signals it receives."""
 
     pid: int
     code: int | None = None
@@ -25,7 +25,7 @@ class FakeProcess:
 
 @dataclass
 class ChildHarness:
-    """A child, and every process that it has started."""
+    """A supervised child, and every fake process that it has started."""
 
     once: bool = False
     ready: bool = False
@@ -46,7 +46,7 @@ class ChildHarness:
 
 @pytest.fixture
 def ready_child() -> ChildHarness:
-    """Ready since the instant 0."""
+    """A child that has been ready since time 0."""
     harness = ChildHarness(ready=True)
     harness.tick_at(0, 0)
     return harness

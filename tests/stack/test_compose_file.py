@@ -1,4 +1,4 @@
-"""docker-compose.yml: valid by the Compose specification's own schema, and safe as the design asks."""
+"""Tests that docker-compose.yml follows the Compose schema and the project's security rules."""
 
 import json
 import re

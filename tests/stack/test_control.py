@@ -1,4 +1,4 @@
-"""What the command line and the supervisor tell one another in the home."""
+"""Tests of the state and request files through which the CLI and the supervisor communicate."""
 
 import os
 from pathlib import Path
@@ -23,7 +23,7 @@ from reglament.stack.control import (
 
 @pytest.fixture
 def running_state(tmp_path: Path) -> StackState:
-    """Noted by a supervisor that lives: this process."""
+    """The saved state of a live supervisor, which is the test process itself."""
     row = ProcessRow("intake-api-1", "intake", "api", 4711, 18001, ready=True)
     state = StackState(os.getpid(), get_process_start_time(os.getpid()) or 0, "http://127.0.0.1:8000", [row])
     write_state(tmp_path, state)
@@ -69,7 +69,7 @@ class TestWithoutSupervisor:
             read_state(tmp_path)
 
     def test_state_left_by_a_killed_supervisor_is_ignored(self, running_state: StackState, tmp_path: Path) -> None:
-        # Its number lives on, in a process that began later.
+        # Its pid has been reused by a process that started later.
         write_state(
             tmp_path,
             StackState(running_state.supervisor, running_state.begun - 1, running_state.url, running_state.processes),

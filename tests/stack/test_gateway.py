@@ -1,4 +1,4 @@
-"""HTTP through the front door, with plain apps behind it."""
+"""Tests of HTTP requests through the gateway, with plain ASGI apps as upstreams."""
 
 import asyncio
 import os
@@ -22,7 +22,7 @@ from tests.stack.gateway_helpers import (
 
 
 class RecordingApp:
-    """Answers with what it was asked, and remembers it."""
+    """An app that records each request and responds with its own name."""
 
     def __init__(self, name: str = "echo") -> None:
         self.name = name

@@ -1,4 +1,4 @@
-"""Pages through the front door: what goes there, what a browser sees while the portal is away, and answers without an end."""
+"""Tests of portal pages through the gateway: routing, the page shown while the portal is down, and event streams."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -33,7 +33,7 @@ class TestPortalRouting:
         assert (get_response.status_code, get_response.headers["retry-after"]) == (503, "2")
         assert "Страница вот-вот откроется" in get_response.text
         assert "refresh" in get_response.text
-        assert "refresh" not in post_response.text  # else the form would be lost
+        assert "refresh" not in post_response.text  # a refresh would lose the submitted form
 
 
 class TestOversizedForm:
@@ -50,7 +50,7 @@ class TestOversizedForm:
 
 
 class EventStreamApp:
-    """Tells of a change, then of nothing; knows when its listener has gone."""
+    """An app that streams one server-sent event and then waits. It records when the client disconnects."""
 
     def __init__(self) -> None:
         self.disconnected = asyncio.Event()

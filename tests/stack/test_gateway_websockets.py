@@ -1,4 +1,4 @@
-"""WebSockets through the front door, with plain apps behind it."""
+"""Tests of WebSockets through the gateway, with plain ASGI apps as upstreams."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -14,7 +14,7 @@ from tests.stack.gateway_helpers import gateway_to_intake, running_app
 
 
 class EchoSocketApp:
-    """Says back what it hears; `bye` makes it close with 4401. Remembers how it was left."""
+    """A WebSocket app that echoes messages and closes with 4401 on `bye`. It records the client's close code."""
 
     def __init__(self) -> None:
         self.headers: dict[bytes, bytes] = {}

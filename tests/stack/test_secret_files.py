@@ -1,4 +1,4 @@
-"""The folder of secrets that every process is given its own part of."""
+"""Tests of the secrets folder, from which each process gets only the secrets it needs."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""What the supervisor loads once and forks must hold nothing that two processes can't both have."""
+"""A test that the code which the supervisor preloads before forking holds nothing that processes cannot share."""
 
 import subprocess
 import sys

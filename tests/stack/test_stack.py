@@ -1,4 +1,4 @@
-"""`reglament stack`: an installation that was embedded goes on as many processes over Kafka."""
+"""Tests of `reglament stack`, which runs a formerly embedded installation as many processes over Kafka."""
 
 import json
 import os
@@ -26,7 +26,7 @@ REGIONAL_ACT_DIR = Path(__file__).parents[1] / "reglament" / "tobyl-2021"
 
 
 def run_cli(stack: StackProcess, *arguments: str) -> Any:
-    """What a command of the command line prints as JSON."""
+    """Run a CLI command against the stack and return the JSON on its last line of output."""
     completed = subprocess.run(
         [REGLAMENT_EXECUTABLE, *arguments],
         env=cli_environment(stack),
@@ -39,7 +39,7 @@ def run_cli(stack: StackProcess, *arguments: str) -> Any:
 
 
 def start_second_stack(stack: StackProcess, **extra_env: str) -> tuple[int, str]:
-    """Exit code and words of another start on its home."""
+    """Try to start another stack in the same home folder. Return its exit code and error output."""
     again, env = [str(REGLAMENT_EXECUTABLE), "stack"], cli_environment(stack, **extra_env)
     completed = subprocess.run(again, env=env, capture_output=True, text=True, timeout=TIMEOUT_SECONDS)
     return completed.returncode, completed.stderr
@@ -67,7 +67,10 @@ def get_process_row(stack: StackProcess, name: str) -> ProcessRow:
 
 @pytest.fixture(scope="module")
 def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[StackProcess]:
-    """Its home was an embedded installation's, which has run a case; it has a region's act of its own."""
+    """A running stack with a regional act.
+
+    Its home folder comes from an embedded installation that has run one case.
+    """
     new_stack = StackProcess(tmp_path_factory.mktemp("stack") / "home", replicas=1)
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("REGLAMENT_REGULATIONS", str(REGIONAL_ACT_DIR))

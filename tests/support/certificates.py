@@ -1,4 +1,4 @@
-"""A certificate for a server on this machine, which vouches for itself."""
+"""A self-signed TLS certificate for a test server on this machine."""
 
 import ssl
 from datetime import UTC, datetime, timedelta
@@ -13,7 +13,10 @@ from cryptography.x509.oid import NameOID
 
 
 def create_self_signed_certificate(folder: Path, address: str = "127.0.0.1") -> tuple[Path, ssl.SSLContext]:
-    """The file by which clients know it, and what its server answers with; its key is beside it, in key.pem."""
+    """Return the certificate file for clients and the TLS context for the server.
+
+    The key is written to key.pem next to it.
+    """
     key, now = generate_private_key(SECP256R1()), datetime.now(UTC)
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, address)])
     builder = x509.CertificateBuilder(

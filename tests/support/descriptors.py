@@ -1,4 +1,4 @@
-"""The limit of this process's descriptors, lowered for a while: who is started within has it too."""
+"""Temporarily lower this process's file descriptor limit. Child processes started meanwhile inherit it."""
 
 import os
 import resource
@@ -18,7 +18,7 @@ def limit_open_files(limit: int) -> Iterator[None]:
 
 @contextmanager
 def exhaust_connection_capacity() -> Iterator[None]:
-    """None may stay open any more; there is room for some fifty that come and go."""
+    """Use up descriptors until no long-lived connection is allowed. About fifty remain for short requests."""
     descriptors = [os.open(os.devnull, os.O_RDONLY)]
     try:
         while descriptors[-1] < 200:

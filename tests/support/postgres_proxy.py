@@ -1,4 +1,4 @@
-"""What may stand between the services and PostgreSQL: a port that leads to the server's socket."""
+"""A TCP proxy in front of the test PostgreSQL's socket. It simulates TLS, a connection pooler or a vanished host."""
 
 import asyncio
 import ssl
@@ -13,8 +13,10 @@ SSL_REQUEST_CODE = 80877103
 
 
 class PostgresProxy:
-    """Carries bytes both ways. `tls`: who asks for it gets it here; `takes`: whether settings of sessions are taken,
-    which a pooler refuses."""
+    """Forwards bytes in both directions, and terminates TLS if `tls` is given.
+
+    With `accepts_settings=False` it rejects session settings, as a pooler does.
+    """
 
     def __init__(
         self, postgres: EmbeddedPostgres, tls: ssl.SSLContext | None = None, accepts_settings: bool = True
@@ -24,7 +26,7 @@ class PostgresProxy:
         self._writers: list[asyncio.StreamWriter] = []
 
     def freeze_connections(self) -> None:
-        """Nothing more comes through the connections of this moment, and nobody is told; new ones work."""
+        """Silently stop forwarding on the current connections. New connections still work."""
         for task in self._forwarding_tasks:
             task.cancel()
 
@@ -69,7 +71,7 @@ async def _forward(source: asyncio.StreamReader, target: asyncio.StreamWriter) -
 
 @asynccontextmanager
 async def run_proxy(proxy: PostgresProxy) -> AsyncIterator[int]:
-    """Its port on this machine."""
+    """Run the proxy on a free loopback port and yield the port."""
     server = await asyncio.start_server(proxy.serve, "127.0.0.1", 0)
     try:
         yield server.sockets[0].getsockname()[1]

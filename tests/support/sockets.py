@@ -1,4 +1,4 @@
-"""Somebody who watches what tells of changes, over a real server."""
+"""A WebSocket client for testing live updates against a real server."""
 
 import asyncio
 import json
@@ -31,7 +31,7 @@ async def receive_frame(socket: ClientConnection) -> dict[str, Any]:
 
 
 async def wait_for_close(socket: ClientConnection) -> tuple[int, str]:
-    """The close that comes in the end, whatever came before it."""
+    """Discard frames until the socket closes, and return the close code and reason."""
     async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
         with pytest.raises(ConnectionClosed):
             await _discard_frames(socket)

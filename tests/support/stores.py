@@ -1,4 +1,4 @@
-"""Databases for tests: each log and vault in one of its own, with roles as in an installation; a clock that stands."""
+"""Test databases: each event store and vault gets its own, with the same roles as in production. Also a fixed clock."""
 
 import asyncio
 from collections.abc import Callable, Iterable
@@ -32,7 +32,7 @@ LIST_TABLES_SQL = (
 
 @dataclass
 class FixedClock:
-    """Legal time that stands still until a test moves it."""
+    """A legal clock that changes only when a test sets it."""
 
     at: datetime = MARCH_2019
 
@@ -42,7 +42,7 @@ class FixedClock:
 
 @dataclass(frozen=True)
 class ScratchDatabase:
-    """A database of one test's own, and its two roles."""
+    """A database that belongs to one test, with its owner role and its service role."""
 
     postgres: EmbeddedPostgres
     name: str
@@ -57,11 +57,12 @@ class ScratchDatabase:
 
 
 async def create_scratch_database(postgres: EmbeddedPostgres) -> ScratchDatabase:
-    """A new empty database with an owner's role and a service's role, nobody else's."""
+    """Create an empty database with its own owner role and service role."""
     name = uuid4().hex.translate(DIGITS_TO_LETTERS)
     admin = await asyncpg.connect(postgres.dsn("postgres"))
     try:
-        if await admin.fetchval("show fsync") == "on":  # hundreds of databases: seconds for each checkpoint
+        # with hundreds of databases, each checkpoint would take seconds
+        if await admin.fetchval("show fsync") == "on":
             await admin.execute("alter system set fsync = off")
             await admin.execute("select pg_reload_conf()")
         await ensure_database(admin, name)
@@ -75,12 +76,11 @@ COUNT_OTHER_SESSIONS_SQL = (
     " where datname = current_database() and pid <> pg_backend_pid() and backend_type = 'client backend'"
 )
 _issued_databases: dict[str, list[tuple[ScratchDatabase, EventStore | Vault]]] = {}
-"""Stores by service, and the vaults: what was closed is emptied and given again, since making a database takes longer
-than most tests."""
+"""The databases handed out, by service or `vault`. Closed ones are emptied and reused, since creating one is slow."""
 
 
 async def open_empty_store(postgres: EmbeddedPostgres, service: str, size: int = 8) -> EventStore:
-    """The open, empty, migrated log of a service, its own migrations included; whoever asks closes it."""
+    """Open an empty event store with the kernel's and the service's migrations applied. The caller must close it."""
     scratch_database = await _reuse_closed_database(postgres, service) or await _create_migrated_database(
         postgres, service
     )
@@ -90,7 +90,7 @@ async def open_empty_store(postgres: EmbeddedPostgres, service: str, size: int =
 
 
 async def open_empty_vault(postgres: EmbeddedPostgres) -> Vault:
-    """An empty vault that may be written to; whoever asks closes its pool."""
+    """Open an empty, writable vault. The caller must close its pool."""
     scratch_database = await _reuse_closed_database(postgres, VAULT) or await _create_vault_database(postgres)
     vault = Vault(await open_pool(scratch_database.dsn, 4, asyncpg.Record))
     _issued_databases[VAULT].append((scratch_database, vault))
@@ -106,7 +106,7 @@ async def _reuse_closed_database(postgres: EmbeddedPostgres, name: str) -> Scrat
 
 
 def exclude_from_reuse(store: EventStore) -> EventStore:
-    """A log whose database a test is going to change in form: nobody is given it again."""
+    """Prevent this store's database from being reused, because the test will change its schema."""
     issued = _issued_databases[store.service]
     issued[:] = [(scratch_database, other) for scratch_database, other in issued if other is not store]
     return store
@@ -137,7 +137,7 @@ async def _create_vault_database(postgres: EmbeddedPostgres) -> ScratchDatabase:
 
 
 async def _try_truncate(scratch_database: ScratchDatabase) -> bool:
-    """As on the first day: no facts, no read models. False when somebody still uses it."""
+    """Delete all data from the database. Return False, and delete nothing, if it is still in use."""
     connection = await asyncpg.connect(scratch_database.owner_dsn)
     try:
         is_unused = await _wait_until_unused(connection)
@@ -149,7 +149,7 @@ async def _try_truncate(scratch_database: ScratchDatabase) -> bool:
 
 
 async def _wait_until_unused(connection: Any) -> bool:
-    """A session just closed stays for a moment."""
+    """Return True once no other session uses the database. A session that was just closed lingers for a moment."""
     for _ in range(100):
         if not await connection.fetchval(COUNT_OTHER_SESSIONS_SQL):
             return True
@@ -166,5 +166,5 @@ def build_minimal_service(
     stored: dict[str, type[Any]] | None = None,
     publish: Callable[..., Iterable[tuple[str, PublicFact]]] = publish_nothing,
 ) -> ServiceDefinition:
-    """A service of these private facts; nothing of it is public unless `publish` says so."""
+    """Build a service definition with these domain events. It publishes nothing unless `publish` is given."""
     return ServiceDefinition(name, EventRegistry(stored or {}), publish)

@@ -1,4 +1,4 @@
-"""A command at a terminal, answered as a person does: each question when it is read."""
+"""Run a command in a pseudo-terminal and answer each prompt when it appears, as a person would."""
 
 import os
 import pty
@@ -7,7 +7,10 @@ from pathlib import Path
 
 
 def run_in_terminal(command: Sequence[str | Path], answers: Mapping[str, str], home: Path) -> str:
-    """All that stood on the screen. `answers`: by a word of the question, in their order."""
+    """Run the command and return all of its output.
+
+    `answers` maps a word of each prompt to the reply, in prompt order.
+    """
     child, terminal = pty.fork()
     if child == 0:
         os.execve(command[0], [str(word) for word in command], {**os.environ, "REGLAMENT_HOME": str(home)})
@@ -17,7 +20,7 @@ def run_in_terminal(command: Sequence[str | Path], answers: Mapping[str, str], h
             output += chunk
             if pending_answers and pending_answers[0][0] in output.rpartition("\n")[2] and output.endswith(": "):
                 os.write(terminal, f"{pending_answers.pop(0)[1]}\n".encode())
-    except OSError:  # the terminal is closed with the command
+    except OSError:  # the terminal closes when the command exits
         pass
     finally:
         os.close(terminal)

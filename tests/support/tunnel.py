@@ -1,4 +1,4 @@
-"""A server of this machine, reached by TLS too."""
+"""A TLS tunnel to a test server on this machine."""
 
 import asyncio
 import ssl
@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager, suppress
 
 @asynccontextmanager
 async def open_tls_tunnel(port: int, context: ssl.SSLContext) -> AsyncIterator[int]:
-    """Another port, at which whoever comes by TLS reaches this one."""
+    """Yield a new port that accepts TLS connections and forwards them to `port`."""
 
     async def handle_connection(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         upstream_reader, upstream_writer = await asyncio.open_connection("127.0.0.1", port)

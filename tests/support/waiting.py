@@ -1,4 +1,4 @@
-"""Running what runs for ever beside a test, and waiting for what it brings about."""
+"""Run background loops during a test, and wait for their effects."""
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
@@ -8,12 +8,12 @@ from typing import Any
 from shared.kernel.runtime.cancellation import cancel_and_wait
 
 TEST_TIMEOUT_SECONDS = 180
-"""Seconds: only a broken program takes that long, on however loaded a machine."""
+"""Only broken code takes this long, however loaded the machine is."""
 
 
 @asynccontextmanager
 async def run_in_background(*loops: Coroutine[Any, Any, None]) -> AsyncIterator[None]:
-    """The loops run within it; one that ends by an error fails the test."""
+    """Run the loops during the `async with` block. A loop that raises an error fails the test."""
     tasks = [asyncio.create_task(loop) for loop in loops]
     try:
         yield
@@ -24,7 +24,7 @@ async def run_in_background(*loops: Coroutine[Any, Any, None]) -> AsyncIterator[
 
 
 async def eventually(condition: Callable[[], Awaitable[bool]]) -> None:
-    """Returns when it holds; PATIENCE without is a failure."""
+    """Poll until the condition is true. Fail after TEST_TIMEOUT_SECONDS."""
     async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
         while not await condition():
             await asyncio.sleep(0.005)

@@ -1,4 +1,4 @@
-"""Files of rows as programs write them; the tests of every kind of table have theirs from here."""
+"""Helpers that write rows to CSV and XLSX files, shared by the tests of all kinds of table."""
 
 import csv
 from collections.abc import Mapping, Sequence
@@ -10,7 +10,7 @@ RowCells = Mapping[str, object]
 
 
 def to_grid(rows: Sequence[RowCells]) -> list[list[object]]:
-    """Headings, by code, and rows below them."""
+    """Return the rows as lists, with a header row of column codes first."""
     codes = list(dict.fromkeys(code for cells in rows for code in cells))
     return [list(codes), *([cells.get(code) for code in codes] for cells in rows)]
 
@@ -22,7 +22,7 @@ def write_csv(path: Path, rows: Sequence[RowCells], separator: str = ",", encodi
 
 
 def write_xlsx(path: Path, rows: Sequence[RowCells], sheet: str = "Facts") -> Workbook:
-    """A workbook with these rows on its only sheet; the caller saves it to `path` again once it is changed."""
+    """Save the rows as a workbook with one sheet and return it. After changing it, save it to `path` again."""
     workbook = Workbook()
     workbook.worksheets[0].title = sheet
     for line in to_grid(rows):

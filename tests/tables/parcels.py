@@ -1,4 +1,4 @@
-"""The table of parcels: a small kind for tests of what all have in common."""
+"""A small example kind of table, listing parcels, for testing what all tables have in common."""
 
 from datetime import date
 from decimal import Decimal
@@ -15,15 +15,15 @@ from shared.tables.rows import Row
 
 
 class NoParcelsTable(Unimportable):
-    """There is no row of headings."""
+    """The file has no header row for parcels."""
 
 
 class NoParcels(Unimportable):
-    """There are no rows below it."""
+    """The table has a header row but no parcels."""
 
 
 class Parcel(BaseModel):
-    """What a row is."""
+    """One row of the table of parcels."""
 
     number: str
     contents: str
@@ -59,7 +59,7 @@ def check_parcels(file: Path, output_path: Path, progress: ProgressCallback = ig
 
 
 class CheckedParcels:
-    """What came of a file."""
+    """The result of validating one file of parcels."""
 
     def __init__(self, file: Path) -> None:
         self.output_path = file.with_suffix(".kept")
@@ -67,7 +67,7 @@ class CheckedParcels:
 
     @property
     def errors(self) -> list[tuple[str | None, str]]:
-        """(cell, code) of each problem."""
+        """The cell and error code of each problem."""
         return [(problem.cell, problem.code) for problem in self.checked.problems]
 
     @property
@@ -77,5 +77,5 @@ class CheckedParcels:
 
 
 def make_row(**cells: object) -> dict[str, object]:
-    """A good row; `cells` change or add."""
+    """Return a valid row, with `cells` changed or added."""
     return {"number": "A-1", "contents": "Кітаптар", "sent": "2022-12-31", "price": "1500.50"} | cells

@@ -1,4 +1,4 @@
-"""Amounts in cells: exact, or refused."""
+"""Tests that an amount in a cell is either parsed exactly or rejected."""
 
 from decimal import Decimal
 

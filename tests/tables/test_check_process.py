@@ -1,4 +1,4 @@
-"""The check of a table in a process of its own: what it tells, and that it never outlives who asked for it."""
+"""Tests of table validation in a subprocess: its results, its limits, and that it never outlives its parent."""
 
 import asyncio
 import logging
@@ -35,7 +35,7 @@ def make_check(file: Path) -> partial[CheckedTable]:
 
 
 def list_child_pids(parent_pid: int) -> list[int]:
-    """Processes that this one has started and that go on."""
+    """Return the ids of a process's children that are still running."""
     pids = []
     for task in Path(f"/proc/{parent_pid}/task").iterdir():
         pids += [int(pid) for pid in (task / "children").read_text().split()]
@@ -50,7 +50,7 @@ def is_running(pid: int) -> bool:
 
 @pytest.fixture
 def blocking_file(tmp_path: Path) -> Path:
-    """A file that is never read to its beginning: whoever opens it waits."""
+    """A named pipe that blocks any process that opens it."""
     os.mkfifo(tmp_path / "parcels.csv")
     return tmp_path / "parcels.csv"
 

@@ -1,4 +1,4 @@
-"""What any table is told of its headings and rows, and what is kept of it."""
+"""Tests of table validation: errors in headings and rows, the output file, and progress reports."""
 
 from pathlib import Path
 

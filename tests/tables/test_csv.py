@@ -1,4 +1,4 @@
-"""Tables as text, in whatever way a spreadsheet program of the day has saved them."""
+"""Tests of CSV tables in the encodings and dialects that spreadsheet programs produce."""
 
 from pathlib import Path
 
@@ -61,7 +61,10 @@ class TestAmbiguousCsv:
         assert CheckedParcels(tmp_path / "parcels.csv").errors == [(None, "unknown-encoding")]
 
     def test_csv_in_two_encodings_is_refused(self, tmp_path: Path) -> None:
-        """As when files were joined that had been saved differently: most bytes of one mean letters in the other too."""
+        """This happens when differently encoded files are joined.
+
+        Most bytes of one encoding are valid letters in the other.
+        """
         file = write_csv(tmp_path / "parcels.csv", [make_row(contents="ТОО «Бұлақ»")], encoding="kz1048")
         second = write_csv(tmp_path / "second.csv", [make_row(contents="ТОО «Ара»")]).read_bytes().splitlines()[1]
         file.write_bytes(file.read_bytes() + second)

@@ -1,4 +1,4 @@
-"""Files that somebody made to do harm, or that broke on their way."""
+"""Tests of malicious and corrupted table files."""
 
 import re
 import struct
@@ -21,7 +21,7 @@ SHEET_NAME = Names(kk="Сәлемдемелер", ru="Посылки", en="Parce
 
 
 def write_patched_workbook(path: Path, part: str, pattern: bytes, replacement: bytes, **cells: object) -> Path:
-    """The workbook of one row, good but for `cells`, with something in a part replaced."""
+    """Write a workbook with one row, then replace the first match of `pattern` in one of its ZIP parts."""
     write_xlsx(path, [make_row(**cells)])
     with ZipFile(path) as stream:
         parts = {name: stream.read(name) for name in stream.namelist()}
@@ -188,7 +188,7 @@ class TestFileThatIsNotATable:
 
 
 def valid_file_bytes(file: Path, kind: str) -> bytes:
-    """A file of one row as text, or in an archive whose parts are packed or just stored."""
+    """Return the bytes of a valid table file: CSV, an uncompressed workbook or a compressed workbook."""
     if kind == "csv":
         return write_csv(file, [make_row()]).read_bytes()
     if kind == "stored":

@@ -1,4 +1,4 @@
-"""Tables in workbooks, with all that spreadsheet programs put there beside values."""
+"""Tests of XLSX tables, including the features that spreadsheet programs add besides plain values."""
 
 from decimal import Decimal
 from pathlib import Path
@@ -24,12 +24,12 @@ class TestReadingWorkbook:
         [("Кітап,_x000D_\nдәптер", "Кітап, дәптер"), ("A_x005F_x000D_B", "A_x000D_B"), ("_xD800_", "_xD800_")],
     )
     def test_escaped_line_breaks_are_decoded(self, file: Path, cell_text: str, expected: str) -> None:
-        """And keeps what only looks like one."""
+        """Text that only looks like an escape is left unchanged."""
         write_xlsx(file, [make_row(contents=cell_text)])
         assert CheckedParcels(file).parcels[0].contents == expected
 
     def test_floating_point_noise_in_a_sum_is_dropped(self, file: Path) -> None:
-        """1234567.10 + 2345678.20: shown with 15 digits, written with 17."""
+        """The sum 1234567.10 + 2345678.20 is shown with 15 digits but written to the file with 17."""
         write_xlsx(file, [make_row(price=1234567.10 + 2345678.20)])
         assert CheckedParcels(file).parcels[0].price == Decimal("3580245.30")
 

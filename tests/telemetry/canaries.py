@@ -1,4 +1,4 @@
-"""Data of invented persons, chosen so that each can be found wherever it got to."""
+"""Canary data of fictional persons. Each value is distinctive, so a test can find any place that it leaks to."""
 
 from typing import Any
 
@@ -11,14 +11,14 @@ TITLE = "Белгілі наубайхана"
 
 
 def build_canary_application(number: str) -> dict[str, Any]:
-    """A clerk's input about somebody marked."""
+    """Build a clerk's application input for an applicant with canary data."""
     application = build_registration_request(number)
     applicant = {**application["applicant"], "name": NAME, "phone": PHONE, "email": EMAIL}
     return {**application, "applicant": applicant, "project": {**application["project"], "title": TITLE}}
 
 
 def list_canaries(*numbers: str) -> tuple[str, ...]:
-    """What mustn't be found, as people write it and as JSON or a URL may."""
+    """Return the values that must not leak, both as typed and as JSON or a URL might escape them."""
     plain_values = (*numbers, NAME, NAME.split()[0], PHONE, PHONE[1:], EMAIL)
     escaped = [canary.encode("ascii", "backslashreplace").decode() for canary in plain_values]
     return tuple(dict.fromkeys((*plain_values, *escaped)))

@@ -1,4 +1,4 @@
-"""A collector for tests: takes OTLP over HTTP and keeps the spans as they came."""
+"""A fake OpenTelemetry collector that receives OTLP over HTTP and keeps the spans."""
 
 import json
 import threading
@@ -13,7 +13,7 @@ from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTrace
 
 @dataclass(frozen=True)
 class CollectedSpan:
-    """A span as it was sent, in hex; `text`: all of it, to be searched."""
+    """A span as it was received, with ids in hex. `text` is its full content, for searching."""
 
     service: str
     name: str
@@ -35,7 +35,7 @@ class FakeCollector:
 
 @contextmanager
 def run_collector() -> Iterator[FakeCollector]:
-    """Within it a collector listens at `url`."""
+    """Run a fake collector during the `with` block. It listens at the yielded object's `url`."""
 
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self) -> None:

@@ -1,5 +1,4 @@
-"""One installation for each way to run, watched from outside: a collector takes its spans, its log is kept, a case is
-run through it with marked persons."""
+"""One observed installation per run mode. Its spans go to a fake collector, and its log output is captured."""
 
 import io
 import logging
@@ -32,7 +31,7 @@ def mode(request: pytest.FixtureRequest) -> str:
 
 @dataclass
 class ObservedInstallation:
-    """What leaves an installation beside its interfaces."""
+    """A running installation with its spans, logs, requested URLs and Kafka cluster."""
 
     town: Installation
     collected: FakeCollector
@@ -53,7 +52,7 @@ def own_postgres(mode: str, tmp_path_factory: pytest.TempPathFactory) -> Iterato
 
 @pytest.fixture(scope="module")
 def captured_log() -> Iterator[io.StringIO]:
-    """Everything that is logged meanwhile, by libraries too, as the product writes it."""
+    """Capture all log output, including that of libraries, in the production format."""
     stream, root, product_logger = io.StringIO(), logging.getLogger(), logging.getLogger("reglament")
     handler = logging.StreamHandler(stream)
     handler.setFormatter(JsonLinesFormatter())

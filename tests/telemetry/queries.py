@@ -1,4 +1,4 @@
-"""The queries of dashboard and alerts, and what they select."""
+"""Parse the PromQL queries of the dashboard and the alerts, and find the series that they select."""
 
 import json
 import re
@@ -14,12 +14,12 @@ from prometheus_client.parser import text_string_to_metric_families
 DEPLOY_DIR = Path(__file__).parents[2] / "deploy"
 Series = tuple[str, dict[str, str]]
 PROMETHEUS_OWN_SERIES = {"up": {"job", "process"}}
-"""Its own series, and of their labels those that prometheus.yml gives them."""
+"""The series that Prometheus creates itself, with the labels that prometheus.yml gives them."""
 
 
 @dataclass(frozen=True)
 class Selector:
-    """A metric's name, the labels that it asks for, and those that the query then groups by."""
+    """A PromQL selector: a metric name and its label matchers."""
 
     name: str
     matchers: tuple[tuple[str, str, str], ...]
@@ -57,7 +57,7 @@ def load_alert_rules() -> Any:
 
 
 def parse_selectors(query: str) -> list[Selector]:
-    """Every selector of a query. ValueError for what isn't PromQL."""
+    """Return every selector in a query. Raises ValueError if the query is not valid PromQL."""
     return [
         _build_selector(node)
         for node in _walk_nodes(promql_parser.parse(query))
@@ -66,7 +66,7 @@ def parse_selectors(query: str) -> list[Selector]:
 
 
 def get_grouping_labels(query: str) -> set[str]:
-    """Every label that the query groups by."""
+    """Return every label that the query groups by."""
     nodes = [n for n in _walk_nodes(promql_parser.parse(query)) if isinstance(n, promql_parser.AggregateExpr)]
     return {label for n in nodes if n.modifier for label in n.modifier.labels}
 

@@ -1,4 +1,4 @@
-"""What is seen of cases from outside an installation: one connected story of each command, and nothing of the persons."""
+"""Observing cases from outside: each command gives one connected trace, and no personal data leaks."""
 
 import asyncio
 import json
@@ -52,7 +52,7 @@ def build_trace_headers(trace: str) -> dict[str, str]:
 
 
 async def send_command(town: Installation, caller: Client, path: str, body: Json, headers: dict[str, str]) -> Json:
-    """A command that is taken at once, with these headers."""
+    """Send a command with these headers, assert that it succeeds at once and return the response body."""
     response = await town.send(caller, path, body, headers=headers)
     assert response.is_success, response.text
     result: Json = response.json()
@@ -60,7 +60,7 @@ async def send_command(town: Installation, caller: Client, path: str, body: Json
 
 
 async def wait_for_spans(watched: ObservedInstallation, trace: str, names: set[str]) -> list[CollectedSpan]:
-    """The spans of a trace once all of these have come; sends what is kept until then."""
+    """Flush spans until the trace contains all these names, and return the trace's spans."""
     async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
         while not names <= {f"{s.service} {s.name}" for s in watched.collected.get_trace_spans(trace)}:
             await asyncio.to_thread(watched.flush)
@@ -69,7 +69,9 @@ async def wait_for_spans(watched: ObservedInstallation, trace: str, names: set[s
 
 
 async def withdraw_before_open_cabinet(town: Installation) -> tuple[ApplicationDriver, Json]:
-    """A case that the commission has, its applicant looking on, who then asks to withdraw under a known trace."""
+    """Withdraw an application that the commission has, under a known trace, while the applicant's live cabinet is
+    open.
+    """
     filing = (await create_convened_sitting(town)).applications[0]
     await filing.get_cabinet_state()
     async with watch_cabinet(town, filing.applicant.token) as reader:
@@ -79,7 +81,9 @@ async def withdraw_before_open_cabinet(town: Installation) -> tuple[ApplicationD
 
 
 class TestCommandTrace:
-    """The applicant asks at the counter's service, the commission answers, notification tells: three services."""
+    """A withdrawal passes through three services: intake receives it, commission decides it and notification reports
+    it.
+    """
 
     async def test_command_forms_one_trace_from_request_to_cabinet_update(self, observed: ObservedInstallation) -> None:
         _, frame = await withdraw_before_open_cabinet(observed.town)
@@ -102,7 +106,7 @@ class TestCommandTrace:
         assert {span.name for span in spans if span.parent not in ids} == set()
 
     def get_transport_span_names(self, mode: str, event: str, source: str, reader: str) -> set[str]:
-        """The spans in which a fact goes from one service to another."""
+        """Return the names of the spans in which an event travels from one service to another."""
         if mode == "embedded":
             return {f"reglament-{reader} copy {event}"}
         return {f"reglament-{source} relay {event}", f"reglament-{reader} receive {event}"}
@@ -142,7 +146,9 @@ class TestCommandTrace:
 
 @dataclass
 class CanaryRun:
-    """Cases of marked persons were run: one to its contract, one erased from nothing but refusals and bad input."""
+    """An installation that ran one canary applicant's case to a contract, and received only invalid input about
+    another.
+    """
 
     observed: ObservedInstallation
     canaries: tuple[str, ...]
@@ -153,7 +159,7 @@ async def canary_run(observed: ObservedInstallation) -> AsyncIterator[CanaryRun]
     town, person, clumsy = observed.town, observed.town.new_iin(), observed.town.new_iin()
     filing = ApplicationDriver(town, person)
     await town.set_clock("2019-11-25 10:10")
-    # a caller's own program may well make its keys of people's numbers
+    # a client program may well build its idempotency keys from people's IINs
     filing.id = (
         await town.send(
             await town.stage.get_client("clerk"), APPLICATIONS_URL, build_canary_application(person), key=person
@@ -167,7 +173,7 @@ async def canary_run(observed: ObservedInstallation) -> AsyncIterator[CanaryRun]
 
 
 async def _send_misplaced_personal_data(watched: ObservedInstallation, number: str) -> None:
-    """Personal data where none belongs: headers, an unknown address, a body that is refused, a wrong log-in."""
+    """Send personal data where it does not belong: in headers, an unknown URL, a refused body and a failed login."""
     town, clerk = watched.town, await watched.town.stage.get_client("clerk")
     canary_headers = {"traceparent": NAME.encode().hex(), "tracestate": f"x={number}", "baggage": f"iin={number}"}
     canary_headers |= {"X-Correlation-Id": number, "User-Agent": EMAIL, "Accept-Language": "kk"}
@@ -183,7 +189,7 @@ async def _send_misplaced_personal_data(watched: ObservedInstallation, number: s
     await town.http.post(
         f"{INTAKE}/sessions", json={"number": number, "password": DEMO_PASSWORD}, headers=canary_headers
     )
-    del watched.urls[sent:]  # what a caller puts there is theirs
+    del watched.urls[sent:]  # the caller put the data in these URLs, so they are not leaks
 
 
 async def _run_case_to_contract(filing: ApplicationDriver) -> None:
@@ -224,7 +230,7 @@ class TestNoPersonalDataLeaks:
         assert find_canaries("\n".join(canary_run.observed.urls), canary_run.canaries) == set()
 
     async def test_no_personal_data_in_tables_other_than_read_models(self, canary_run: CanaryRun) -> None:
-        """Facts among them, which are copied everywhere, and answers to idempotency keys."""
+        """These tables include the events, which are copied to other services, and the idempotency records."""
         for node in canary_run.observed.town.system.nodes.values():
             for table in await node.store.pool.fetch(LIST_TABLES_SQL):
                 rows = await node.store.pool.fetch(f"select t::text as text from {table['name']} t")
@@ -232,7 +238,7 @@ class TestNoPersonalDataLeaks:
                 assert (table["name"], find_canaries(text, canary_run.canaries)) == (table["name"], set())
 
     async def test_canary_search_finds_data_that_is_present(self, canary_run: CanaryRun) -> None:
-        """The search finds what is there: the cabinet's view shows persons their own data."""
+        """This is the positive control: the cabinet's read model does contain people's own data."""
         store = canary_run.observed.town.system.nodes["notification"].store
         text = "\n".join(r["text"] for r in await store.pool.fetch("select t::text as text from views.cabinet t"))
         assert NAME in find_canaries(text, canary_run.canaries)
@@ -262,7 +268,7 @@ def find_unmatched_selectors(exposition: str) -> list[str]:
 
 class TestExposedMetrics:
     async def test_every_dashboard_and_alert_selector_matches_a_series(self, canary_run: CanaryRun) -> None:
-        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):  # what is asked of the database comes every five seconds
+        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):  # gauges from the database are refreshed every five seconds
             while missing := find_unmatched_selectors(await canary_run.observed.fetch_metrics()):
                 await asyncio.sleep(0.5)
         assert missing == []
@@ -290,7 +296,7 @@ class TestExposedMetrics:
         node = town.system.nodes["notification"]
         await measure_overdue(node)
         before = sum_overdue_steps(await canary_run.observed.fetch_metrics())
-        await town.set_clock("2020-01-20 10:00")  # two months on: its check was to be done within days
+        await town.set_clock("2020-01-20 10:00")  # two months later; the check was due within days
         await measure_overdue(node)
         assert sum_overdue_steps(await canary_run.observed.fetch_metrics()) > before
 

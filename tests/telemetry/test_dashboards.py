@@ -1,4 +1,4 @@
-"""What stands in deploy/ for those who watch: queries that parse, alerts that say what to do, names that there are."""
+"""The monitoring configuration in deploy/: queries parse, alerts are descriptive, and the names that they use exist."""
 
 from collections import Counter
 from typing import Any

@@ -1,4 +1,4 @@
-"""Gauges that are read from the store."""
+"""Gauges whose values come from database queries."""
 
 from collections.abc import AsyncIterator
 from uuid import uuid4
@@ -48,7 +48,7 @@ class TestHeldEventGauges:
             )
             await save_holds(
                 connection, "reader", [HoldRequest("a", GlobalPosition(1, 4), uuid4())]
-            )  # it stands behind those that failed
+            )  # queued behind the failed ones
         async with run_in_background(refresh_gauges_forever(store)):
 
             async def has_expected_counts() -> bool:
@@ -81,7 +81,7 @@ class TestSubscriptionLagGauges:
                     return read_gauge("follower_behind_facts", source="archive", follower="slow") == 3
 
                 await eventually(has_expected_lag)
-        # the facts are said to have been recorded in March 2019
+        # the events are dated March 2019
         assert (read_gauge("follower_behind_seconds", source="archive", follower="slow") or 0) > 365 * 86400
 
 
@@ -91,7 +91,7 @@ class TestOldestTransactionGauge:
         try:
             async with connection.transaction():
                 await connection.execute("select pg_current_xact_id()")
-                await append_events(store, 1)  # readers don't see it as long as the older one is open
+                await append_events(store, 1)  # hidden from subscriptions while the older transaction is open
                 await oldest.update_gauge()
                 assert read_gauge("oldest_transaction_seconds") == 0
                 await oldest.update_gauge()

@@ -1,4 +1,4 @@
-"""What libraries say of errors: that there was one, and never in which words."""
+"""When a library logs an error, the log line has the error's type but never its message."""
 
 import json
 import logging

@@ -1,4 +1,4 @@
-"""Spans and traces by themselves, with and without a collector."""
+"""Unit tests of spans and trace context, with and without a collector."""
 
 import asyncio
 import json
@@ -84,7 +84,7 @@ class TestContinueEventTrace:
 
 
 async def export_scenario_spans(scenario: str) -> list[CollectedSpan]:
-    """The spans of one piece of work, described by a word."""
+    """Run the named scenario and return the spans that it exports."""
     with run_collector() as collected, export_spans(collected.url) as flush:
         with use_service("intake"), continue_trace(TRACEPARENT):
             _run_scenario(scenario)
@@ -132,13 +132,13 @@ class TestWithACollector:
         assert (command.trace, command.parent, command.links) == (TRACE_ID, "b7ad6b7169203331", ("1" * 32,))
 
     async def test_event_handling_span_belongs_to_the_events_trace(self) -> None:
-        [relay] = await export_scenario_spans("takes two facts")  # the second fact names no trace
+        [relay] = await export_scenario_spans("takes two facts")  # the second event has no trace
         assert (relay.name, relay.trace) == ("relay ApplicationRegistered", "1" * 32)
         assert "SPAN_KIND_PRODUCER" in relay.text
         assert "messaging.system" in relay.text
 
     def test_forked_child_has_a_single_thread(self) -> None:
-        """With two it couldn't enter a user namespace, as PostgreSQL started by root does."""
+        """A child with two threads could not enter a user namespace, which PostgreSQL needs when root starts it."""
         with run_collector() as collected, export_spans(collected.url):
             child = os.fork()
             if child == 0:

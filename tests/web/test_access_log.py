@@ -1,4 +1,4 @@
-"""Who opened whose data is read through the operations of every service that records it."""
+"""Every service that keeps an access log lets the auditor read it."""
 
 from collections.abc import Callable
 from datetime import timedelta

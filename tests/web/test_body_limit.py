@@ -1,4 +1,4 @@
-"""A body that is read before anything looks at it, and let go when nobody needs it any more."""
+"""A buffered request body is freed as soon as the route releases it."""
 
 import tracemalloc
 

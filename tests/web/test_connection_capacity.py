@@ -1,4 +1,4 @@
-"""Connections that stay open take only a part of a process's descriptors, and who finds no room is told so."""
+"""Long-lived connections use only part of a process's file descriptors. Clients beyond that limit are told to retry."""
 
 import subprocess
 import sys
@@ -18,7 +18,9 @@ RUSSIAN = {"Accept-Language": "ru"}
 
 
 async def long_lived_app(scope: Scope, receive: Receive, send: Send) -> None:
-    """Accepts every WebSocket; answers requests, those for changes without an end."""
+    """Serve as an ASGI app that accepts every WebSocket, streams /changes forever and answers other requests at
+    once.
+    """
     if scope["type"] == "websocket":
         await receive()
         await send({"type": "websocket.accept"})

@@ -1,4 +1,4 @@
-"""Every answer says what time it is in law."""
+"""Every response carries the current legal time in the Reglament-Now header."""
 
 from types import SimpleNamespace
 

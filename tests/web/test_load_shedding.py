@@ -1,5 +1,4 @@
-"""More at once than a process bears: the rest waits a moment, is then told so in its own language, and nothing is begun
-for it."""
+"""Under overload, excess requests wait briefly and then get 503 in the caller's language, without being started."""
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
@@ -22,7 +21,7 @@ Ask = Callable[[], Awaitable[Response]]
 
 @dataclass
 class BlockingApp:
-    """An app whose answers wait until they are let go, all or `one`; `paths`: what it was given."""
+    """An app that responds only when released: all requests by `release_all`, or the first by `release_first`."""
 
     release_all: asyncio.Event = field(default_factory=asyncio.Event)
     release_first: asyncio.Future[None] = field(default_factory=asyncio.Future)
@@ -45,7 +44,7 @@ class BlockingApp:
 
 @asynccontextmanager
 async def start_requests(app: ASGIApp, count: int, path: str = "/work") -> AsyncIterator[tuple[AsyncClient, list[Any]]]:
-    """So many requests under way at once, given after each has come as far as it can."""
+    """Start `count` concurrent requests, and yield the client and their futures once none can make progress."""
     async with AsyncClient(transport=ASGITransport(app), base_url="http://trial") as client:
         pending = [asyncio.ensure_future(client.post(path, content=b"body")) for _ in range(count)]
         await let_tasks_run()
@@ -99,7 +98,7 @@ class TestLoadShedding:
             let_in = middleware._admit
             monkeypatch.setattr(
                 middleware, "_admit", lambda caller: (let_in(caller), second.cancel())
-            )  # before it hears it
+            )  # cancelled before it learns of its admission
             blocking_app.release_all.set()
             assert [(await first).status_code, (await third).status_code] == [200, 200]
         assert blocking_app.started_count == 2
@@ -191,7 +190,7 @@ class TestSlowClients:
             lambda: asyncio.sleep(0, blocking_app.started_count == MAX_ACTIVE - 1 and not middleware.awaiting_body)
         )
         async with start_requests(middleware, 1) as (client, (last,)):
-            assert blocking_app.started_count == MAX_ACTIVE  # beside the senders there was a place
+            assert blocking_app.started_count == MAX_ACTIVE  # a slot was free despite the slow senders
             assert (await client.get("/work")).status_code == 503
             blocking_app.release_all.set()
             assert (await last).status_code == 200

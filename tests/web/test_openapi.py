@@ -1,4 +1,4 @@
-"""The descriptions of the interfaces say what the services do."""
+"""The OpenAPI descriptions match what the services do."""
 
 import json
 from collections.abc import Iterator
@@ -32,7 +32,7 @@ def iter_operations(descriptions_by_service: Json) -> Iterator[tuple[str, Json]]
 
 
 def is_valid_by_schema(document: Json, schema: str, value: object) -> bool:
-    """Whether a client that checks by the description would send this."""
+    """Return True if the value is valid under this schema of the OpenAPI description."""
     root = {"$ref": f"#/components/schemas/{schema}", "components": document["components"]}
     return bool(Draft202012Validator(root).is_valid(value))
 

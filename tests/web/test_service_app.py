@@ -1,4 +1,4 @@
-"""What every service answers alike, tried on a small one."""
+"""The HTTP behaviour that all services share, tested on a small sample service."""
 
 import io
 import json
@@ -149,9 +149,7 @@ class TestIdempotencyKey:
     async def test_idempotency_key_is_scoped_to_account_and_route(self, client: AsyncClient) -> None:
         response = await client.post(ORDERS_URL, json=ORDER, headers={**build_auth_headers(), "Idempotency-Key": "k-1"})
         assert response.json()["scope"] == f"{ACCOUNT} POST {PREFIX}/cases/3/orders"
-        assert response.json()["key"] == keyed_digest(
-            b"secret", "k-1"
-        )  # a caller may have made it of a person's number
+        assert response.json()["key"] == keyed_digest(b"secret", "k-1")  # hashed, because it may contain a person's IIN
 
     async def test_idempotency_key_may_be_quoted(self, client: AsyncClient) -> None:
         response = await client.post(

@@ -1,4 +1,4 @@
-"""No refusal without its text, no text without its refusal, all of it in three languages."""
+"""Every refusal has a text in three languages, and every text belongs to a refusal."""
 
 import re
 import string
@@ -38,7 +38,7 @@ class Dog(BaseModel):
 
 
 class AllConstraints(BaseModel):
-    """A field for each text that shows something of the error."""
+    """A model with one field for each error text that includes a value from the error."""
 
     short: str = Field(min_length=2)
     long: str = Field(max_length=2)
@@ -71,13 +71,13 @@ INVALID_VALUES = {
     "pet": {"kind": "cow"},
 }
 REFUSALS_WITHOUT_FIELD = {
-    *("InvalidInput", "FormNotMet"),  # each error has its own
-    "FarFromNow",  # said where it is raised
-    *("CodeNotAccepted", "PasswordCodeNotAccepted"),  # whichever of three it is, nobody is told
-    *("KeyReused", "ChannelNotOffered", "NothingToCorrect"),  # the request as a whole
-    *("WrongFile", "UnknownRow", "WrongAct"),  # a file, or a question
-    *("AtLine", "InFile"),  # said where it is read
-    *("OtherKindOfOrganisation", "SaidTwice", "MisplacedFact"),  # a fact among many, which they name
+    *("InvalidInput", "FormNotMet"),  # each of its errors names its own field
+    "FarFromNow",  # the field is set where it is raised
+    *("CodeNotAccepted", "PasswordCodeNotAccepted"),  # does not reveal which of three fields is wrong
+    *("KeyReused", "ChannelNotOffered", "NothingToCorrect"),  # about the whole request
+    *("WrongFile", "UnknownRow", "WrongAct"),  # about a file or a query
+    *("AtLine", "InFile"),  # the field is set where the file is read
+    *("OtherKindOfOrganisation", "SaidTwice", "MisplacedFact"),  # about one of many facts, which the message names
 }
 ROOT = Path(__file__).parents[2]
 NAME_KINDS = sorted(file.stem for file in (ROOT / "shared/texts/names").glob("*.yaml"))
@@ -126,7 +126,7 @@ class TestRefusalDefinitions:
                 assert set(refusal.param_names) == placeholder_names, (refusal.code(), language)
 
     def test_input_refusals_name_the_field_to_highlight(self) -> None:
-        """One that is a ValueError is raised by the field itself."""
+        """A refusal that is a ValueError is exempt, because the field's own validator raises it."""
         of_input = {r for r in find_all_refusals() if r.status == 422 and not issubclass(r, ValueError)}
         without_field = {r.__name__ for r in of_input if not r.field and not issubclass(r, Unimportable)}
         assert without_field == REFUSALS_WITHOUT_FIELD
@@ -147,11 +147,13 @@ DEVELOPER_ERROR_CODES = {
     "not-to-be-tried",
     "unknown-route",
 }
-"""Refusals that no page brings about: they tell a programmer what was sent wrongly. So do these of fields:"""
+"""Refusals that no page can cause. They are addressed to API developers, as are the field errors below."""
 DEVELOPER_FIELD_ERRORS = {"json", "object", "identifier"}
 TECHNICAL_WORD_PATTERN = re.compile(r"(?<![A-Za-z.])[a-z]{2,}|[A-Z][a-z]+-[A-Z]|JSON|UUID|SHA|API")
-"""In Kazakh and Russian whatever is written in small Latin letters is a name of ours: a field, a code, an address; so are
-headers. Names of programs and endings of files are people's."""
+"""Matches technical names in Kazakh or Russian text: headers, and lowercase Latin words such as fields, codes and URLs.
+
+Program names and file extensions are allowed, because users know them.
+"""
 
 
 class TestUserFacingTexts:

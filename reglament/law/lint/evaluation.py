@@ -1,4 +1,4 @@
-"""Where the text of an evaluation contradicts itself, beside the contradictions and choices that its data declare."""
+"""Lint rules for evaluation acts: find contradictions in the text and match them with those declared in the data."""
 
 from collections.abc import Iterable, Iterator
 from pathlib import Path
@@ -9,7 +9,10 @@ from services.scoring.sheet.edition import ScaleEdition, get_scale_path, load_ed
 
 
 def lint_evaluations(acts: Iterable[Path]) -> list[LintReport]:
-    """The evaluations among these acts' folders; assumed choices are declared too. Raises InvalidRegulation."""
+    """Return a lint report for each evaluation act among these folders. Raises InvalidRegulation.
+
+    Assumed choices count as declared, like declared contradictions.
+    """
     return [_build_report(load_edition_from_folder(folder)) for folder in acts if get_scale_path(folder).is_file()]
 
 
@@ -20,7 +23,7 @@ def _build_report(edition: ScaleEdition) -> LintReport:
 
 
 def _find_citation_mismatches(edition: ScaleEdition) -> Iterator[Finding]:
-    """A row of the sheet that cites another norm than the criterion whose points it has."""
+    """Yield a finding for each sheet row that cites a different legal norm than its criterion does."""
     for part in edition.evaluation.parts:
         for row in edition.rows(part.code):
             row_citation, criterion_citation = row.line.cites, row.criterion.cites
@@ -32,7 +35,7 @@ def _find_citation_mismatches(edition: ScaleEdition) -> Iterator[Finding]:
 
 
 def _find_reinterpreted_outcomes(edition: ScaleEdition) -> Iterator[Finding]:
-    """An outcome that isn't read as it is printed."""
+    """Yield a finding for each outcome that is interpreted differently from its printed wording."""
     for criterion in edition.evaluation.scale.criteria:
         for scored in criterion.outcomes:
             if scored.read_as is not None:

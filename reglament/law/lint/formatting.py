@@ -1,4 +1,4 @@
-"""What `reglament lint` prints for people."""
+"""Text output of `reglament lint`."""
 
 from collections.abc import Iterator, Sequence
 
@@ -30,14 +30,14 @@ def _format_readings(contradiction: Contradiction) -> str:
 
 
 def format_unreviewed_notes(notes: Sequence[FileFault]) -> Iterator[str]:
-    """What each of them says, and then where."""
+    """Yield the message about unreviewed data copied from another act, then the location of each occurrence."""
     if notes:
         yield notes[0].message
         yield from (f"  {note.path}:{note.line}  {note.key_path}" for note in notes)
 
 
 def format_coverage(text: ProcedureText, report: LintReport) -> Iterator[str]:
-    """Each sub-item with its facts; then what is missing, both ways, and what isn't declared."""
+    """Yield each sub-item of the act with its data, then the gaps in both directions and undeclared contradictions."""
     yield text.code
     for item in list_sub_item_coverage(text):
         yield f"  {item.about}  {item.paragraph}  {', '.join(item.entries) or 'MISSING'}"

@@ -1,4 +1,4 @@
-"""`reglament lint`: what is found in all acts, told, and whether it is declared."""
+"""`reglament lint`: check acts, print the findings, and fail if any is not declared in the data."""
 
 from functools import partial
 from pathlib import Path
@@ -30,7 +30,7 @@ EXIT_UNDECLARED = 1
 
 
 def lint(folder: Path | None, show_coverage: bool, as_json: bool) -> int:
-    """Returns the exit code."""
+    """Lint the acts in the folder, or all available acts, and return the exit code."""
     acts = load_or_exit(lambda: list(find_act_folders(folder) if folder else find_all_act_folders()), as_json)
     by_act = load_or_exit(lambda: _load_procedure_texts(acts), as_json)
     procedure_texts = [text for _, text in by_act]
@@ -65,7 +65,7 @@ def lint(folder: Path | None, show_coverage: bool, as_json: bool) -> int:
 
 
 def _load_procedure_texts(acts: list[Path]) -> list[tuple[Path, ProcedureText]]:
-    """Each procedure of these acts beside its folder, with worked cases that can be played."""
+    """Load each procedure of these acts, paired with its act folder, and validate its worked cases."""
     found = load_collecting_errors(partial(load_procedure_texts, act) for act in acts)
     by_act = list(zip(acts, found, strict=True))
     check_no_conflicts((act, t.edition) for act, procedure_texts in by_act for t in procedure_texts)
@@ -77,7 +77,7 @@ def _load_procedure_texts(acts: list[Path]) -> list[tuple[Path, ProcedureText]]:
 
 
 def _find_conflicts_with_installed_acts(by_act: list[tuple[Path, ProcedureText]]) -> list[FileFault]:
-    """What keeps these acts, which are sound alone, from running with those at hand."""
+    """Return the faults that would appear only if these acts were run together with the installed ones."""
     linted_folders = {act.resolve() for act, _ in by_act}
     try:
         installed = [
@@ -93,7 +93,7 @@ def _find_conflicts_with_installed_acts(by_act: list[tuple[Path, ProcedureText]]
 
 
 def _print_coverage(procedure_texts: list[ProcedureText], reports: list[LintReport], as_json: bool) -> bool:
-    """Shows what stands where; whether anything is missing, in either direction."""
+    """Print the coverage report. Return True if a sub-item has no data or data cites an unknown paragraph."""
     by_text = list(zip(procedure_texts, reports, strict=True))
     if as_json:
         print_json([_coverage_to_json(text, found) for text, found in by_text])

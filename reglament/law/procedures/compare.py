@@ -1,4 +1,4 @@
-"""What changed between two editions of a procedure, in words, and for whom: field by field, as `wording` words them."""
+"""Describe in English what changed between two editions of a procedure, and who is affected."""
 
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
@@ -17,14 +17,14 @@ from shared.procedure.format import Action, Procedure
 
 
 class EditionChange(NamedTuple):
-    """`whom`: a role of the procedure, or the applicant."""
+    """One change between editions. `affects` is a role of the procedure, the applicant or everybody."""
 
     affects: str
     description: str
 
 
 def compare_editions(old: Edition, new: Edition) -> list[EditionChange]:
-    """The act's, then the procedure's, in the order of the format."""
+    """Return the changes to the act, then the changes to the procedure, in the order of the format's fields."""
     return [
         *(EditionChange("everybody", description) for description in diff_models("the act", old.act, new.act)),
         *(
@@ -76,7 +76,7 @@ def _diff_field(owner: str, model: type[BaseModel], name: str, old_value: Any, n
 def _diff_list(
     owner: str, noun: str, old_value: Sequence[BaseModel], new_value: Sequence[BaseModel]
 ) -> Iterator[tuple[str, str]]:
-    """By the name of each: those that went, came, changed; or that all are there in another order."""
+    """Yield (name, description) for each list item that was removed, added or changed, and report a changed order."""
     before, after = {get_item_name(i): i for i in old_value}, {get_item_name(i): i for i in new_value}
     yield from (
         (code, f"{noun} {_format_item_label(i)} of {owner} is gone") for code, i in before.items() if code not in after
@@ -109,7 +109,7 @@ def _diff_dict(owner: str, old_value: dict[str, Any], new_value: dict[str, Any])
 
 
 def _format_item_label(item: BaseModel) -> str:
-    """`check (§5.2)`."""
+    """Return an item's name, with the paragraph if it is an action, such as `check (§5.2)`."""
     paragraph = getattr(item, "paragraph", None)
     return f"{get_item_name(item)} ({paragraph})" if paragraph and isinstance(item, Action) else get_item_name(item)
 

@@ -1,4 +1,4 @@
-"""A procedure by its code, or by its file."""
+"""Find a procedure by its code or by the path of its file."""
 
 from pathlib import Path
 
@@ -9,7 +9,10 @@ from shared.procedure.editions import find_all_act_folders, load_act, load_all_e
 
 
 def find_procedure_text(name: str) -> ProcedureText:
-    """The procedure among its sisters, as lint reads it. Raises Unknown, InvalidRegulation."""
+    """Return a procedure with the other procedures of its act, as lint needs it.
+
+    Raises InvalidArgument or InvalidRegulation.
+    """
     wanted, path = find_edition(name), Path(name)
     acts = [path.parent] if path.suffix == ".yaml" else find_all_act_folders()
     editions = (p.edition for act in acts for p in load_act(act))
@@ -18,7 +21,10 @@ def find_procedure_text(name: str) -> ProcedureText:
 
 
 def find_edition(name: str) -> Edition:
-    """`act/procedure`, or the path of a procedure's file beside its act.yaml. Raises Unknown, InvalidRegulation."""
+    """Return the edition for `act/procedure`, or for the path of a procedure file next to its act.yaml.
+
+    Raises InvalidArgument or InvalidRegulation.
+    """
     path = Path(name)
     if path.suffix == ".yaml":
         if not path.is_file():

@@ -1,4 +1,4 @@
-"""A procedure for people: actions with terms and paragraphs, the portal, the contradictions with the reading in use."""
+"""Text output of `reglament procedures show`: actions, time limits, portal steps and contradictions."""
 
 from collections.abc import Iterator
 

@@ -1,4 +1,4 @@
-"""`reglament procedures`: those at hand, one in full, one against another."""
+"""`reglament procedures`: list procedures, show one, or compare two."""
 
 from typing import Any
 

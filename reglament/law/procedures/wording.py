@@ -1,4 +1,4 @@
-"""How each field of the format is worded where it changed: a verb for what is one value, a noun for what has fields itself."""
+"""English phrases for describing a changed field of a regulation: a verb for a value, a noun for a nested model."""
 
 import json
 from enum import Enum
@@ -23,7 +23,7 @@ from shared.procedure import (
 from shared.procedure.basics import After, Moment, Names, Sourced
 
 SCALAR_MODELS = (Term, Moment, After, portal.Way)
-"""Told as one value."""
+"""Models that are compared and printed as a single value."""
 
 SOURCE_PHRASES = {"paragraph": "stands at", "assumed": "is assumed:"}
 CODE_AND_TITLE_PHRASES = {"code": "is called", "title": "the title"}
@@ -220,11 +220,11 @@ AFFECTED_BY_FIELD = {
     "body": "commission",
     "expertise": "institute-expert",
 }
-"""Whom a change of this part of the procedure concerns; an action's concerns its actor, anything else everybody."""
+"""Who is affected by a change to each procedure field. An action affects its actor; other fields affect everybody."""
 
 
 def get_item_name(item: BaseModel) -> str:
-    """By what an entry of a list is known: its code, or what distinguishes it from the others."""
+    """Return the name that identifies a list item: its code, or another field that distinguishes it."""
     if isinstance(item, format.End):
         return f"{item.outcome} after {format_value(item.after)}"
     if isinstance(item, text_details.Section):
@@ -233,7 +233,7 @@ def get_item_name(item: BaseModel) -> str:
 
 
 def format_value(value: Any) -> str:
-    """A value as it is told."""
+    """Format a field value as English text."""
     if value is None or value == ():
         return "nothing"
     if isinstance(value, bool):
@@ -254,7 +254,7 @@ def format_value(value: Any) -> str:
 
 
 def _summarise_item(item: BaseModel) -> str:
-    """An entry that came: what it says, but its code."""
+    """Describe a newly added item by the fields that are set, except its code."""
     fields = {name: getattr(item, name) for name in type(item).model_fields if name in item.model_fields_set}
     verbs = FIELD_PHRASES[type(item)]
     return "; ".join(f"{verbs[name]} {format_value(v)}" for name, v in fields.items() if name not in ("code", "value"))

@@ -1,4 +1,4 @@
-"""What the operator's commands on bodies bring."""
+"""Request bodies of the operator's commands on deciding bodies."""
 
 from datetime import date
 from uuid import UUID

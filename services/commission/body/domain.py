@@ -1,4 +1,4 @@
-"""A body that decides: who sits in it, from which day until which."""
+"""The `Body` aggregate: a commission or council that decides on applications, and its members over time."""
 
 from datetime import date
 from enum import StrEnum
@@ -14,7 +14,7 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class Seat(StrEnum):
-    """What one holds in a body. Chair and deputy vote as members do, the secretary only if appointed member too."""
+    """A position in a deciding body. The chair and deputy vote like members; the secretary only if also a member."""
 
     MEMBER = "member"
     CHAIR = "chair"
@@ -26,7 +26,7 @@ VOTING_SEATS = (Seat.MEMBER, Seat.CHAIR, Seat.DEPUTY)
 
 
 class Composition(BaseModel):
-    """Who makes up the body on one day; accounts. `members`: everyone who votes, chair and deputy included."""
+    """The accounts that make up a body on one day. `members` lists all voters, including the chair and deputy."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -37,7 +37,7 @@ class Composition(BaseModel):
 
 
 class Tenure(BaseModel):
-    """One seat held by one account from a day on, until the first day on which it isn't any more."""
+    """The period in which one account holds one seat. `until` is the first day without the seat."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -50,12 +50,12 @@ class Tenure(BaseModel):
         return self.since <= day and (self.until is None or day < self.until)
 
     def overlaps(self, since: date) -> bool:
-        """Whether it is held on some day from `since` on; one that ended as it began was taken back."""
+        """Return whether the seat is held on any day from `since` on. A tenure of zero length counts as cancelled."""
         return self.until is None or max(since, self.since) < self.until
 
 
 class CalendarEntry(NamedTuple):
-    """A sitting in the body's calendar; the number is the protocol's too."""
+    """A sitting in the body's calendar. Its number is also the number of its protocol."""
 
     number: str
     day: date
@@ -83,7 +83,7 @@ class Body(Aggregate):
         until: date
 
     class SittingDateSet(Aggregate.Event):
-        """A sitting stands in the calendar: first with its number of the year, then perhaps on another day."""
+        """A sitting was entered in the body's calendar with its number for the year, or moved to another day."""
 
         sitting: UUID
         number: str
@@ -103,8 +103,11 @@ class Body(Aggregate):
     # -- rules
 
     def appoint(self, account: UUID, seat: Seat, since: date, name: Personal | None = None) -> None:
-        """Give the seat from that day on. One holds chair, deputy and secretary at a time. Raises SeatTaken, or
-        AppointedAlready for one who holds it from another day on."""
+        """Give the account a seat from the day `since`. There is only one chair, one deputy and one secretary at a
+        time.
+
+        Raises SeatTaken, or AppointedAlready if the account holds the seat from a different day.
+        """
         tenures = [t for t in self.tenures if t.seat == seat and t.overlaps(since)]
         if own_tenure := next((t for t in tenures if t.account == account), None):
             if own_tenure.since != since:
@@ -125,12 +128,12 @@ class Body(Aggregate):
             self._relieved(account, seat, until)
 
     def require_competence(self, kind: str, provider: str) -> None:
-        """Raises OtherBody when the procedure gives the decision to another body."""
+        """Raise OtherBody if the procedure gives the decision to a body of another kind or provider."""
         if (kind, provider) != (self.kind, self.provider):
             raise OtherBody
 
     def set_sitting_date(self, sitting: UUID, day: date) -> None:
-        """Note the day of a sitting; a new one gets the next number of that year."""
+        """Record the day of a sitting in the body's calendar. A new sitting gets the next number of that year."""
         entry = self.sittings.get(sitting)
         if entry is None:
             count_in_year = sum(other.number.endswith(f"/{day.year}") for other in self.sittings.values())
@@ -144,7 +147,7 @@ class Body(Aggregate):
         return [sitting for sitting, entry in self.sittings.items() if entry.day >= day]
 
     def get_composition(self, day: date) -> Composition:
-        """The body as composed on that day."""
+        """Return the body's members, chair, deputy and secretary on that day."""
         tenures = [t for t in self.tenures if t.is_held_on(day)]
         holder_by_seat = {t.seat: t.account for t in tenures if t.seat is not Seat.MEMBER}
         return Composition(
@@ -155,7 +158,7 @@ class Body(Aggregate):
         )
 
     def is_secretary(self, account: UUID, day: date) -> bool:
-        """Whether this is the body's secretary on that day."""
+        """Return whether the account is the body's secretary on that day."""
         return self.get_composition(day).secretary == account
 
     # -- state

@@ -1,14 +1,14 @@
-"""Why the membership of a body can't be changed so."""
+"""Errors for commands that change the membership of a deciding body."""
 
 from shared.refusal import NotFound, Refused
 
 
 class SeatTaken(Refused):
-    """Somebody else holds this seat on that day or after it; relieve them first."""
+    """Another person holds this seat on or after that day. Relieve that person first."""
 
 
 class AppointedAlready(Refused):
-    """The person holds this seat from another day on; nothing is appointed twice."""
+    """The person already holds this seat, with a different start date."""
 
     param_names = ("since",)
 

@@ -1,4 +1,4 @@
-"""By what terms a body sits: how it decides, who signs, who arranges its agenda. Each edition's data say it."""
+"""The rules of a body's sittings, taken from the edition: how it votes, who signs and who arranges the agenda."""
 
 from datetime import date, datetime
 from decimal import Decimal
@@ -12,7 +12,7 @@ from shared.identity.roles import Role
 
 
 class Quorum(BaseModel):
-    """Those present must be more than this share of the members."""
+    """The quorum of a sitting: more than this fraction of the members must be present."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -20,7 +20,7 @@ class Quorum(BaseModel):
 
 
 class Rules(BaseModel):
-    """How the body decides, as it was when the sitting was convened: what else the edition's data say is left out."""
+    """The body's voting rules as they were when the sitting was convened. Other data of the edition is left out."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -31,10 +31,10 @@ class Rules(BaseModel):
 
 
 class SittingTerms(BaseModel):
-    """How the body decides, who signs, and where its days begin, by the edition's data; the same for all items.
+    """The voting rules, signers and time zone of a sitting. They come from the edition and apply to all agenda items.
 
-    `approved`: whether somebody approves the protocol, who then isn't one of its signers. `secretary_signs`: beside the
-    members. `convener`: the role that arranges the agenda.
+    `approved`: whether the protocol needs approval; the approver is then not one of its signers. `secretary_signs`:
+    whether the secretary signs as well as the members. `convener`: the role that arranges the agenda.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -47,16 +47,16 @@ class SittingTerms(BaseModel):
     convener: Role = Role.EXECUTOR
 
     def to_local_time(self, at: datetime) -> datetime:
-        """An instant by the clock of the place where the body sits."""
+        """Convert an instant to the time zone in which the body sits."""
         return at.astimezone(ZoneInfo(self.zone))
 
     def to_local_date(self, at: datetime) -> date:
-        """The day of an instant there."""
+        """Return the date of an instant in the time zone in which the body sits."""
         return self.to_local_time(at).date()
 
 
 def get_sitting_terms(case: Case) -> SittingTerms:
-    """By which rules the body decides this application."""
+    """Return the rules under which the body decides this application."""
     definition = case.procedure.sitting_body
     return SittingTerms.model_validate(
         {

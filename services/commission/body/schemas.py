@@ -1,4 +1,4 @@
-"""A body as it is read."""
+"""Response schemas for deciding bodies."""
 
 from datetime import date
 from uuid import UUID
@@ -19,7 +19,7 @@ class TenureShown(BaseModel):
 
 
 class BodyShown(BaseModel):
-    """A body; `today`: as composed on the present legal day (UTC)."""
+    """A deciding body (commission or council). `today` is its composition on the current day (UTC)."""
 
     id: UUID
     kind: str = Field(examples=["competition-commission"])

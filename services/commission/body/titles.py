@@ -1,4 +1,4 @@
-"""The bodies that decide in some procedure, with what the procedures call them."""
+"""The deciding bodies that the procedures require, with the titles that the procedures give them."""
 
 from collections.abc import Iterable
 from typing import NamedTuple
@@ -14,7 +14,7 @@ class BodyTitles(NamedTuple):
 
 
 def collect_required_bodies(editions: Iterable[Edition]) -> dict[tuple[str, str], BodyTitles]:
-    """By kind and provider; as the newest edition has them."""
+    """Return the titles of each body that a procedure requires, by kind and provider. The newest edition wins."""
     return {
         (e.procedure.body.kind, e.procedure.provider.code): BodyTitles(
             e.procedure.body.title, get_display_names(e).provider

@@ -1,4 +1,4 @@
-"""What became of people whom a provider pays, over HTTP."""
+"""HTTP routes to record circumstances of benefit recipients, such as death or moving away, that stop their payments."""
 
 import asyncio
 from typing import Annotated

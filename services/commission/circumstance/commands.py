@@ -1,4 +1,4 @@
-"""What commands on a person's circumstances bring."""
+"""Request bodies of the commands that record or lift a circumstance of a benefit recipient."""
 
 from typing import Literal
 
@@ -9,7 +9,10 @@ from shared.web.commands import Command, Day, Text
 
 
 class TellCircumstance(Command):
-    """`ground`: one on which a procedure of the provider stops what it gives; `since`: the day on which it arose."""
+    """Records a circumstance of a person.
+
+    `ground`: one of the provider's grounds for stopping benefits; `since`: the day it arose.
+    """
 
     number: IinOrBin
     ground: GroundCode

@@ -1,4 +1,7 @@
-"""A circumstance is told once, and in the same commit stops all that the person has from this provider."""
+"""Handlers for circumstances such as death or moving away.
+
+A circumstance is recorded once. The same commit stops all benefits that the person has from this provider.
+"""
 
 from collections.abc import AsyncIterator, Sequence
 
@@ -23,7 +26,11 @@ from shared.web.commands import ActorContext
 async def record_circumstances(
     work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, ground: str, entries: Sequence[RegistryEntry]
 ) -> str:
-    """Also of those who have nothing yet: a list may name them later. The same again changes nothing. Raises NotArisenYet."""
+    """Record a circumstance for each person in `entries` and stop their benefits.
+
+    People without a benefit are recorded too, because a list may name them later. Repeating the command changes
+    nothing. Raises NotArisenYet.
+    """
     today = (await load_payer_for_ground(work, acting, provider, ground)).today
     if any(entry.since > today for entry in entries):
         raise NotArisenYet
@@ -44,7 +51,10 @@ async def stop_all_entitlements(work: UnitOfWork, recipient: Recipient, circumst
 async def lift_circumstance(
     work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, command: LiftCircumstance
 ) -> str:
-    """Raises NotStopped, GivenBackAlready, BudgetSpent, MonthsGivenAnew."""
+    """Lift a person's circumstance. If it was a mistake, also resume the payments that it stopped.
+
+    Raises NotStopped, GivenBackAlready, BudgetSpent or MonthsGivenAnew.
+    """
     await load_payer_for_ground(work, acting, provider, command.ground)
     mark, mistaken = compute_person_pseudonym(secret, command.number), command.why == "mistaken"
     recipient = (await load_recipients(work, provider, [mark]))[mark]
@@ -56,7 +66,7 @@ async def lift_circumstance(
 
 
 async def resume_all_entitlements(work: UnitOfWork, recipient: Recipient, mistake: Circumstance, reason: str) -> None:
-    """What it stopped; its `by` is who takes it back."""
+    """Resume every entitlement that a mistaken circumstance stopped. `mistake.by` is the official who cancels it."""
     async for case, entitlement in _iter_entitlements(work, recipient):
         if stop := entitlement.find_stop(mistake.ground, mistake.since):
             async with updating_entitlement(work, entitlement):
@@ -65,7 +75,10 @@ async def resume_all_entitlements(work: UnitOfWork, recipient: Recipient, mistak
 
 
 async def load_payer_for_ground(work: UnitOfWork, acting: ActorContext, provider: str, ground: str) -> Payer:
-    """Raises NotYourProvider, NotFound, UnknownGround."""
+    """Return the paying provider, after checking that the caller is its executor and that it knows the stop ground.
+
+    Raises NotYourProvider, NotFound or UnknownGround.
+    """
     act_as_executor(work, acting, provider)
     payer = await load_payer(work, provider)
     if ground not in payer.stop_grounds:
@@ -74,7 +87,7 @@ async def load_payer_for_ground(work: UnitOfWork, acting: ActorContext, provider
 
 
 async def _iter_entitlements(work: UnitOfWork, recipient: Recipient) -> AsyncIterator[tuple[Case, Entitlement]]:
-    """By their own applications, and by lists."""
+    """Yield the recipient's entitlements with their cases, both from own applications and from lists."""
     own = [await load_entitlement_with_case(work, application) for application in sorted(recipient.applications)]
     listed = [await load_share(work, list_id, recipient.mark) for list_id in recipient.lists]
     for case, entitlement in own + listed:

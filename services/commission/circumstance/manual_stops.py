@@ -1,4 +1,7 @@
-"""One entitlement is stopped, or goes on. A ground that is for good is the person's, so it concerns all that they have."""
+"""Handlers that stop or resume one entitlement by hand.
+
+A permanent ground, such as death, applies to the person, so it affects all of that person's entitlements.
+"""
 
 from datetime import timedelta
 from uuid import UUID
@@ -21,7 +24,7 @@ ONE_YEAR = timedelta(days=365)
 
 
 async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: StopPayments) -> str:
-    """Raises UnknownGround, NotArisenYet, BeforeApplying."""
+    """Stop an entitlement's payments on a ground. Raises UnknownGround, NotArisenYet or BeforeApplying."""
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         if not (case.procedure.gives and case.procedure.gives.find_stop_ground(command.ground)):
             raise UnknownGround
@@ -36,7 +39,11 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
 
 
 async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: ResumePayments) -> str:
-    """Raises BudgetSpent where what the stop freed was given to others, MonthsGivenAnew where to the same person."""
+    """Cancel a mistaken stop of an entitlement.
+
+    Raises BudgetSpent if the freed money was granted to other people, and MonthsGivenAnew if the freed months were
+    granted to the same person again.
+    """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         reason, mistaken_stop = (
             get_payee(case, entitlement).as_personal_data(command.reason),
@@ -56,7 +63,7 @@ async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, com
 async def _load_recipient_if_permanent(
     work: UnitOfWork, case: Case, entitlement: Entitlement, ground: str
 ) -> Recipient | None:
-    """None where the ground may be about this entitlement alone."""
+    """Return the recipient if the ground is permanent, or None if it may concern only this entitlement."""
     stop_ground, mark = (
         case.procedure.gives and case.procedure.gives.find_stop_ground(ground),
         get_payee_mark(case, entitlement),

@@ -1,18 +1,21 @@
-"""Why a circumstance isn't taken."""
+"""Errors for commands that record a circumstance of a benefit recipient."""
 
 from shared.refusal import Refused
 from shared.tables.refusals import Unimportable
 
 
 class TooLongAgo(Refused):
-    """A mistyped year, or a day of birth: it would make all that was ever paid a debt."""
+    """The date is too long ago, probably a mistyped year or a date of birth.
+
+    It would turn all past payments into a debt.
+    """
 
     status = 422
     field = "/since"
 
 
 class WrongRegistry(Refused):
-    """Rows of the table can't be taken; each is listed with its cell, and nothing was stopped."""
+    """The registry table has invalid rows. Each is listed with its cell, and no payments were stopped."""
 
     status = 422
     field = "/table"
@@ -20,4 +23,4 @@ class WrongRegistry(Refused):
 
 
 class OfAnotherGround(Unimportable):
-    """The heading of its days tells of deaths and another ground was chosen, or the other way round."""
+    """The heading of the date column does not match the chosen ground: only one of the two refers to deaths."""

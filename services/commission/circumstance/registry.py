@@ -1,4 +1,4 @@
-"""A registry's table: who died, or left, and on which day."""
+"""Parses a registry table that lists people who died or moved away, with the dates."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -50,7 +50,10 @@ def get_registry_table() -> Table:
 
 
 def get_conflicting_headings(payer: Payer, ground: str) -> tuple[str, ...]:
-    """Headings of a table that is of another ground; none where the provider's acts don't tell the two kinds apart."""
+    """Return the date column headings that show that a table is about a different ground.
+
+    The result is empty if the provider's acts do not distinguish permanent from temporary grounds.
+    """
     if not payer.permanent_grounds:
         return ()
     return (
@@ -65,7 +68,10 @@ def check_registry_table(
     into: Path,
     progress: tables.ProgressCallback = tables.ignore_progress,
 ) -> tables.CheckedTable:
-    """`unfit`: as `against` says."""
+    """Validate a registry table and write its entries to `into`.
+
+    A table with one of `conflicting_headings` is rejected.
+    """
     return tables.check_table(
         file,
         get_registry_table(),
@@ -76,7 +82,10 @@ def check_registry_table(
 
 
 def _parse_entry(today: date, conflicting_headings: Sequence[str], row: Row) -> RegistryEntry | None:
-    """Raises OfAnotherGround."""
+    """Parse one row of a registry table.
+
+    Raises OfAnotherGround if the date column's heading is about another ground.
+    """
     heading = normalize_heading(row.headings.heading_above(row.address("since")) or "")
     if any(wording in heading for wording in conflicting_headings):
         raise OfAnotherGround

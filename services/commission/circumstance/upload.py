@@ -1,4 +1,7 @@
-"""A registry's table is checked as a whole, then told in parts. What breaks off is gone on with by sending it again."""
+"""Imports an uploaded registry table: validates all rows, then records them in batches.
+
+An interrupted import continues when the same table is sent again.
+"""
 
 import asyncio
 from dataclasses import replace
@@ -22,7 +25,10 @@ ROWS_PER_BATCH = 100
 
 
 async def import_registry_table(by: CommandRequest, provider: str, ground: str, upload: UploadFile) -> Accepted:
-    """Each part once under the sending's key. Raises KeyReused, WrongTable, CheckFailed, and what telling refuses with."""
+    """Validate the uploaded table and record its circumstances, each batch once under the request's idempotency key.
+
+    Raises KeyReused, WrongTable, CheckFailed, or a refusal from recording a circumstance.
+    """
     node = get_node(by.request)
     payer = await handlers.load_payer_for_ground(
         await node.begin_work(by.event_actor), by.actor_context, provider, ground

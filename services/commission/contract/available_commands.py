@@ -1,4 +1,4 @@
-"""What can be done with a contract: its commands, each for whoever may give it."""
+"""The commands that are available on a grant contract."""
 
 from collections.abc import Iterator
 

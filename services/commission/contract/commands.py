@@ -1,4 +1,4 @@
-"""What commands on a contract bring."""
+"""Request bodies of the commands on a grant contract."""
 
 from pydantic import Field
 

@@ -1,4 +1,4 @@
-"""The contract on paper."""
+"""Builds the printable grant contract."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -33,8 +33,11 @@ def build_contract_document(
     specimen: bool,
     number: str | None = None,
 ) -> PdfDocument:
-    """`own`: the act's; `parties`: with the name of who signed for each; `protocol`: its number; `at`: when the contract was
-    drawn; `number`: its own, where it has another than the application."""
+    """Build the printable contract.
+
+    `parties` maps each party to the name of its signer. `at` is when the contract was drafted. `number` is the
+    contract's own number, if it differs from the application's.
+    """
     values = {
         "number": number or case.registered.number,
         "service": bilingual(get_display_names(case.edition).service),
@@ -49,7 +52,7 @@ def build_contract_document(
 
 
 def build_signature_blocks(case: Case, contract: Contract, parties: Mapping[str, str | None]) -> list[dict[str, Any]]:
-    """In their order; of a representative their own name."""
+    """Return the contract's signature blocks in signing order. A representative appears under their own name."""
     names, roles = (
         {**parties, APPLICANT: applicant_values(case)["name"]},
         {p: _get_role_title(case, p) for p in parties},

@@ -1,6 +1,9 @@
-"""The grant contract of one application: drawn at the approval, in force once its last party has signed (000 §5.8)."""
+"""The `Contract` aggregate: the grant contract of one application.
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+It is drafted when the protocol is approved and comes into force when the last party signs (Karaganda 2019 act, §5.8).
+"""
+
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import datetime
 from typing import Literal
@@ -26,8 +29,10 @@ from shared.procedure.kinds import APPLICANT, PARTY_ROLES
 
 
 class Terms(BaseModel):
-    """What the contract says. `amount` in tenge; the protocol, the edition and the paper (`file`) by their digests. Contracts
-    that were drawn before papers were kept name none."""
+    """The content of a contract. `amount` is in tenge. The protocol, the edition and the document (`file`) are digests.
+
+    Contracts drafted before documents were stored have no `file`.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -42,18 +47,20 @@ class Terms(BaseModel):
 
     @property
     def text(self) -> str:
-        """Canonical JSON: what is signed."""
+        """The contract's terms as canonical JSON. This is the text that the parties sign."""
         return canonical(self.model_dump(mode="json"))
 
     @property
     def summary(self) -> dict[str, object]:
-        """What whoever signs reads of it, by the fields of the command."""
+        """The values shown to a party before signing, keyed by the field names of the sign command's texts."""
         parties = tuple(PARTY_ROLES[party] for party in self.parties)
         return {"number": self.number, "parties": parties, "amount": self.amount, "protocol": self.protocol_number}
 
 
 class Signature(BaseModel):
-    """Who signed, and the scan of a signature on paper (its digest), recorded by whoever is named."""
+    """A party's signature. For a signature on paper, `scan` is the scan's digest and `by` is the clerk who recorded
+    it.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -62,7 +69,10 @@ class Signature(BaseModel):
 
 
 class Contract(Aggregate):
-    """Parties sign one text in any order; the applicant may decline, the head may close what stays unsigned."""
+    """A grant contract. The parties sign the same text in any order.
+
+    The applicant may decline it, and the head may close it if it stays unsigned.
+    """
 
     class Drafted(Aggregate.Created):
         terms: Terms
@@ -114,8 +124,11 @@ class Contract(Aggregate):
     # -- rules
 
     def sign(self, party: str, by: UUID, digest: str, at: datetime, *, represents: bool = False) -> None:
-        """One party signs this very text, by somebody who holds its role. Signing again changes nothing. `represents`: by power
-        of attorney for the applicant."""
+        """Record one party's signature of the text with this digest. Signing again changes nothing.
+
+        The signer must hold the party's role. `represents` means that the signer acts for the applicant under a power
+        of attorney.
+        """
         if party == APPLICANT and by != self.applicant and not represents:
             raise SignsForAnother
         if any(s.by == by and s.scan is None for p, s in self.signatures.items() if p != party):
@@ -123,25 +136,25 @@ class Contract(Aggregate):
         self._sign(party, Signature(by=by), digest, at)
 
     def record_paper_signature(self, by: UUID, scan: str, digest: str, at: datetime) -> None:
-        """The chancellery records what the applicant signed on paper, by its scan."""
+        """Record the applicant's signature on paper. The chancellery does this and attaches a scan."""
         if self.channel != "paper":
             raise NotOnPaper
         self._sign(APPLICANT, Signature(by=by, scan=scan), digest, at)
 
     def decline(self, by: UUID, reason: Personal | None, at: datetime, *, represents: bool = False) -> None:
-        """The applicant doesn't want the contract, which isn't in force yet."""
+        """Decline the contract for the applicant. This is possible only before it comes into force."""
         if by != self.applicant and not represents:
             raise SignsForAnother
         self._decline(reason, at)
 
     def record_decline(self, reason: Personal | None, at: datetime) -> None:
-        """The chancellery records that an applicant who filed on paper declined at the counter."""
+        """Record that an applicant who filed on paper declined the contract at the chancellery's counter."""
         if self.channel != "paper":
             raise NotOnPaper
         self._decline(reason, at)
 
     def close(self, reason: Personal, due: datetime | None, at: datetime) -> None:
-        """The head closes what is still unsigned after the term's end. `due` None: there is no term to end."""
+        """Close a contract that is still unsigned after the deadline `due`. Without a deadline it cannot be closed."""
         if self.end_state == "closed":
             return
         self._require_open()
@@ -149,7 +162,7 @@ class Contract(Aggregate):
             raise TermNotOver(due=due or "-")
         self._closed(reason, at)
 
-    # -- inside
+    # -- helpers
 
     def _decline(self, reason: Personal | None, at: datetime) -> None:
         if self.end_state != "declined":
@@ -194,7 +207,7 @@ class Contract(Aggregate):
 
 
 def contract_stream_id(application: UUID) -> str:
-    """The stream of an application's contract."""
+    """Return the stream id of an application's contract."""
     return f"contract:{application}"
 
 

@@ -1,4 +1,4 @@
-"""Commands on the contract: drawn with the approval, signed by its parties, declined by the applicant or closed."""
+"""Command handlers that draft, sign, decline and close a grant contract."""
 
 import hashlib
 from dataclasses import replace
@@ -28,8 +28,10 @@ SIGN_CONTRACT_STEP = "sign-contract"
 async def draft_contract(
     work: UnitOfWork, press: DocumentIssuer, case: Case, protocol_number: str, protocol_digest: str, at: datetime
 ) -> None:
-    """The contract of an application that the approved protocol grants, where the procedure ends in one. Drawn already:
-    nothing changes."""
+    """Draft the contract for an application that the approved protocol grants.
+
+    Does nothing if the procedure has no contract or the contract already exists.
+    """
     existing = await work.find(Contract, contract_stream_id(case.application))
     if existing is None and case.get_steps_of_kind(SIGN_CONTRACT_STEP):
         parties = case.get_current_step(SIGN_CONTRACT_STEP).parts
@@ -60,7 +62,7 @@ async def sign_contract(
     if command.party not in contract.terms.parties:
         raise NotParty
     role, provider = PARTY_ROLES[command.party], case.registered.provider
-    if command.party == APPLICANT:  # whatever office they hold beside: it says whose key signs, and seals the proof
+    if command.party == APPLICANT:  # they sign as applicant even if also an official: the role picks the key
         work.actor = replace(work.actor, role=role, provider=None)
     else:
         acting.caller.require_provider_role(role, provider=provider)
@@ -89,7 +91,7 @@ async def record_paper_signature(
 
 
 async def decline_contract(work: UnitOfWork, acting: ActorContext, application: UUID, command: DeclineContract) -> str:
-    """By the applicant, or recorded by the chancellery for one who filed on paper."""
+    """Decline a contract, either as the applicant or as the chancellery for an applicant who filed on paper."""
     at = command.resolve_time(work)
     contract, case = await _load_contract_and_case(work, acting, application)
     reason = Personal(person=case.person, text=command.reason) if command.reason else None
@@ -103,7 +105,7 @@ async def decline_contract(work: UnitOfWork, acting: ActorContext, application: 
 
 
 async def close_case(work: UnitOfWork, acting: ActorContext, application: UUID, command: CloseCase) -> str:
-    """The head closes what is unsigned when its term has ended."""
+    """Close the case of a contract that is still unsigned after its deadline. Only the head may do this."""
     contract, case = await _load_contract_and_case(work, acting, application)
     acting.caller.require_provider_role(Role.HEAD, provider=case.registered.provider)
     acting.act_as(work, Role.HEAD, provider=case.registered.provider)
@@ -123,7 +125,10 @@ async def _load_contract_and_case(work: UnitOfWork, acting: ActorContext, applic
 
 
 def _acts_as_representative(work: UnitOfWork, acting: ActorContext, case: Case) -> bool:
-    """Whether they act for the applicant by a power of attorney. Raises PowerOfAttorneyOver, NotToBeSigned."""
+    """Return whether the caller acts for the applicant under a power of attorney, and record that in the unit of work.
+
+    Raises PowerOfAttorneyOver or NotToBeSigned.
+    """
     applicant, representative = case.registered.applicant.account, get_representative(case)
     if acting.account == applicant or representative is None or representative.account != acting.account:
         return False
@@ -133,14 +138,17 @@ def _acts_as_representative(work: UnitOfWork, acting: ActorContext, case: Case) 
 
 
 def _act_as_chancellery(work: UnitOfWork, acting: ActorContext, case: Case) -> None:
-    """What follows is recorded by the provider's chancellery for the applicant. Raises NotYourProvider."""
+    """Attribute the next events to the provider's chancellery, on behalf of the applicant. Raises NotYourProvider."""
     provider, applicant = case.registered.provider, case.registered.applicant.account
     acting.caller.require_provider_role(Role.CHANCELLERY, provider=provider)
     acting.act_as(work, Role.CHANCELLERY, provider=provider, on_behalf=applicant)
 
 
 def _save(work: UnitOfWork, contract: Contract, case: Case, at: datetime) -> None:
-    """Save what is new while signing is open. Raises StepNotOpenYet, CaseEnded, BeforeItsGround."""
+    """Save the contract's new events if the signing step is open.
+
+    Raises StepNotOpenYet, CaseEnded or BeforeItsGround.
+    """
     if contract.pending_events:
         case.require_open_step(case.get_current_step(SIGN_CONTRACT_STEP).code, None, at, work.now)
     work.save(contract)

@@ -1,4 +1,4 @@
-"""What a contract's facts mean to others."""
+"""Translates a contract's domain events into integration events."""
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -49,7 +49,7 @@ def _get_custody_dependencies(contract: Contract, work: UnitOfWork) -> tuple[UUI
 
 
 def _build_contract_signed(contract: Contract, event: Contract.CameIntoForce, work: UnitOfWork) -> ContractSigned:
-    """The last signature, with which the contract is in force: told as one fact."""
+    """Build the single integration event that reports both the last signature and the contract's coming into force."""
     party, signature = list(contract.signatures.items())[-1]
     step = _build_signature_step(contract, party, event.at, work)
     return ContractSigned(
@@ -63,7 +63,7 @@ def _build_contract_signed(contract: Contract, event: Contract.CameIntoForce, wo
 
 
 def _build_signature_step(contract: Contract, party: str, at: datetime, work: UnitOfWork) -> StepDone:
-    """One party's answer, by the role in which that party signs."""
+    """Build the step data for one party's signature, with the role in which that party signs."""
     step = complete_or_restate_step(
         get_loaded_case(work, contract.terms.application), "sign-contract", at=at, part=party
     )

@@ -1,4 +1,4 @@
-"""A contract as it is read."""
+"""Response schemas for grant contracts."""
 
 from typing import Literal
 from uuid import UUID
@@ -19,7 +19,7 @@ class SignatureShown(BaseModel):
 
 
 class ContractShown(BaseModel):
-    """A contract: what is signed is `text`, byte for byte; `terms` is the same as data."""
+    """A grant contract. The parties sign `text`, byte for byte; `terms` holds the same content as structured data."""
 
     terms: Terms
     text: str

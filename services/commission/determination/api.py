@@ -1,4 +1,4 @@
-"""Determinations over HTTP: granted, refused, and read on paper."""
+"""HTTP routes for determinations: an official grants or refuses an application, and the decision can be printed."""
 
 from typing import Annotated
 from uuid import UUID
@@ -69,18 +69,24 @@ async def download_decision(application: UUID, request: Request, caller: Reader)
 
 
 def require_involved_official(case: Case, caller: Caller) -> None:
-    """An office reads the decision too: it may have made it, or give it out. Raises NotYourProvider."""
+    """Raise NotYourProvider unless the caller works for the provider or for an office involved in the case.
+
+    An office may read the decision because it may have made it or may hand it out.
+    """
     if not is_involved_official(case, caller):
         require_provider_official(caller, case.registered.provider, *PROVIDER_ROLES)
 
 
 def is_visible_to_applicant(case: Case) -> bool:
-    """Whether the applicant may know it already."""
+    """Return whether the applicant may already see the decision, which is so once the case has ended."""
     return case.progress.ended is not None
 
 
 async def build_determination_paper(request: Request, work: UnitOfWork, case: Case) -> PdfDocument:
-    """For whoever may read it. Raises NotFound."""
+    """Build the document of the latest decision or refusal, or raise NotFound.
+
+    The caller must have checked read access.
+    """
     latest = case.get_latest_event(ApplicationDetermined)
     if latest is None:
         raise NotFound

@@ -1,4 +1,4 @@
-"""What can be done where an official decides, alone or on what a body found."""
+"""The commands available to an official who determines an application, alone or following a body's conclusion."""
 
 from contextlib import suppress
 from dataclasses import replace
@@ -36,11 +36,17 @@ from shared.web.available_commands.form import get_body_schema
 from shared.web.available_commands.offer import Offer
 
 DRY_RUN_VALUES = {"what": "-", "count": "1"}
-"""Nothing that is given: that one thing was given already, or all of it is beyond the budget, mustn't hide the others."""
+"""Dry-run values that match no real benefit.
+
+One benefit may be granted already or exceed the budget, and that must not hide the command for the others.
+"""
 
 
 async def offer_determination_commands(work: UnitOfWork, case: Case, language: Language) -> list[Offer]:
-    """The first one, or one in its place. Where there is nothing to choose, what keeps it from being granted is told."""
+    """Return the commands that make a determination or correct the existing one.
+
+    If there is no benefit to choose, the grant command explains what prevents the grant.
+    """
     correctable = case.get_latest_event(ApplicationDetermined) and not (case.progress.ended or case.procedure.people)
     if not (correctable or any(open_step.step.kind == DETERMINE_STEP for open_step in case.progress.open_steps)):
         return []
@@ -76,7 +82,7 @@ async def offer_determination_commands(work: UnitOfWork, case: Case, language: L
 
 
 def _add_renewal_choice(grant: Offer, rights: list[RenewableRight], language: Language) -> Offer:
-    """Asked only where there is something to renew."""
+    """Add the `renews` question to the grant command, but only if the applicant has a renewable right."""
     if not rights:
         return replace(grant, preset_fields={**grant.preset_fields, "renews": None})
     choices = {right.number: f"{right.number}: {right.title}" for right in rights}
@@ -87,7 +93,9 @@ def _add_renewal_choice(grant: Offer, rights: list[RenewableRight], language: La
 
 
 def _build_benefit_form(procedure: Procedure, language: Language) -> dict[str, Any]:
-    """Of what is given: the fields that nobody is asked for, those that have to be answered, and what is tried."""
+    """Return the `Offer` arguments for the benefit fields: prefilled values, choices, required fields and dry-run
+    values.
+    """
     gives = procedure.gives
     given: dict[str, Any] = {} if gives and gives.in_kind else {"in_kind": None}
     if gives is None or procedure.body or procedure.people:
@@ -107,15 +115,21 @@ def _build_benefit_form(procedure: Procedure, language: Language) -> dict[str, A
 
 
 def _build_required_fields(*fields: str) -> dict[str, Any]:
-    """Other procedures go without them, so the route doesn't require them."""
+    """Return schemas that make these fields required.
+
+    The route leaves them optional because other procedures omit them.
+    """
     return {name: get_body_schema(api.grant)["properties"][name] for name in fields}
 
 
 async def _build_decision_summary(
     work: UnitOfWork, case: Case, gives: Gives, day: date, language: Language
 ) -> dict[str, object]:
-    """What whoever decides has to know: what they confirm of a list or a body, what is recorded of the applicant, and the rest
-    of the budget. `day`: by which it is counted."""
+    """Return what the official needs to know before deciding.
+
+    That is the benefit to confirm from a list or a body, the applicant's recorded circumstances, and the remaining
+    budget. Amounts are calculated as of `day`.
+    """
     stream = get_budget_stream(case, day.year)
     budget = await work.find(Budget, stream) if stream else None
     proposed_benefit = (
@@ -161,7 +175,7 @@ async def _describe_benefit_to_confirm(
 
 
 async def _describe_circumstances(work: UnitOfWork, case: Case, language: Language) -> tuple[str, ...]:
-    """The grounds to stop that the provider was told of the applicant, each with its day."""
+    """Return the applicant's recorded grounds for stopping benefits, each with its date."""
     if (mark := case.registered.applicant.mark) is None:
         return ()
     recipient, titles = (

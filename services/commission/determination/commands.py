@@ -1,4 +1,4 @@
-"""What commands on a determination bring."""
+"""Request bodies of the commands that grant or refuse an application."""
 
 from pydantic import Field
 
@@ -7,10 +7,13 @@ from shared.web.commands import BackdatableCommand, Signature, Text
 
 
 class GrantService(BackdatableCommand):
-    """`what`, `count`: which of the things that the procedure gives, and how much of it, where no body said so before;
-    `in_kind`: the goods that are given for the money. `renews`: where the applicant has a right that can be renewed, the
-    number of its application, or `separate`. `total`: in tenge, as it was shown; nothing is granted that comes to
-    another sum by now."""
+    """Grants an application.
+
+    `what` and `count`: which benefit and how much of it, unless a body has already decided that. `in_kind`: the goods
+    given instead of money. `renews`: if the applicant has a renewable right, the number of its application, or
+    `separate` for a new right. `total`: the sum in tenge that the official was shown; the grant is refused if the sum
+    has changed since.
+    """
 
     reasons: Text | None = None
     what: str | None = Field(None, max_length=64)
@@ -22,7 +25,10 @@ class GrantService(BackdatableCommand):
 
 
 class RefuseService(BackdatableCommand):
-    """`ground`: a code of the procedure's data. `reasons` are told to the applicant."""
+    """Refuses an application.
+
+    `ground` is a refusal ground code of the procedure. `reasons` are shown to the applicant.
+    """
 
     ground: str = Field(max_length=64, examples=["unsafe"])
     reasons: Text
@@ -30,12 +36,12 @@ class RefuseService(BackdatableCommand):
 
 
 class GrantInstead(GrantService):
-    """`correction`: what was wrong with the determination that this one replaces."""
+    """Replaces a mistaken determination with a grant. `correction` explains what was wrong."""
 
     correction: Text
 
 
 class RefuseInstead(RefuseService):
-    """`correction`: what was wrong with the determination that this one replaces."""
+    """Replaces a mistaken determination with a refusal. `correction` explains what was wrong."""
 
     correction: Text

@@ -1,6 +1,7 @@
-"""A slip is put right by determining anew, until the applicant is told. No text says so: a wrong click would else be paid.
+"""Corrects a mistaken determination by replacing it, which is possible until the applicant is notified.
 
-The later determination stands in the place of the earlier in one commit, so the case is never undecided in between.
+No act provides for this, but without it a wrong click would be paid out. The new determination replaces the old one in
+a single commit, so the case is never undecided in between.
 """
 
 from services.commission.determination.refusals import DeterminationStands, NothingDetermined
@@ -10,20 +11,23 @@ from shared.procedure.format import Step
 
 
 def list_determinations(case: Case) -> list[ApplicationDetermined]:
-    """In their order: the last one stands."""
+    """Return the case's determinations, oldest first. The last one is in force."""
     events = sorted(case.events.values(), key=lambda event: event.version)
     return [event.body for event in events if isinstance(event.body, ApplicationDetermined)]
 
 
 def copy_without_determinations(case: Case) -> Case:
-    """As it would stand if nobody had determined yet."""
+    """Return a copy of the case as it would be if no official had determined it yet."""
     other_events = (event for event in case.events.values() if not isinstance(event.body, ApplicationDetermined))
     return Case(case.service, case.subject, other_events, case.registered, case.published)
 
 
 def get_correctable_determination(case: Case, step: Step) -> ApplicationDetermined:
-    """Not once something follows from it: a list is given, and an automatic notice goes out, at once. Raises NothingDetermined,
-    DeterminationStands."""
+    """Return the latest determination if nothing has followed from it yet.
+
+    Grants to a list and automatic notices follow at once, so those cannot be corrected. Raises NothingDetermined or
+    DeterminationStands.
+    """
     if (latest := case.get_latest_event(ApplicationDetermined)) is None:
         raise NothingDetermined
     followed = any(after.step == step.code for done in case.progress.done for after in done.step.after)

@@ -1,6 +1,6 @@
-"""What an official decides alone on an application: granted, or refused on a ground of the procedure."""
+"""The `Determination` aggregate: one official's decision to grant an application or to refuse it on a legal ground."""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import datetime
 from typing import Literal
@@ -16,7 +16,10 @@ Outcome = Literal["granted", "refused"]
 
 
 class Determination(Aggregate):
-    """One for each application, and one more for each correction; the paper that tells it is kept as it was signed."""
+    """An official's decision on an application. Each correction is a new aggregate.
+
+    The decision document is stored as it was signed.
+    """
 
     class Determined(Aggregate.Created):
         application: UUID

@@ -1,4 +1,7 @@
-"""Commands by which an official decides, alone or on what a body found, in the role that the procedure names for the step."""
+"""Command handlers with which an official grants or refuses an application, alone or following a body's conclusion.
+
+The procedure names the role that does this step.
+"""
 
 from datetime import datetime
 from decimal import Decimal
@@ -33,15 +36,18 @@ from shared.web.commands import ActorContext, BackdatableCommand
 
 DETERMINE_STEP = "determine"
 SEPARATE_RIGHT = "separate"
-"""Said of a right that renews none."""
+"""The value of `renews` for a new right that does not renew an earlier one."""
 CorrectionCommand = GrantInstead | RefuseInstead
 
 
 async def grant(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: GrantService, press: DocumentIssuer
 ) -> str:
-    """Raises what `give` does, FoundUnneeded, NotInKind, WhichRightIsRenewed, and SumChanged unless it was decided on
-    another day, whose figure counts."""
+    """Grant an application and store the signed decision.
+
+    Raises FoundUnneeded, NotInKind, WhichRightIsRenewed, or a refusal from granting the benefit. Raises SumChanged if
+    the total differs from the one shown, unless the command states another day, whose figure then applies.
+    """
     at, case, official = await _begin_determination(work, acting, application, command)
     gives, in_kind = await _grant_benefit(work, case, command, at), _as_personal_data(case, command.in_kind)
     if gives and command.at is None and command.total not in (None, Decimal(gives.total)):
@@ -59,7 +65,7 @@ async def grant(
 async def refuse(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: RefuseService, press: DocumentIssuer
 ) -> str:
-    """Raises UnknownGround."""
+    """Refuse an application and store the signed refusal. Raises UnknownGround."""
     at, case, official = await _begin_determination(work, acting, application, command)
     require_applicable_ground(case, command.ground)
     paper = build_refusal(case, DETERMINE_STEP, command.ground, command.reasons, official, at, press.specimens)
@@ -71,8 +77,11 @@ async def refuse(
 async def _begin_determination(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: BackdatableCommand
 ) -> tuple[datetime, Case, str | None]:
-    """When it is decided, on what, and by whom; a correction first takes back what was given. Raises AlreadyDone,
-    StepNotOpenYet, CaseEnded, NotYourProvider, AssignedToAnother, and what `to_correct` does."""
+    """Check that the caller may determine now, and return the legal time, the case and the official's name.
+
+    A correction first revokes the benefit that was granted. Raises AlreadyDone, StepNotOpenYet, CaseEnded,
+    NotYourProvider, AssignedToAnother, NothingDetermined or DeterminationStands.
+    """
     at, case = command.resolve_time(work), await load_case(work, application)
     step = case.get_current_step(DETERMINE_STEP)
     acting.caller.require_provider_role(step.role, provider=case.get_step_office(step))
@@ -89,7 +98,7 @@ async def _begin_determination(
 async def _store_signed_document(
     work: UnitOfWork, case: Case, command: GrantService | RefuseService, paper: PdfDocument, press: DocumentIssuer
 ) -> dict[str, Any]:
-    """What a grant and a refusal say alike, once the paper is kept."""
+    """Store the signed document and return the `Determination` arguments that a grant and a refusal have in common."""
     drawing = len(list_determinations(case)) + 1
     place = document_location("determination", case.application, version=drawing)
     stored = await press.store_and_sign(work, case, paper, place, command.signature)
@@ -119,7 +128,10 @@ async def _grant_benefit(work: UnitOfWork, case: Case, command: GrantService, at
 async def _find_renewed_right(
     work: UnitOfWork, case: Case, benefit: Proposed, number: str | None
 ) -> RenewableRight | None:
-    """Raises WhichRightIsRenewed."""
+    """Return the right that this grant renews, if any.
+
+    Raises WhichRightIsRenewed if the command does not identify it.
+    """
     rights = {
         right.number: right for right in await find_renewable_rights(work, case) if right.benefit_code == benefit.what
     }
@@ -129,8 +141,10 @@ async def _find_renewed_right(
 
 
 def _resolve_benefit(case: Case, gives: Gives, command: GrantService) -> Proposed:
-    """What a list is for, or a body found to be needed, is confirmed as it is; else whoever decides says what is given. Raises
-    FoundUnneeded, UnknownHelp, AmountPrinted, and what `proposed` does."""
+    """Return the benefit to grant: the one that a list or a body's conclusion fixes, else the official's choice.
+
+    Raises FoundUnneeded, UnknownHelp, AmountPrinted, or a refusal from validating the choice.
+    """
     if not (case.procedure.people or case.procedure.body):
         return validate_proposal(gives, command.what, command.count)
     benefit = (
@@ -148,7 +162,7 @@ def _resolve_benefit(case: Case, gives: Gives, command: GrantService) -> Propose
 
 
 def get_benefit_proposed_by_body(case: Case) -> Proposed | None:
-    """None: it concluded that there is no need."""
+    """Return the benefit that the body recommended, or None if it concluded that no help is needed."""
     decisions = [f for f in case.progress.effective_events if isinstance(f.body, ApplicationDecided)]
     newest = max(decisions, key=lambda f: f.version, default=None)
     return newest.body.gives if newest and isinstance(newest.body, ApplicationDecided) else None

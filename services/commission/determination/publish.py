@@ -1,4 +1,4 @@
-"""What a determination means to others."""
+"""Translates a determination's domain event into an integration event."""
 
 from collections.abc import Iterable
 

@@ -1,18 +1,20 @@
-"""Why an official can't determine so."""
+"""Errors for commands that make or correct a determination."""
 
 from shared.refusal import Refused
 
 
 class NothingDetermined(Refused):
-    """Only what was determined can be corrected."""
+    """There is no determination that could be corrected."""
 
 
 class DeterminationStands(Refused):
-    """The applicant was told, or something else was done on it."""
+    """The determination can no longer be corrected: the applicant was notified, or a later step relies on it."""
 
 
 class WhichRightIsRenewed(Refused):
-    """Somebody may hold several, or ask for one more: only whoever decides can tell."""
+    """The official must say which right is renewed, because an applicant may hold several or ask for an additional
+    one.
+    """
 
     status = 422
     field = "/renews"
@@ -20,6 +22,6 @@ class WhichRightIsRenewed(Refused):
 
 
 class SumChanged(Refused):
-    """A figure, or what is given, has changed since whoever decides read the sum."""
+    """The sum has changed since the official saw it, because a yearly figure or the benefit changed."""
 
     param_names = ("total",)

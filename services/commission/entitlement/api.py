@@ -1,4 +1,4 @@
-"""Budgets, and what was granted from them, over HTTP."""
+"""HTTP routes for a provider's yearly budgets and for payments on granted benefits (entitlements)."""
 
 from typing import Annotated
 from uuid import UUID

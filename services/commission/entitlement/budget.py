@@ -1,6 +1,6 @@
-"""What a provider can give in a year."""
+"""The `Budget` aggregate: the money that a provider can grant in one year."""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import datetime
 from decimal import Decimal
@@ -13,7 +13,7 @@ from shared.kernel.commands.aggregate import Aggregate
 
 
 class Budget(Aggregate):
-    """What a provider can give in a year. A sum is reserved when it is granted, so that it is never exceeded by a tiyn."""
+    """A provider's budget for one year. Each sum is reserved when it is granted, so the budget is never exceeded."""
 
     class Opened(Aggregate.Created):
         provider: str
@@ -32,7 +32,9 @@ class Budget(Aggregate):
         sum: str
 
     class Freed(Aggregate.Event):
-        """Reserved and not spent: for people who have it from another list, for months after a stop, or it came back."""
+        """A reserved sum was released: people already had the benefit from another list, payments stopped, or money
+        came back.
+        """
 
         application: UUID
         sum: str
@@ -50,14 +52,14 @@ class Budget(Aggregate):
         return self.amount - self.reserved
 
     def change(self, amount: Decimal, by: UUID, at: datetime) -> None:
-        """Raises LessThanReserved."""
+        """Change the budget's amount. Raises LessThanReserved if it would not cover the sums already reserved."""
         if amount < self.reserved:
             raise LessThanReserved(reserved=f"{self.reserved:.2f}")
         if amount != self.amount:
             self._changed(f"{amount:.2f}", by, at)
 
     def reserve(self, application: UUID, needed: Decimal) -> None:
-        """Raises BudgetSpent."""
+        """Reserve money for an application. Raises BudgetSpent if too little remains."""
         if needed > self.remaining:
             raise BudgetSpent(year=self.year, left=f"{self.remaining:.2f}", needed=f"{needed:.2f}")
         self._reserved(application, f"{needed:.2f}")

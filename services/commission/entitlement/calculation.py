@@ -1,4 +1,6 @@
-"""How much is given: so many times the figure of the day, to the tiyn, once or month by month; or for how long a right holds."""
+"""Calculates a benefit: its amount, exact to the tiyn (1/100 tenge), and number of payments, or how long a right is
+valid.
+"""
 
 from datetime import date
 from decimal import Decimal
@@ -13,8 +15,10 @@ from shared.procedure.figures import EnteredFigures, get_figure, round_to_tiyn
 
 
 def validate_proposal(gives: Gives, what: str | None, count: Decimal | None) -> Proposed:
-    """What somebody wants to be given, when the procedure can give it. Raises UnknownHelp, AmountMissing, MoreThanAllowed,
-    AmountPrinted."""
+    """Check a proposed benefit and quantity against the procedure, and return the proposal.
+
+    Raises UnknownHelp, AmountMissing, MoreThanAllowed or AmountPrinted.
+    """
     definition = gives.find_benefit(what)
     if definition is None:
         raise UnknownHelp
@@ -35,8 +39,11 @@ def calculate_benefit(
     people: int | None = None,
     entered: EnteredFigures | None = None,
 ) -> Giving:
-    """What that is in tenge. Which year's figure counts no text says: it is that of the day of the decision, and of a list that
-    of the day for which it is. `people`: to how many it is given."""
+    """Calculate a proposed benefit in tenge, for `people` recipients.
+
+    No act says which year's index applies. We use that of the decision day or, for a list, of the day that the list is
+    for.
+    """
     definition, count = gives.get_benefit(proposal.what), Decimal(proposal.count)
     if definition.valid:
         return _build_right(proposal, decided_on, definition.valid, definition.renew)
@@ -58,7 +65,7 @@ def calculate_benefit(
 
 
 def _build_right(proposal: Proposed, first: date, valid: Term, renew: Term | None) -> Giving:
-    """It holds from that day on, and nothing is paid."""
+    """Build a benefit that is a right: it is valid from the day `first`, and no money is paid."""
     last = _calculate_expiry(first, valid) - ONE_DAY
     renewable_from = last - (renew.count - 1) * ONE_DAY if renew else None
     return Giving(
@@ -67,7 +74,10 @@ def _build_right(proposal: Proposed, first: date, valid: Term, renew: Term | Non
 
 
 def _calculate_expiry(first: date, valid: Term) -> date:
-    """The first day on which it isn't valid: the same day of a later month, or where that has none the first of the next."""
+    """Return the first day on which a right is no longer valid.
+
+    For a period in months it is the same day of a later month or, if that month is too short, the first of the next.
+    """
     if valid.days:
         return first + valid.days * ONE_DAY
     same = add_months(first, valid.count)
@@ -75,8 +85,10 @@ def _calculate_expiry(first: date, valid: Term) -> date:
 
 
 def find_missed_application_deadline(case: Case, gives: Gives, proposal: Proposed) -> date | None:
-    """The last day on which one had to apply after the event, where the applicant came later. They are registered all the same:
-    whoever decides sees it."""
+    """Return the last day for applying after the qualifying event, if the applicant applied later; else None.
+
+    A late application is still registered. The deciding official sees this date.
+    """
     happened = case.corrected_fields.get(
         f"project.{EVENT_DATE_FIELD}", case.registered.project.other.get(EVENT_DATE_FIELD)
     )
@@ -88,7 +100,9 @@ def find_missed_application_deadline(case: Case, gives: Gives, proposal: Propose
 
 
 def _count_payments(definition: What, applied: date, decided: date) -> int:
-    """From the month of the application: as many as the act says, or to the end of the budget's year."""
+    """Return the number of payments from the month of application: as many as the act says, or until the budget year
+    ends.
+    """
     if not definition.every or definition.times:
         return definition.times or 1
     months = (decided.year - applied.year) * 12 + 12 - applied.month

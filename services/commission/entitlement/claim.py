@@ -1,6 +1,6 @@
-"""Who was given what in a year, so that nobody is given it twice."""
+"""The `Claim` aggregate, which prevents granting the same benefit to a person twice in one year."""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from uuid import UUID
 
@@ -10,7 +10,10 @@ from shared.kernel.commands.aggregate import Aggregate
 
 
 class Claim(Aggregate):
-    """One person is given one thing once a year: whoever appends first has the claim. `mark`: stands for the person."""
+    """Reserves one benefit for one person and year. The first application that appends to the stream holds the claim.
+
+    `mark` is the person's pseudonymous id.
+    """
 
     class Taken(Aggregate.Created):
         procedure: str
@@ -21,7 +24,7 @@ class Claim(Aggregate):
         number: str
 
     class Released(Aggregate.Event):
-        """The determination was a slip."""
+        """The claim was released because the determination was a mistake."""
 
     class TakenAgain(Aggregate.Event):
         application: UUID

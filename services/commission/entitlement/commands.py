@@ -1,4 +1,4 @@
-"""What commands on budgets and on what is granted bring."""
+"""Request bodies of the commands on budgets and entitlements."""
 
 from decimal import Decimal
 from typing import Annotated
@@ -10,7 +10,7 @@ from shared.web.commands import REJECT_THOUSANDS_SEPARATORS, Command, Day, Text
 
 
 def _normalize_decimal_comma(value: object) -> object:
-    """21,5 is 21.5: the acts themselves print it so."""
+    """Convert a decimal comma to a point ("21,5" to "21.5"), because the acts print numbers with a comma."""
     return value.replace(",", ".") if isinstance(value, str) else value
 
 
@@ -26,7 +26,7 @@ Tenge = Annotated[
 
 
 class SetBudget(Command):
-    """How much a provider can give in the year, as approved."""
+    """Sets the approved amount that a provider can grant in the year."""
 
     amount: Tenge
 
@@ -40,43 +40,46 @@ IinOrBin = Annotated[
 
 
 class RecordPayment(Command):
-    """All that is due by now was paid."""
+    """Records that all payments due by today were made."""
 
 
 class RecordSentBack(Command):
-    """The bank sent a payment back; `month`: for which it was."""
+    """Records that the bank sent back the payment for `month`."""
 
     month: Day
     reason: Text
 
 
 class StopPayments(Command):
-    """`ground`: a code of the procedure's data; `since`: the day on which it arose."""
+    """Stops an entitlement's payments.
+
+    `ground`: a stop ground code of the procedure; `since`: the day on which it arose.
+    """
 
     ground: GroundCode
     since: Day
 
 
 class ResumePayments(Command):
-    """The earliest stop on this `ground` was a mistake."""
+    """Cancels the earliest stop on this `ground` as a mistake."""
 
     ground: GroundCode
     reason: Text
 
 
 class NameAccount(Command):
-    """Into which the recipient is paid."""
+    """Sets the bank account into which the recipient is paid."""
 
     iban: str = Field(max_length=64, examples=["KZ86125KZT5004100100"])
 
 
 class RecordReturn(Command):
-    """What was overpaid came back, all of it or a part."""
+    """Records that the recipient repaid all or part of an overpayment."""
 
     sum: Annotated[Tenge, Field(gt=0)]
 
 
 class UndoReturn(Command):
-    """The return that was recorded last was a slip."""
+    """Cancels the most recently recorded repayment as a data-entry error."""
 
     reason: Text

@@ -1,6 +1,6 @@
-"""What somebody has by a decision: paid month by month, stopped, and paid back where it was too much."""
+"""The `Entitlement` aggregate: a granted benefit with its monthly payments, stops and repayments of overpaid money."""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from collections.abc import Collection
 from datetime import date, datetime, tzinfo
@@ -32,7 +32,7 @@ from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 
 class ListShare(BaseModel):
-    """Of somebody in this part of a list; `paid_at`: together with all on it."""
+    """One person's share of an approved list: the list's part, the person, and when the whole list was paid."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -42,7 +42,10 @@ class ListShare(BaseModel):
 
 
 class PaymentStop(NamedTuple):
-    """Known by its ground and the day on which that `arose`; `since`: from when on nothing is due."""
+    """A stop of payments, identified by its ground and the day on which the ground `arose`.
+
+    Nothing is due from `since` on.
+    """
 
     since: date
     ground: str
@@ -54,10 +57,13 @@ def make_entitlement_key(application: UUID, share: ListShare | None) -> UUID:
 
 
 class Entitlement(Aggregate):
-    """What an applicant was granted, or somebody on a list; it outlives the case. A payment is named by its month."""
+    """A benefit granted to an applicant or to a person on a list. It continues after the case has ended.
+
+    Each payment is identified by its month.
+    """
 
     class Granted(Aggregate.Created):
-        """`budget`: the stream of the one that it is reserved in."""
+        """A benefit was granted. `budget` is the stream id of the budget in which its cost is reserved."""
 
         application: UUID
         gives: Giving
@@ -66,16 +72,16 @@ class Entitlement(Aggregate):
         share: ListShare | None = None
 
     class Annulled(Aggregate.Event):
-        """The determination was a slip, found before anybody was told or paid."""
+        """The grant was annulled: the determination was a mistake, found before any notification or payment."""
 
     class Regranted(Aggregate.Event):
-        """By the corrected determination; the account and what stops it stay."""
+        """The benefit was granted again by a corrected determination. The bank account and the stops remain."""
 
         gives: Giving
         budget: str | None
 
     class BankAccountSet(Aggregate.Event):
-        """At the recipient's bank."""
+        """The recipient's bank account was recorded."""
 
         account: Personal
         by: UUID
@@ -87,7 +93,7 @@ class Entitlement(Aggregate):
         at: datetime
 
     class SentBack(Aggregate.Event):
-        """By the bank, so that the month is due again."""
+        """The bank sent a payment back, so that month is due again."""
 
         month: date
         reason: Personal
@@ -100,7 +106,7 @@ class Entitlement(Aggregate):
         at: datetime
 
     class Resumed(Aggregate.Event):
-        """This stop was a mistake."""
+        """A stop was cancelled because it was a mistake."""
 
         stop: PaymentStop
         reason: Personal
@@ -108,14 +114,14 @@ class Entitlement(Aggregate):
         at: datetime
 
     class Returned(Aggregate.Event):
-        """Part of what was overpaid came back."""
+        """The recipient repaid some or all of an overpayment."""
 
         sum: str
         by: UUID
         at: datetime
 
     class ReturnUndone(Aggregate.Event):
-        """The last one was entered wrongly."""
+        """The most recent repayment was cancelled because it was entered by mistake."""
 
         reason: Personal
         by: UUID
@@ -142,7 +148,10 @@ class Entitlement(Aggregate):
 
     @property
     def stopped_since(self) -> date | None:
-        """By the earliest stop. The others are kept, since that one may turn out a mistake."""
+        """The day from which the earliest stop applies.
+
+        Later stops are kept in case the earliest turns out to be a mistake.
+        """
         return min(self.stops).since if self.stops else None
 
     @property
@@ -150,19 +159,19 @@ class Entitlement(Aggregate):
         return sum(self.repayments, Decimal(0))
 
     def get_due_months(self, until: date) -> tuple[date, ...]:
-        """What is to be paid up to that day: no month twice, and none from the stop on."""
+        """Return the unpaid months up to the day `until`, leaving out those from the stop on."""
         unpaid = (month for month in self.months if month <= until and month not in self.paid_months)
         return tuple(month for month in unpaid if self.stopped_since is None or month < self.stopped_since)
 
     @property
     def overpaid(self) -> Decimal:
-        """Paid for months from the stop on, less what came back."""
+        """The amount paid for months from the stop on, minus what the recipient has repaid."""
         return (
             self.calculate_sum([month for month in self.paid_months if self._is_after_stop(month)]) - self.repaid_amount
         )
 
     def _is_after_stop(self, month: date) -> bool:
-        """Whether nothing was due any more."""
+        """Return whether payments had already been stopped in this month, so that nothing was due."""
         return self.stopped_since is not None and month >= self.stopped_since
 
     def calculate_sum(self, months: Collection[date]) -> Decimal:
@@ -170,12 +179,12 @@ class Entitlement(Aggregate):
 
     @property
     def last_date(self) -> date:
-        """Of a right the last day, of money the month of the last payment."""
+        """The last valid day of a right, or the month of the last payment of a money benefit."""
         return date.min if self.annulled else self.gives.last or self.months[-1]
 
     @property
     def covered_months(self) -> set[date]:
-        """The months that its payments are for, made or still to be made: a quarter's is for three."""
+        """The months that past and future payments cover. A quarterly payment covers three months."""
         span = range(PAYMENT_INTERVAL_MONTHS[self.gives.every] if self.gives.every else 0)
         return {
             add_months(month, later) for month in self.paid_months + self.get_due_months(date.max) for later in span
@@ -183,7 +192,7 @@ class Entitlement(Aggregate):
 
     @property
     def cost(self) -> Decimal:
-        """What it takes of the budget: all that went out and didn't come back, and all that is still to be paid."""
+        """The entitlement's cost to the budget: everything paid and not repaid, plus all future payments."""
         return self.calculate_sum(self.paid_months + self.get_due_months(date.max)) - self.repaid_amount
 
     @property
@@ -194,12 +203,15 @@ class Entitlement(Aggregate):
         )
 
     def was_paid_by(self, day: date, zone: tzinfo) -> bool:
-        """Of a single sum."""
+        """Return whether a one-time sum had been paid by this day."""
         return bool(self.paid_months and self.paid_at and self.paid_at.astimezone(zone).date() <= day)
 
     def calculate_stop_start(self, arose: date, zone: tzinfo) -> date:
-        """A right from that day on, money from its month. Assumed: a single sum that wasn't paid by then, whatever month it is
-        of."""
+        """Return the date from which a ground that arose on this day stops the benefit.
+
+        A right stops from that day, money from the start of that month. We assume that a one-time sum that was unpaid
+        by then is stopped too, whichever month it is for.
+        """
         if self.gives.last:
             return arose
         return min(
@@ -207,7 +219,7 @@ class Entitlement(Aggregate):
         )
 
     def find_stop(self, ground: str, arose: date | None = None) -> PaymentStop | None:
-        """Of that day, or else the earliest on this ground."""
+        """Return the stop on this ground that arose on the given day or, without a day, the earliest one."""
         return min(
             (candidate for candidate in self.stops if candidate.ground == ground and arose in (None, candidate.arose)),
             default=None,
@@ -216,13 +228,16 @@ class Entitlement(Aggregate):
     # -- rules
 
     def pay(self, until: date, by: UUID, at: datetime) -> None:
-        """Raises NothingDue."""
+        """Record payment of all months due up to `until`. Raises NothingDue if there are none."""
         if not (months := self.get_due_months(until)):
             raise NothingDue
         self._paid(months, by, at)
 
     def send_back(self, month: date, reason: Personal, by: UUID, at: datetime) -> None:
-        """Raises NeverPaid, and ReturnedTooMuch where the recipient gave it back before."""
+        """Record that the bank sent back a month's payment.
+
+        Raises NeverPaid, or ReturnedTooMuch if the recipient has already repaid it.
+        """
         if month not in self.paid_months:
             raise NeverPaid
         if self._is_after_stop(month) and self.calculate_sum([month]) > self.overpaid:
@@ -230,7 +245,7 @@ class Entitlement(Aggregate):
         self._sent_back(month, reason, by, at)
 
     def stop(self, ground: str, since: date, by: UUID, at: datetime, zone: tzinfo) -> None:
-        """Raises StoppedAlready, for the same ground and day, and NothingToStop."""
+        """Stop the benefit on a ground. Raises StoppedAlready for the same ground and day, or NothingToStop."""
         first = self.calculate_stop_start(since, zone)
         if same := self.find_stop(ground, since):
             raise StoppedAlready(since=same.since)
@@ -239,7 +254,11 @@ class Entitlement(Aggregate):
         self._stopped(PaymentStop(first, ground, since), by, at)
 
     def resume(self, stop: PaymentStop | None, reason: Personal, by: UUID, at: datetime) -> None:
-        """Raises NotStopped, and GivenBackAlready where more came back than would be overpaid without this stop."""
+        """Cancel a mistaken stop.
+
+        Raises NotStopped, or GivenBackAlready if the recipient has repaid more than would be overpaid without this
+        stop.
+        """
         if stop is None:
             raise NotStopped
         next_stop_start = min((candidate.since for candidate in self.stops if candidate != stop), default=date.max)
@@ -248,13 +267,13 @@ class Entitlement(Aggregate):
         self._resumed(stop, reason, by, at)
 
     def record_repayment(self, amount: Decimal, by: UUID, at: datetime) -> None:
-        """Raises ReturnedTooMuch."""
+        """Record that the recipient repaid overpaid money. Raises ReturnedTooMuch if it is more than is owed."""
         if amount > self.overpaid:
             raise ReturnedTooMuch(owed=f"{self.overpaid:.2f}")
         self._returned(f"{amount:.2f}", by, at)
 
     def undo_repayment(self, reason: Personal, by: UUID, at: datetime) -> None:
-        """Raises NothingReturned."""
+        """Cancel the most recent repayment. Raises NothingReturned if there is none."""
         if not self.repayments:
             raise NothingReturned
         self._return_undone(reason, by, at)

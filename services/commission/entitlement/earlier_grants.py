@@ -1,4 +1,7 @@
-"""What the same people were given for the same thing, by this act or an earlier one of the provider: no month is given twice."""
+"""Finds earlier grants of the same benefit to the same people, so that no month is granted twice.
+
+It includes grants under earlier acts of the same provider.
+"""
 
 from datetime import date
 from typing import NamedTuple
@@ -19,7 +22,9 @@ from shared.procedure.benefits import What
 
 
 class EarlierGrant(NamedTuple):
-    """`number`: of its application; `year`: in which it was decided."""
+    """An earlier grant of a benefit: its application number, the year of the decision, and the months that it
+    covers.
+    """
 
     number: str
     year: int
@@ -27,13 +32,13 @@ class EarlierGrant(NamedTuple):
 
 
 def list_beneficiary_marks(case: Case, definition: What) -> list[str]:
-    """Of the applicant, or of everybody in the household that it is given to."""
+    """Return the marks (pseudonymous ids) of the applicant and, for a family benefit, of all household members."""
     relatives = case.registered.household if definition.family else ()
     return [mark for mark in (case.registered.applicant.mark, *(relative.mark for relative in relatives)) if mark]
 
 
 def get_claim_streams(case: Case, definition: What, year: int) -> dict[str, str]:
-    """Their streams by mark."""
+    """Return the stream id of each beneficiary's claim on this benefit for the year, by mark."""
     return {
         mark: Claim.create_id(case.registered.procedure, definition.code, year, mark)
         for mark in list_beneficiary_marks(case, definition)
@@ -41,8 +46,10 @@ def get_claim_streams(case: Case, definition: What, year: int) -> dict[str, str]
 
 
 async def register_with_beneficiaries(work: UnitOfWork, case: Case, definition: What) -> Recipient | None:
-    """Everybody whom it is for is written to, so that of two who give at once the second knows of the first. Returns the
-    applicant."""
+    """Record the application on every beneficiary's `Recipient`, and return the applicant's `Recipient`.
+
+    Writing to all of them makes two concurrent grants conflict, so the second one sees the first.
+    """
     recipients_by_mark, applicant_mark = (
         await load_recipients(work, case.registered.provider, list_beneficiary_marks(case, definition)),
         case.registered.applicant.mark,
@@ -54,7 +61,7 @@ async def register_with_beneficiaries(work: UnitOfWork, case: Case, definition: 
 
 
 async def find_earlier_grants(work: UnitOfWork, case: Case, definition: What) -> list[EarlierGrant]:
-    """By other applications than this one."""
+    """Return earlier grants of this benefit to the person or household, excluding this application."""
     recipients_by_mark = (
         await load_recipients(work, case.registered.provider, list_beneficiary_marks(case, definition))
     ).values()
@@ -79,7 +86,10 @@ async def find_earlier_grants(work: UnitOfWork, case: Case, definition: What) ->
 
 
 async def _find_recent_claimants(work: UnitOfWork, case: Case, definition: What) -> set[UUID]:
-    """By which applications. Of a relative, earlier releases kept nothing but the claim."""
+    """Return the ids of applications that hold a recent claim on this benefit for one of the beneficiaries.
+
+    For a relative, earlier releases stored only the claim.
+    """
     application_year, current_year = (
         case.calendar.local_date(at).year for at in (case.registered.moments["receipt"], work.now)
     )
@@ -93,13 +103,16 @@ async def _find_recent_claimants(work: UnitOfWork, case: Case, definition: What)
 
 
 def get_benefit_start(case: Case, earlier_grants: list[EarlierGrant]) -> date:
-    """The day of applying, or the first month after those that are given already: one may apply while they still run."""
+    """Return the day from which the benefit is counted: the application day, or the first month not yet granted.
+
+    A person may apply while an earlier grant is still running.
+    """
     ends = [add_months(month, 1) for grant in earlier_grants for month in grant.covered_months]
     return max([case.calendar.local_date(case.registered.moments["receipt"]), *ends])
 
 
 async def require_no_overlapping_grant(work: UnitOfWork, case: Case, resumed: Entitlement) -> None:
-    """What a stop freed may have been applied for again since. Raises MonthsGivenAnew."""
+    """Raise MonthsGivenAnew if a later application was granted months that the resumed entitlement covers."""
     if not resumed.covered_months:
         return
     definition = get_benefit_definition(case.procedure, resumed.gives)

@@ -1,4 +1,4 @@
-"""The names under which the facts of this folder's aggregates are kept."""
+"""The names under which the domain events of this package's aggregates are stored."""
 
 from services.commission.entitlement.budget import Budget
 from services.commission.entitlement.claim import Claim

@@ -1,4 +1,7 @@
-"""What is given by a determination: who has it already, what the budget still has, and what it comes to."""
+"""Sets budgets, and grants or revokes the benefit of a determination.
+
+Granting checks for earlier grants, calculates the amount and reserves it in the budget.
+"""
 
 from datetime import date, datetime
 from decimal import Decimal
@@ -43,8 +46,11 @@ async def set_budget(work: UnitOfWork, acting: ActorContext, provider: str, year
 async def grant_benefit(
     work: UnitOfWork, case: Case, gives: Gives, proposal: Proposed, at: datetime, renewed: RenewableRight | None
 ) -> Giving:
-    """In one commit with the determination, so that two at once can't both win. `at`: when it is decided, which may have been
-    on paper last year. Raises GivenAlready, NoBudget, BudgetSpent, MissingFigure."""
+    """Grant the benefit in the same commit as the determination, so that two concurrent grants cannot both succeed.
+
+    `at` is the time of the decision, which may have been made on paper last year. Raises GivenAlready, NoBudget,
+    BudgetSpent or MissingFigure.
+    """
     day, definition = case.calendar.local_date(at), gives.get_benefit(proposal.what)
     earlier_grants, entered = (
         await find_earlier_grants(work, case, definition),
@@ -75,7 +81,7 @@ async def grant_benefit(
 
 
 async def revoke_benefit(work: UnitOfWork, case: Case, gives: Gives, at: datetime) -> None:
-    """All that `give` did for the determination of that instant."""
+    """Undo everything that `grant_benefit` did for the determination made at `at`."""
     entitlement = await work.load(Entitlement, Entitlement.create_id(case.application))
     async with updating_entitlement(work, entitlement):
         entitlement.annul()
@@ -89,13 +95,16 @@ async def revoke_benefit(work: UnitOfWork, case: Case, gives: Gives, at: datetim
 
 
 def get_budget_stream(case: Case, year: int) -> str | None:
-    """Its stream, where the text keeps within one."""
+    """Return the stream id of the provider's budget for the year, or None if the act sets no budget limit."""
     gives = case.procedure.gives
     return Budget.create_id(case.registered.provider, year) if gives and gives.budget else None
 
 
 async def reserve_in_budget(work: UnitOfWork, case: Case, gives: Gives, benefit: Giving, year: int) -> None:
-    """In the provider's budget of the year, where the text keeps within one. Raises NoBudget, BudgetSpent."""
+    """Reserve the benefit's total in the provider's yearly budget, if the act has one.
+
+    Raises NoBudget or BudgetSpent.
+    """
     if gives.budget is None:
         return
     budget = await work.find(Budget, Budget.create_id(case.registered.provider, year))
@@ -106,7 +115,7 @@ async def reserve_in_budget(work: UnitOfWork, case: Case, gives: Gives, benefit:
 
 
 async def release_in_budget(work: UnitOfWork, case: Case, gives: Gives, amount: Decimal, year: int) -> None:
-    """What was reserved so and isn't given."""
+    """Release money that was reserved in the provider's yearly budget but will not be paid."""
     if gives.budget is None:
         return
     budget = await work.load(Budget, Budget.create_id(case.registered.provider, year))
@@ -115,7 +124,9 @@ async def release_in_budget(work: UnitOfWork, case: Case, gives: Gives, amount: 
 
 
 def _require_not_granted_yet(gives: Gives, benefit: Giving, earlier_grants: list[EarlierGrant], year: int) -> None:
-    """Raises GivenAlready: this year, under whichever act, or for all the months that it would be for."""
+    """Raise GivenAlready if a once-a-year benefit was granted this year under any act, or if all its months are
+    covered.
+    """
     definition = gives.get_benefit(benefit.what)
     if gives.once_a_year and (same := next((grant for grant in earlier_grants if grant.year == year), None)):
         raise GivenAlready(number=same.number, what=definition.title, paragraph=gives.once_a_year.paragraph)

@@ -1,4 +1,4 @@
-"""To whom an entitlement is paid: the applicant, or somebody on the applicant's list."""
+"""The payee of an entitlement: the applicant, or a person on the applicant's list."""
 
 from typing import NamedTuple
 from uuid import UUID
@@ -9,7 +9,7 @@ from shared.contracts.personal import Personal
 
 
 class Payee(NamedTuple):
-    """What isn't known, or was erased, is empty."""
+    """The person to whom an entitlement is paid. Fields that are unknown or erased are empty."""
 
     person: UUID
     number: str

@@ -1,4 +1,4 @@
-"""A provider that gives money, as its published procedures say."""
+"""Providers that pay money benefits, derived from their published procedures."""
 
 from dataclasses import dataclass, field
 from datetime import date
@@ -14,8 +14,11 @@ EDITION_DIGESTS_SQL = "select subject from events where type = 'EditionPublished
 
 @dataclass
 class Payer:
-    """`grounds`: on which any of its procedures stops, and which of them are `for_good`; `budgeted`: whether any
-    keeps within a budget."""
+    """A provider that pays benefits.
+
+    `stop_grounds` are the grounds on which any of its procedures stops payments. `has_budget` is true if any procedure
+    is limited by a budget.
+    """
 
     code: str
     title: Names
@@ -27,12 +30,18 @@ class Payer:
 
     @property
     def budget_years(self) -> tuple[int, ...]:
-        """From whose budgets it gives now: a list for New Year is approved in December."""
+        """The years from whose budgets the provider grants now.
+
+        Next year is included: a New Year list is approved in December.
+        """
         return (self.today.year, self.today.year + 1) if self.has_budget else ()
 
 
 async def load_payers(work: UnitOfWork) -> dict[str, Payer]:
-    """By code, in the words of the newest editions; those that are over count too, since what they gave lives on."""
+    """Return all paying providers by code, with titles from the newest editions.
+
+    Expired editions count too, because benefits granted under them continue.
+    """
     digests = [row["subject"] for row in await work.store.pool.fetch(EDITION_DIGESTS_SQL)]
     editions_by_digest, payers_by_code = await load_editions(work.store, set(digests)), dict[str, Payer]()
     for edition in (editions_by_digest[digest].edition for digest in digests):
@@ -47,7 +56,7 @@ async def load_payers(work: UnitOfWork) -> dict[str, Payer]:
 
 
 async def load_payer(work: UnitOfWork, provider: str) -> Payer:
-    """Raises NotFound."""
+    """Return the paying provider with this code. Raises NotFound."""
     if (payer := (await load_payers(work)).get(provider)) is None:
         raise NotFound
     return payer

@@ -1,4 +1,4 @@
-"""Commands on what was granted: paid, sent back by the bank, stopped, and given back where it was too much."""
+"""Command handlers for one entitlement: payments, the bank account, payments sent back by the bank, and repayments."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -25,7 +25,7 @@ from shared.web.commands import ActorContext
 
 
 async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: RecordPayment) -> str:
-    """Nothing is paid before the applicant was told. Raises NothingDue, NotToldYet."""
+    """Record payment of all due months. Raises NothingDue, or NotToldYet if the applicant has not been notified."""
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         today = case.calendar.local_date(work.now)
         if entitlement.get_due_months(today) and not (case.progress.ended or entitlement.share):
@@ -35,7 +35,7 @@ async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: R
 
 
 async def set_bank_account(work: UnitOfWork, acting: ActorContext, key: UUID, command: NameAccount) -> str:
-    """Raises NoBankAccount."""
+    """Set the recipient's bank account. Raises NoBankAccount if the IBAN is invalid."""
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         try:
             account = people.account(command.iban)
@@ -62,7 +62,7 @@ async def record_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, co
 
 
 async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, command: UndoReturn) -> str:
-    """Raises BudgetSpent where what it freed was given to others."""
+    """Cancel the most recent repayment. Raises BudgetSpent if the money that it freed has been granted to others."""
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         entitlement.undo_repayment(
             get_payee(case, entitlement).as_personal_data(command.reason), acting.account, work.now
@@ -71,13 +71,16 @@ async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, comm
 
 
 def act_as_executor(work: UnitOfWork, acting: ActorContext, provider: str) -> None:
-    """Who pays no text says: any executor of the provider. Raises NotYourProvider."""
+    """Require the caller to be an executor of the provider, and attribute the events to that role.
+
+    No act says who pays, so any executor may. Raises NotYourProvider.
+    """
     acting.caller.require_provider_role(Role.EXECUTOR, provider=provider)
     acting.act_as(work, Role.EXECUTOR, provider=provider)
 
 
 async def load_entitlement_with_case(work: UnitOfWork, key: UUID) -> tuple[Case, Entitlement]:
-    """Raises NotFound."""
+    """Load an entitlement together with the case that granted it. Raises NotFound."""
     entitlement = await work.load(Entitlement, Entitlement.create_id(key))
     return await load_case(work, entitlement.application), entitlement
 
@@ -86,7 +89,10 @@ async def load_entitlement_with_case(work: UnitOfWork, key: UUID) -> tuple[Case,
 async def open_entitlement_for_update(
     work: UnitOfWork, acting: ActorContext, key: UUID
 ) -> AsyncIterator[tuple[Case, Entitlement]]:
-    """To be changed. Raises NotYourProvider, and NotFound, also where its recipient was erased."""
+    """Load an entitlement and its case for an executor to change, and save it on exit.
+
+    Raises NotYourProvider, or NotFound if it does not exist or its recipient was erased.
+    """
     case, entitlement = await load_entitlement_with_case(work, key)
     act_as_executor(work, acting, case.registered.provider)
     if get_payee(case, entitlement).erased:

@@ -1,4 +1,4 @@
-"""What becomes of a grant, told to everyone: the cabinet shows it with its reckoning."""
+"""Translates an entitlement's domain events into integration events, which the applicant's cabinet displays."""
 
 from collections.abc import Iterable
 
@@ -14,7 +14,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, entitlement: Entitlement, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
-    """Of somebody on a list it is told in their part: the case is the organisation's."""
+    """Yield the integration event for a change to an entitlement.
+
+    For a person on a list it is published on the list's part, because the case belongs to the organisation.
+    """
     if (integration_event := _translate_event(event, entitlement)) is None:
         return
     if entitlement.share is None:

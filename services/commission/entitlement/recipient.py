@@ -1,6 +1,6 @@
-"""One person as a provider knows them: what they were given, and what is known that stops it."""
+"""The `Recipient` aggregate: one person's benefits from a provider, and the circumstances that stop them."""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import date, datetime
 from typing import NamedTuple
@@ -13,7 +13,9 @@ from shared.kernel.commands.aggregate import Aggregate
 
 
 class Circumstance(NamedTuple):
-    """`ground`: a code of the procedures' stops; `since`: the day on which it arose; `by`: who told of it."""
+    """A reason to stop a person's benefits: the stop ground's code, the day it arose, and the official who recorded
+    it.
+    """
 
     ground: str
     since: date
@@ -29,8 +31,10 @@ class ListMembership(NamedTuple):
 
 
 class Recipient(Aggregate):
-    """Known by their `mark` alone. Whoever gives them something writes here, as does whoever tells of a circumstance: so neither
-    passes the other by."""
+    """A person who receives benefits from a provider, identified only by a pseudonymous `mark`.
+
+    Grants and circumstances are both written to this stream, so a concurrent grant and stop cannot miss each other.
+    """
 
     class Registered(Aggregate.Created):
         provider: str
@@ -40,7 +44,7 @@ class Recipient(Aggregate):
         application: UUID
 
     class IncludedInHousehold(Aggregate.Event):
-        """In the household that somebody else's application got something for."""
+        """The person belongs to a household that received a benefit through another person's application."""
 
         application: UUID
 
@@ -48,7 +52,7 @@ class Recipient(Aggregate):
         on: ListMembership
 
     class PaymentMissed(Aggregate.Event):
-        """A single sum didn't reach them."""
+        """A one-time payment did not reach the person."""
 
         entitlement: UUID
 
@@ -57,7 +61,7 @@ class Recipient(Aggregate):
         at: datetime
 
     class CircumstanceLifted(Aggregate.Event):
-        """It never was so, or isn't any more."""
+        """A circumstance was lifted because it was a mistake or no longer applies."""
 
         circumstance: Circumstance
         mistaken: bool
@@ -77,7 +81,10 @@ class Recipient(Aggregate):
         self.circumstances: list[Circumstance] = []
 
     def find_list_membership(self, procedure: str, day: date) -> ListMembership | None:
-        """`procedure`: its code without the act's, since the act that follows gives for the same day."""
+        """Return the person's membership of a list for this procedure and day, if any.
+
+        `procedure` is the code without the act's prefix, because a successor act grants for the same day.
+        """
         return next(
             (
                 membership
@@ -91,14 +98,17 @@ class Recipient(Aggregate):
         return [recorded for recorded in self.circumstances if recorded.ground == ground]
 
     def record_circumstance(self, circumstance: Circumstance, at: datetime) -> bool:
-        """Whether it is news."""
+        """Record a circumstance unless it is already known. Return whether it was new."""
         is_new = all(recorded.since != circumstance.since for recorded in self.list_circumstances(circumstance.ground))
         if is_new:
             self._circumstance_recorded(circumstance, at)
         return is_new
 
     def lift_circumstance(self, ground: str, mistaken: bool, by: UUID, at: datetime) -> Circumstance:
-        """A mistake is what was told last on this ground, which is returned; over is all of it. Raises NotStopped."""
+        """Lift the person's circumstances on this ground and return the latest one.
+
+        If `mistaken`, only the latest is lifted; otherwise all are. Raises NotStopped.
+        """
         if not (on_ground := self.list_circumstances(ground)):
             raise NotStopped
         for recorded in on_ground[-1:] if mistaken else on_ground:
@@ -106,7 +116,7 @@ class Recipient(Aggregate):
         return on_ground[-1]
 
     def retract_circumstance(self, ground: str, since: date, by: UUID, at: datetime) -> None:
-        """As a mistake, if it was told."""
+        """Lift the circumstance with this ground and day as a mistake, if it was recorded."""
         for recorded in self.list_circumstances(ground):
             if recorded.since == since:
                 self._circumstance_lifted(recorded, True, by, at)
@@ -124,7 +134,9 @@ class Recipient(Aggregate):
         self.lists.append(on)
 
     def record_missed_payment(self, entitlement: UUID) -> None:
-        """Only so that whoever tells of a circumstance at the same moment looks at it again."""
+        """Append an event only to force a version conflict, so that a concurrently recorded circumstance is
+        re-evaluated.
+        """
         self.trigger_event(self.PaymentMissed, entitlement=entitlement)
 
     @event(CircumstanceRecorded)

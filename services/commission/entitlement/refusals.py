@@ -1,17 +1,17 @@
-"""Why something can't be given."""
+"""Errors for commands that grant, pay or stop a benefit, or set a budget."""
 
 from shared.refusal import Refused
 
 
 class UnknownHelp(Refused):
-    """The procedure can't give this."""
+    """The procedure does not offer this benefit."""
 
     status = 422
     field = "/what"
 
 
 class AmountMissing(Refused):
-    """The act sets the most that can be given; whoever decides says how much it is."""
+    """The act sets only a maximum for this benefit, so the official must state the amount."""
 
     status = 422
     field = "/count"
@@ -19,7 +19,7 @@ class AmountMissing(Refused):
 
 
 class MoreThanAllowed(Refused):
-    """The act sets the most that can be given."""
+    """The amount exceeds the maximum that the act allows."""
 
     status = 422
     field = "/count"
@@ -27,7 +27,7 @@ class MoreThanAllowed(Refused):
 
 
 class AmountPrinted(Refused):
-    """The act itself says how much is given."""
+    """The act fixes the amount of this benefit, so no other amount can be granted."""
 
     status = 422
     field = "/count"
@@ -35,31 +35,31 @@ class AmountPrinted(Refused):
 
 
 class NothingProposed(Refused):
-    """Before the vote it is said what is to be given, and how much."""
+    """The benefit and its amount must be proposed before the vote."""
 
 
 class ProposedBefore(Refused):
-    """Members have voted on what was proposed."""
+    """The proposal cannot be changed because members have already voted on it."""
 
 
 class FoundUnneeded(Refused):
-    """The body concluded that there is no need, so it can only be refused."""
+    """The body concluded that no help is needed, so the application can only be refused."""
 
 
 class GivenAlready(Refused):
-    """Somebody whom it is for was given the same this year, in the application `number`."""
+    """A beneficiary has already been granted the same benefit this year, in application `number`."""
 
     param_names = ("number", "what")
 
 
 class MonthsGivenAnew(Refused):
-    """Months that the stop took away were given by the later application `number`."""
+    """The months that the stop removed have since been granted by the later application `number`."""
 
     param_names = ("number",)
 
 
 class NotInKind(Refused):
-    """The act knows no goods in the place of this."""
+    """The act does not allow goods instead of money for this benefit."""
 
     status = 422
     field = "/in_kind"
@@ -73,14 +73,14 @@ class NoBudget(Refused):
 
 
 class BudgetSpent(Refused):
-    """The rest of the year's budget is less than that; `left` in tenge."""
+    """The remaining budget for the year is too small. `left` is in tenge."""
 
     param_names = ("year", "left", "needed")
     is_temporary = True
 
 
 class LessThanReserved(Refused):
-    """A budget covers at least what is granted from it."""
+    """A budget cannot be set below the amount already granted from it."""
 
     status = 422
     field = "/amount"
@@ -88,37 +88,37 @@ class LessThanReserved(Refused):
 
 
 class NothingDue(Refused):
-    """All that was due by then is paid, or it was stopped."""
+    """No payment is due: everything has been paid, or the benefit was stopped."""
 
 
 class NotToldYet(Refused):
-    """The applicant hasn't been told of the decision, or the fact of it is still on its way."""
+    """The applicant has not been notified of the decision, or that event has not reached this service yet."""
 
     default_retry_after = 1
 
 
 class NeverPaid(Refused):
-    """For this month nothing was paid, so nothing can have come back."""
+    """Nothing was paid for this month, so the bank cannot have sent it back."""
 
     status = 422
     field = "/month"
 
 
 class StoppedAlready(Refused):
-    """It was stopped from this day on, or an earlier one."""
+    """The benefit is already stopped on this ground, from this day or earlier."""
 
     param_names = ("since",)
 
 
 class NothingToStop(Refused):
-    """The last payment is for an earlier month, or the right ends before."""
+    """There is nothing to stop: the last payment or the right's last day is before this date."""
 
     status = 422
     field = "/since"
 
 
 class ReturnedTooMuch(Refused):
-    """No more is owed than that."""
+    """The repayment is more than the recipient owes."""
 
     status = 422
     field = "/sum"
@@ -126,36 +126,36 @@ class ReturnedTooMuch(Refused):
 
 
 class NotArisenYet(Refused):
-    """The day is still to come."""
+    """The day on which the ground arose cannot be in the future."""
 
     status = 422
     field = "/since"
 
 
 class NotStopped(Refused):
-    """On this ground nothing is recorded that could be taken back."""
+    """No stop or circumstance is recorded on this ground, so none can be cancelled."""
 
     status = 422
     field = "/ground"
 
 
 class GivenBackAlready(Refused):
-    """The recipient gave money back because of this stop."""
+    """The stop cannot be cancelled because the recipient has already repaid money because of it."""
 
 
 class NoBankAccount(Refused):
-    """It is no IBAN of Kazakhstan, or its check digits are wrong."""
+    """The value is not a Kazakhstan IBAN, or its check digits are wrong."""
 
     status = 422
     field = "/iban"
 
 
 class BeforeApplying(Refused):
-    """By more than a year: most likely a slip in the year."""
+    """The date is more than a year before the application, which suggests a mistyped year."""
 
     status = 422
     field = "/since"
 
 
 class NothingReturned(Refused):
-    """No return stands that could be taken back."""
+    """There is no recorded repayment that could be cancelled."""

@@ -1,4 +1,4 @@
-"""A right that follows another begins where that one ends, so that whoever applies early loses no day."""
+"""Finds rights that can be renewed. A renewal starts when the old right ends, so applying early loses no days."""
 
 from datetime import date
 from typing import NamedTuple
@@ -10,7 +10,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 class RenewableRight(NamedTuple):
-    """`number`, `about`: of the application by which it was given."""
+    """A right that can be renewed, with the number and subject of the application that granted it."""
 
     number: str
     title: str
@@ -19,8 +19,10 @@ class RenewableRight(NamedTuple):
 
 
 async def find_renewable_rights(work: UnitOfWork, case: Case) -> list[RenewableRight]:
-    """The applicant's rights in whose last days this application came, but for those that were stopped or renewed. They may
-    be from an earlier act of the same provider."""
+    """Return the applicant's rights whose renewal period includes the day of this application.
+
+    Stopped and already renewed rights are left out. Rights under an earlier act of the same provider are included.
+    """
     gives, mark = case.procedure.gives, case.registered.applicant.mark
     if not (gives and mark and any(definition.renew for definition in gives.what)):
         return []

@@ -1,4 +1,4 @@
-"""A budget as those see it who give from it."""
+"""The response schema of a provider's yearly budget."""
 
 from pydantic import BaseModel, Field
 
@@ -6,7 +6,7 @@ from services.commission.entitlement.budget import Budget
 
 
 class BudgetShown(BaseModel):
-    """In tenge. `reserved`: what is granted from it, paid or not."""
+    """A provider's yearly budget in tenge. `reserved` is the amount granted from it, whether paid yet or not."""
 
     amount: str = Field(examples=["4000000.00"])
     reserved: str

@@ -1,4 +1,4 @@
-"""An entitlement is changed in one commit with its budget; and what a circumstance of its recipient does to it."""
+"""Updates an entitlement and its budget in one commit, and applies the recipient's circumstances to the entitlement."""
 
 from collections.abc import AsyncIterator, Iterable, Sequence
 from contextlib import asynccontextmanager
@@ -13,7 +13,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 @asynccontextmanager
 async def updating_entitlement(work: UnitOfWork, entitlement: Entitlement) -> AsyncIterator[None]:
-    """Saves it afterwards; the budget then holds what it costs now. Its case has been read. Raises BudgetSpent."""
+    """Save the entitlement on exit, and adjust its budget reservation to its new cost.
+
+    The entitlement's case must already be loaded. Raises BudgetSpent.
+    """
     cost_before = entitlement.cost
     yield
     if entitlement.budget and (difference := entitlement.cost - cost_before):
@@ -26,7 +29,10 @@ async def updating_entitlement(work: UnitOfWork, entitlement: Entitlement) -> As
 
 
 async def load_recipients(work: UnitOfWork, provider: str, marks: Sequence[str]) -> dict[str, Recipient]:
-    """By mark, those too whom the provider doesn't know yet."""
+    """Return the provider's recipients by mark (pseudonymous person id).
+
+    Unknown people get a new, unsaved recipient.
+    """
     streams = {mark: Recipient.create_id(provider, mark) for mark in marks}
     await work.prefetch((), streams.values())
     return {mark: await work.find(Recipient, stream) or Recipient(provider, mark) for mark, stream in streams.items()}
@@ -42,7 +48,10 @@ async def apply_circumstances(
 
 
 async def reapply_circumstances(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
-    """After the bank sent a single sum back: what left it alone as paid may stop it now."""
+    """Apply the recipient's circumstances again after the bank has sent back a one-time payment.
+
+    A circumstance that was ignored because the sum had been paid may now stop it.
+    """
     if (mark := get_payee_mark(case, entitlement)) and not entitlement.gives.every:
         recipient = (await load_recipients(work, case.registered.provider, [mark]))[mark]
         recipient.record_missed_payment(entitlement.key)
@@ -55,8 +64,11 @@ def get_payee_mark(case: Case, entitlement: Entitlement) -> str | None:
 
 
 def is_stopped_by(case: Case, entitlement: Entitlement, circumstance: Circumstance) -> bool:
-    """Where the procedure's data know the ground. Assumed: not a single sum that was paid by then, nor what somebody applied for
-    afterwards, when it was looked into anew, unless the ground is for good."""
+    """Return whether the circumstance stops the entitlement. The procedure must list its ground.
+
+    We assume that it does not stop a one-time sum that was paid by then. Unless the ground is permanent, it also does
+    not stop a benefit applied for later, because that application was examined afresh.
+    """
     (ground, since, _), gives, zone = circumstance, case.procedure.gives, case.calendar.zone
     if gives is None or (stop_ground := gives.find_stop_ground(ground)) is None:
         return False

@@ -1,4 +1,4 @@
-"""What a provider pays, over HTTP: who is due, who was stopped, and the pay lists for the bank."""
+"""HTTP routes for a provider's payments: due and stopped entitlements, and pay lists for the bank."""
 
 import asyncio
 from typing import Annotated

@@ -1,4 +1,4 @@
-"""What can be done about all that a provider pays."""
+"""The commands that are available on a provider's payments as a whole."""
 
 from collections.abc import Iterator
 

@@ -1,4 +1,4 @@
-"""What the caller may do now about a provider's payments, and about one entitlement, over HTTP."""
+"""HTTP routes that list the caller's available commands for a provider's payments or for one entitlement."""
 
 from fastapi import APIRouter, Request
 

@@ -1,6 +1,6 @@
-"""Pay lists: who stands on one counts as paid from the commit that draws it, and it never changes."""
+"""Aggregates for pay lists. A person on a pay list counts as paid from the commit that creates it; it never changes."""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import datetime
 from typing import NamedTuple
@@ -25,6 +25,8 @@ class PayLine(BaseModel):
 
 
 class IssuedPayList(Aggregate):
+    """One numbered pay list of a provider, with a line for each payee."""
+
     class Issued(Aggregate.Created):
         provider: str
         number: int
@@ -47,7 +49,7 @@ class PayListSummary(NamedTuple):
 
 
 class PayListRegister(Aggregate):
-    """A provider's pay lists by their numbers, without anybody's name."""
+    """The numbered register of a provider's pay lists. It holds totals only, no personal data."""
 
     class Opened(Aggregate.Created):
         provider: str

@@ -1,4 +1,4 @@
-"""What can be done with a grant once the case has ended."""
+"""The commands that are available on an entitlement after its case has ended."""
 
 from collections.abc import Iterator
 from datetime import date

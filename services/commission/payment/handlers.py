@@ -1,4 +1,7 @@
-"""All that is due is paid in one commit, each entitlement at the version read: no month twice, and none past a stop."""
+"""Creates a pay list: pays all due entitlements in one commit.
+
+Each entitlement is written at the version that was read, so no month is paid twice or after a stop.
+"""
 
 import asyncio
 from collections.abc import Sequence
@@ -20,7 +23,7 @@ from shared.web.commands import ActorContext
 
 
 async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, command: DrawPayList) -> str:
-    """Returns its number. Raises NothingDue."""
+    """Pay the provider's due entitlements and return the number of the new pay list. Raises NothingDue."""
     act_as_executor(work, acting, provider)
     register, today, lines = await load_pay_list_register(work, provider), (await load_payer(work, provider)).today, []
     for case, entitlement in await load_entitlements_with_cases(
@@ -51,6 +54,6 @@ async def load_entitlements_with_cases(work: UnitOfWork, keys: Sequence[UUID]) -
     await work.prefetch(map(str, keys), map(Entitlement.create_id, keys))
     loaded = []
     for key in keys:
-        await asyncio.sleep(0)  # a thousand take seconds, and others wait for this loop
+        await asyncio.sleep(0)  # yield to other tasks: loading a thousand entitlements takes seconds
         loaded.append(await load_entitlement_with_case(work, key))
     return loaded

@@ -1,4 +1,7 @@
-"""The entitlements that are still to be paid, or were stopped. It only says where to look: what is paid each says itself."""
+"""The read model of entitlements that are still to be paid or were stopped.
+
+It is only an index. The amount to pay always comes from the entitlement itself.
+"""
 
 from collections.abc import Mapping
 from datetime import date, datetime
@@ -27,7 +30,9 @@ HAS_BANK_ACCOUNT_SQL = (
     "select from events where stream = 'entitlement:' || entitlement"
     " and (type = 'entitlement.account-named' or version = 1 and data::jsonb #>> '{share,of,account}' is not null)"
 )
-"""Whether one is known the log itself says: accounts that executors enter are in no public fact."""
+"""Checks the event store for a known bank account, because accounts that executors enter appear in no integration
+event.
+"""
 EntitlementCategory = Literal["due", "unbanked", "goods", "running", "stopped", "owing"]
 CATEGORY_FILTERS_SQL: Mapping[EntitlementCategory, str] = {
     "due": "months > 0 and not goods",
@@ -75,7 +80,9 @@ ENTITLEMENTS_PROJECTION = Projection(
 
 
 async def query_totals(store: EventStore, provider: str, today: date) -> dict[str, Any]:
-    """How many there are in each part, the `sum` that is due by today, and what is `owed`."""
+    """Return the number of entitlements in each category, the `sum` due by today, and the amount `owed` by
+    recipients.
+    """
     [row] = await store.pool.fetch(TOTALS_SQL, provider, today)
     return dict(row)
 
@@ -83,7 +90,7 @@ async def query_totals(store: EventStore, provider: str, today: date) -> dict[st
 async def query_entitlement_keys(
     store: EventStore, provider: str, today: date, category: EntitlementCategory, limit: int, skip: int = 0
 ) -> list[UUID]:
-    """By the numbers of their cases; of the stopped the newest first."""
+    """Return the keys of one category's entitlements, ordered by case number. Stopped ones are ordered newest first."""
     order = "changed desc, number" if category == "stopped" else "number"
     query = f"select entitlement {FROM_PROVIDER_SQL} and {CATEGORY_FILTERS_SQL[category]} order by {order}, entitlement limit $3 offset $4"
     return [row["entitlement"] for row in await store.pool.fetch(query, provider, today, limit, skip)]

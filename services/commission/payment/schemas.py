@@ -1,4 +1,4 @@
-"""What a provider pays, as its officials see it."""
+"""Response schemas for a provider's payments, as shown to its officials."""
 
 from datetime import date
 from uuid import UUID
@@ -20,7 +20,10 @@ from shared.texts.languages import Language
 
 
 class PayerShown(BaseModel):
-    """`due`: by today, in tenge; `owed`: overpaid and not back yet; `counts`: how many entitlements each part has."""
+    """A provider's payment totals in tenge.
+
+    `due`: payable by today; `owed`: overpaid and not yet repaid; `counts`: entitlements per category.
+    """
 
     provider: str
     title: str
@@ -37,15 +40,20 @@ class PayListShown(BaseModel):
 
 
 class PaymentsShown(PayerShown):
-    """`budgets`: of this year and the next, as far as they are set; `pay_lists`: the newest first."""
+    """A provider's payment totals, its `budgets` for this year and the next (if set), and its `pay_lists`, newest
+    first.
+    """
 
     budgets: dict[int, BudgetShown]
     pay_lists: list[PayListShown]
 
 
 class EntitlementShown(BaseModel):
-    """Personal texts are empty once somebody was erased. `gives`: what and how much, in words; `goods`: it is given
-    in kind; `due`: by today, for these `months`; `next`: the first month that is still to be paid; `stopped`: why."""
+    """A granted benefit and its payment status. Personal fields are empty after the recipient's erasure.
+
+    `gives`: the benefit and its amount in words; `goods`: whether it is given in kind; `due`: the amount payable by
+    today, for `months`; `next`: the first month still to be paid; `stopped`: the ground of the stop.
+    """
 
     id: UUID
     provider: str

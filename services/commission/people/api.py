@@ -1,4 +1,4 @@
-"""Lists of people that were approved, over HTTP: paid, and the table of who is to be paid."""
+"""HTTP routes for approved lists of people: pay a list and download its table for the bank."""
 
 import asyncio
 from typing import Annotated

@@ -1,4 +1,4 @@
-"""What can be done with a list once it is approved."""
+"""The commands that are available on an approved list of people."""
 
 from services.commission.people import api
 from services.commission.people.handlers import PAY_STEP, calculate_list_payment

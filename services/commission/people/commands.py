@@ -1,15 +1,15 @@
-"""What commands on an approved list bring."""
+"""Request bodies of the commands on an approved list of people."""
 
 from services.commission.entitlement.commands import IinOrBin
 from shared.web.commands import BackdatableCommand, Command, Text
 
 
 class PayList(BackdatableCommand):
-    """Everybody on the list is paid, but those whose share was stopped."""
+    """Pays everybody on the list, except people whose share was stopped."""
 
 
 class RecordShareSentBack(Command):
-    """The bank sent back what was paid to the person with this `number`."""
+    """Records that the bank sent back the payment to the person with this `number` (IIN)."""
 
     number: IinOrBin
     reason: Text

@@ -1,6 +1,6 @@
-"""Who of a list is given what it was approved for: part by part, since a list may have fifty thousand people."""
+"""Aggregates for granting and paying an approved list. A list may have 50,000 people, so it is granted in parts."""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import date, datetime
 from uuid import UUID
@@ -12,7 +12,10 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class GrantedPart(Aggregate):
-    """One part of a list; it is given once, whatever is done again. `doubled`: by person, the number of the other list."""
+    """One part of an approved list. It is granted only once, even if the reaction is repeated.
+
+    `doubled` maps each person who already has the benefit to the number of the other list.
+    """
 
     class Granted(Aggregate.Created):
         application: UUID
@@ -46,8 +49,10 @@ class GrantedPart(Aggregate):
 
 
 class ListPayment(Aggregate):
-    """The payment of a list. Whoever is withheld from it is written here too, so that a stop and the payment never pass each
-    other by."""
+    """The payment of an approved list.
+
+    People withheld from it are recorded in the same stream, so a concurrent stop and payment cannot miss each other.
+    """
 
     class Awaited(Aggregate.Created):
         application: UUID

@@ -1,5 +1,8 @@
-"""A list that was approved is given part by part: each part follows from the one before, so that it goes on wherever it broke
-off, and nobody gets the same day's sum from two lists."""
+"""Grants an approved list part by part.
+
+Each part is triggered by the previous one, so an interrupted run continues where it stopped. Nobody receives the sum
+for the same day from two lists.
+"""
 
 from datetime import date
 from decimal import Decimal
@@ -25,7 +28,7 @@ from shared.procedure.benefits import Gives
 
 
 async def grant_list_benefit(work: UnitOfWork, case: Case, gives: Gives, proposal: Proposed) -> Giving:
-    """What the whole list comes to, reserved at once. Raises NobodyLeft, and what `reserve` does."""
+    """Calculate the benefit for the whole list and reserve it at once. Raises NobodyLeft, NoBudget or BudgetSpent."""
     admitted, day = case.get_latest_event(ApplicationAdmitted), get_list_day(case)
     if admitted is None or not admitted.people:
         raise NobodyLeft
@@ -48,7 +51,7 @@ async def when_a_part_is_granted_then_grant_the_next(work: UnitOfWork, row: Even
 
 
 async def _grant_part(work: UnitOfWork, application: UUID, part: int, granted_so_far: int) -> None:
-    """Raises Waiting while the part hasn't come, or anything else that is said of the list."""
+    """Grant one part of a list. Raises Waiting until that part and all other events about the list have arrived."""
     case = await load_case(work, application)
     determined, gives = case.get_latest_event(ApplicationDetermined), case.procedure.gives
     if determined is None or determined.gives is None or gives is None or part > _count_parts(case, determined.gives):
@@ -92,8 +95,10 @@ async def _grant_part(work: UnitOfWork, application: UUID, part: int, granted_so
 
 
 def _count_parts(case: Case, benefit: Giving) -> int:
-    """Of the list, once all is known for whom it was approved. Raises Waiting while the list hasn't come, or that somebody was
-    struck from it."""
+    """Return the number of parts in the list.
+
+    Raises Waiting until the list and all its strike-outs have arrived, so that its size matches the approved one.
+    """
     listed = case.get_latest_event(PeopleProposed)
     if listed is None or listed.people - len(_get_struck_people(case)) != benefit.people:
         raise DependencyMissing(case.subject)
@@ -105,7 +110,7 @@ def _get_struck_people(case: Case) -> set[UUID]:
 
 
 async def _load_part_people(work: UnitOfWork, case: Case, part: int) -> list[ListedPerson]:
-    """Those of the part who weren't struck."""
+    """Return the people in one part of the list, without those who were struck out."""
     subject = part_of(case.application, part)
     rows = [row for row in await work.load_events(subject) if row.type == PeopleListed.name()]
     if not rows:
@@ -119,5 +124,5 @@ async def _load_part_people(work: UnitOfWork, case: Case, part: int) -> list[Lis
 
 
 def get_list_day(case: Case) -> date:
-    """For which the list is."""
+    """Return the day (such as a holiday) for which the list grants the benefit."""
     return case.calendar.local_date(case.registered.moments["day"])

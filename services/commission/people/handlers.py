@@ -1,4 +1,4 @@
-"""Commands on an approved list: paid, and sent back by the bank for somebody on it."""
+"""Command handlers that pay an approved list, or record that the bank sent back one person's payment."""
 
 from decimal import Decimal
 from uuid import UUID
@@ -22,7 +22,10 @@ PAY_STEP = "pay"
 
 
 async def pay_approved_list(work: UnitOfWork, acting: ActorContext, application: UUID, command: PayList) -> str:
-    """Raises StillGiving, and what `Case.open_for` refuses with."""
+    """Record the payment of an approved list.
+
+    Raises StillGiving, or a refusal if the step is not open for the caller.
+    """
     at, case = command.resolve_time(work), await load_case(work, application)
     step = case.get_current_step(PAY_STEP)
     case.require_open_step(step.code, acting.caller, at, work.now)
@@ -36,7 +39,9 @@ async def pay_approved_list(work: UnitOfWork, acting: ActorContext, application:
 
 
 async def calculate_list_payment(work: UnitOfWork, case: Case) -> tuple[int, str] | None:
-    """To how many people, and how much in all; None until everybody on the list was given it."""
+    """Return how many people are to be paid and the total sum, or None until every part of the list has been
+    granted.
+    """
     listed, determined = case.get_latest_event(PeopleProposed), case.get_latest_event(ApplicationDetermined)
     last_part = await work.find(GrantedPart, GrantedPart.create_id(case.application, listed.parts)) if listed else None
     if last_part is None or determined is None or determined.gives is None:
@@ -48,7 +53,10 @@ async def calculate_list_payment(work: UnitOfWork, case: Case) -> tuple[int, str
 async def record_share_sent_back(
     work: UnitOfWork, acting: ActorContext, secret: bytes, application: UUID, command: RecordShareSentBack
 ) -> str:
-    """Returns the entitlement by which it is due again. Raises NotPaidByList."""
+    """Record that the bank sent back one person's payment, and return the key of the entitlement that is due again.
+
+    Raises NotPaidByList.
+    """
     provider, mark = (
         (await load_case(work, application)).registered.provider,
         compute_person_pseudonym(secret, command.number),

@@ -1,4 +1,4 @@
-"""Who is to be paid how much, as a table for the bank."""
+"""Builds the XLSX table of payees and sums for the bank."""
 
 from decimal import Decimal
 from io import BytesIO
@@ -22,7 +22,7 @@ PayListRow = tuple[int, str, str, str, str, str]
 
 
 async def load_pay_list_rows(work: UnitOfWork, case: Case) -> list[PayListRow]:
-    """Everybody who was paid, in the order of the list; what was erased is left empty. Raises NotPaidYet."""
+    """Return a row for each paid person, in list order, with erased data left empty. Raises NotPaidYet."""
     listed, payment = case.get_latest_event(PeopleProposed), await load_list_payment(work, case)
     if listed is None or payment.paid_at is None:
         raise NotPaidYet
@@ -47,7 +47,7 @@ async def load_pay_list_rows(work: UnitOfWork, case: Case) -> list[PayListRow]:
 
 
 def render_pay_list(pay_rows: list[PayListRow], language: Language) -> bytes:
-    """As XLSX. Takes seconds for a long list: not for the event loop."""
+    """Render the rows as an XLSX file. A long list takes seconds, so do not call this on the event loop."""
     book = Workbook(write_only=True)
     sheet = book.create_sheet(getattr(load_display_names("pay-list")["title"], language))
     for column, width in COLUMN_WIDTHS.items():
@@ -63,7 +63,7 @@ def render_pay_list(pay_rows: list[PayListRow], language: Language) -> bytes:
 
 
 def _make_cell(sheet: Worksheet, value: str | int | Decimal) -> Cell:
-    """Text stays text, also when it begins like a formula; sums can be added up."""
+    """Make a cell in which text stays text, even if it starts like a formula, and sums are numbers."""
     cell = WriteOnlyCell(sheet)
     cell.value = value
     cell.data_type = "s" if isinstance(value, str) else "n"

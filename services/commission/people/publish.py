@@ -1,4 +1,4 @@
-"""Who of a list was granted what it is for, and that all were paid, told to everyone."""
+"""Publishes the integration events of a list: who was granted the benefit, and that the list was paid."""
 
 from collections.abc import Iterable
 

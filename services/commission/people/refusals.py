@@ -1,25 +1,27 @@
-"""Why a list can't be given, or paid yet."""
+"""Errors for commands that grant or pay a list of people."""
 
 from shared.refusal import Refused
 
 
 class StillGiving(Refused):
-    """The list was approved a moment ago; who has it from another list already isn't known of everybody."""
+    """The list was approved a moment ago and is still being checked for people who have the benefit from another
+    list.
+    """
 
     default_retry_after = 1
     is_temporary = True
 
 
 class NobodyLeft(Refused):
-    """Everybody on the list was struck."""
+    """Everybody on the list was struck out."""
 
 
 class NotPaidYet(Refused):
-    """Who stands in the bank's table is settled by the payment: until then somebody's share may be stopped."""
+    """The bank's table exists only after the payment, because a person's share may be stopped until then."""
 
 
 class NotPaidByList(Refused):
-    """Nobody with this IIN has money from this list."""
+    """This list paid nothing to the person with this IIN."""
 
     status = 422
     field = "/number"

@@ -1,5 +1,8 @@
-"""What one person has by a list. Nearly all are paid with it, and nothing is kept of each; whose share is stopped or comes back
-from the bank has an entitlement of their own from then on."""
+"""One person's share of an approved list.
+
+Nearly all shares are paid with the list, and nothing is stored for them. A share that is stopped or sent back by the
+bank becomes an entitlement of its own.
+"""
 
 from collections.abc import Sequence
 
@@ -16,7 +19,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 async def load_share(work: UnitOfWork, membership: ListMembership, mark: str) -> tuple[Case, Entitlement]:
-    """Where they have none of their own yet, one that stands as the list does and isn't saved."""
+    """Return the case and the person's entitlement. If none is stored, build an unsaved one from the list."""
     case, rows = (
         await load_case(work, membership.application),
         await work.load_events(part_of(membership.application, membership.part)),
@@ -40,7 +43,10 @@ async def load_share(work: UnitOfWork, membership: ListMembership, mark: str) ->
 async def stop_for_circumstances(
     work: UnitOfWork, case: Case, entitlement: Entitlement, circumstances: Sequence[Circumstance]
 ) -> None:
-    """Any entitlement; a share is withheld from its list's payment, if that is still to come."""
+    """Stop an entitlement for the circumstances that apply.
+
+    A share of an unpaid list is also withheld from its payment.
+    """
     if entitlement.share and any(is_stopped_by(case, entitlement, circumstance) for circumstance in circumstances):
         payment = await load_list_payment(work, case)
         if payment.paid_at is None:

@@ -1,4 +1,4 @@
-"""A result, for who works on it or reads it."""
+"""Loads a result and checks who may work on it or read it."""
 
 from typing import Annotated, TypeVar
 from uuid import UUID
@@ -22,14 +22,17 @@ from shared.web.command_request import CommandRequest, command_from
 CaseFactT = TypeVar("CaseFactT", bound=CaseFact)
 
 RESULT_ROLES = (*PROVIDER_ROLES, Role.SECRETARY)
-"""Who prepares, signs, registers or issues by some procedure; the case's step says which of them."""
+"""The roles that prepare, sign, register or issue a result in at least one procedure.
+
+A case's step says which applies.
+"""
 
 ByResultOfficial = Annotated[CommandRequest, command_from(*RESULT_ROLES)]
 Reader = Annotated[Caller, Depends(allow(*RESULT_ROLES, Role.APPLICANT, Role.AUDITOR))]
 
 
 async def load_result(work: UnitOfWork, application: UUID) -> Result:
-    """Raises NoResultYet."""
+    """Load the application's prepared result. Raises NoResultYet."""
     result = await work.find(Result, result_stream_id(application))
     if result is None:
         raise NoResultYet
@@ -37,7 +40,7 @@ async def load_result(work: UnitOfWork, application: UUID) -> Result:
 
 
 def require_latest_event(case: Case, event_type: type[CaseFactT]) -> CaseFactT:
-    """The newest fact of this event, without which there is no result. Raises NoResultYet."""
+    """Return the case's latest event of this type. Raises NoResultYet if there is none."""
     latest = case.get_latest_event(event_type)
     if latest is None:
         raise NoResultYet
@@ -45,7 +48,7 @@ def require_latest_event(case: Case, event_type: type[CaseFactT]) -> CaseFactT:
 
 
 async def require_secretary(work: UnitOfWork, account: UUID, case: Case) -> None:
-    """Whoever is the secretary today of the body that decided. Raises NotYourBody."""
+    """Raise NotYourBody unless the account is today's secretary of the body that decided the case."""
     sitting = await work.load(Sitting, Sitting.create_id(require_latest_event(case, ApplicationDecided).sitting))
     body = await load_body(work, sitting.body)
     if not body.is_secretary(account, sitting.to_local_date(work.now)):
@@ -53,8 +56,10 @@ async def require_secretary(work: UnitOfWork, account: UUID, case: Case) -> None
 
 
 async def require_result_access(work: UnitOfWork, caller: Caller, case: Case) -> None:
-    """An official of the provider, the secretary of the body that decided, or the auditor. Raises UnknownApplication for
-    another applicant, NotYourProvider, NotYourBody."""
+    """Check that the caller is an official of the provider, the secretary of the deciding body, or the auditor.
+
+    Raises UnknownApplication for another applicant, otherwise NotYourProvider or NotYourBody.
+    """
     provider = case.registered.provider
     require_provider_official(caller, provider, *RESULT_ROLES)
     official = any(caller.has_role(role, provider=provider) for role in PROVIDER_ROLES)

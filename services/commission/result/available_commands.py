@@ -1,4 +1,4 @@
-"""What can be done with the papers of a result."""
+"""The commands that are available on an application's result documents."""
 
 from collections.abc import Iterator
 
@@ -10,7 +10,7 @@ from shared.web.available_commands.offer import Offer
 
 
 def offer_result_commands(case: Case, result: Result | None) -> Iterator[Offer]:
-    """By the step that is open."""
+    """Yield the result command for each open step: prepare, sign, register or issue."""
     path_params, open_kinds = {"application": case.application}, {o.step.kind for o in case.progress.open_steps}
     if "prepare-result" in open_kinds:
         signed_later = {"signature": None} if case.get_steps_of_kind("sign-result") else {}

@@ -1,4 +1,4 @@
-"""What commands on a result bring."""
+"""Request bodies of the commands on an application's result documents."""
 
 from pydantic import Field
 
@@ -7,7 +7,7 @@ from shared.web.commands import BackdatableCommand, Digest, Signature
 
 
 class PrepareResult(BackdatableCommand):
-    """`signature`: where the procedure has nobody else sign the papers."""
+    """Prepares the result documents. `signature` is needed if the procedure has no separate signing step."""
 
     signature: Signature | None = None
 

@@ -1,4 +1,4 @@
-"""The papers of a result, to print: each as its decision has it."""
+"""Builds the printable documents of a result from the body's decision."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -39,7 +39,7 @@ async def store_result_documents(
     at: datetime,
     drawing: int,
 ) -> dict[str, StoredDocument]:
-    """The papers that are to be signed, by kind."""
+    """Render and store the result documents that are to be signed, and return them by kind."""
     act_documents, stored = await load_document_settings(work, case.edition.act.code), {}
     for kind in terms.papers:
         paper = _build_document(case, act_documents, kind, terms, reasons, at, press.specimens)
@@ -51,7 +51,10 @@ async def store_result_documents(
 def build_result_document(
     case: Case, act_documents: ActDocumentSettings, result: Result, kind: str, signed_by: str | None, specimen: bool
 ) -> PdfDocument:
-    """`signed_by`: by name, once somebody has. Raises NotFound for a paper that this result hasn't."""
+    """Build one document of a result.
+
+    `signed_by` is the signer's name, if it is signed. Raises NotFound for an unknown kind.
+    """
     if kind not in result.digests:
         raise NotFound
     terms, number = result.terms, result.numbers.get(kind)
@@ -102,7 +105,9 @@ def _build_document(
 
 
 def _describe_signer(case: Case, act_documents: ActDocumentSettings, signed_by: str | None) -> dict[str, Any]:
-    """Whom the procedure has sign the result; where nobody does, who prepares it."""
+    """Return the name and role of the official who signs the result or, if there is no signing step, who prepares
+    it.
+    """
     steps = case.get_steps_of_kind("sign-result") or case.get_steps_of_kind("prepare-result")
     head = (
         find_requisites(case.edition, PROVIDER_PARTY, act_documents.requisites).signatory

@@ -1,9 +1,9 @@
-"""The result of one application on paper: prepared from the protocol, signed, registered, issued, as its procedure says.
+"""The `Result` aggregate: an application's result documents, which are prepared, signed, registered and issued.
 
-Which of these there are, in which order and by whom is the procedure's knowledge, asked of the case.
+The procedure defines which of these steps exist, their order and who does them. Handlers ask the case for that.
 """
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import datetime
 from typing import Literal
@@ -21,7 +21,10 @@ Channel = Literal["paper", "cabinet"]
 
 
 class Result(Aggregate):
-    """The papers of one application's result, by code (000 annex 2 §5.4-5.5, 001 annex 2 §5.5-5.7)."""
+    """The result documents of one application, by document code.
+
+    See annex 2 of the Karaganda 2019 act (§5.4-5.5) and of the Atyrau 2019 act (§5.5-5.7).
+    """
 
     class Prepared(Aggregate.Created):
         terms: ResultTerms
@@ -31,7 +34,7 @@ class Result(Aggregate):
         codes: dict[str, Personal] = Field(default_factory=dict)
 
     class PreparedAnew(Aggregate.Event):
-        """The protocol was drawn anew: signatures and numbers fall."""
+        """The documents were prepared again after a new protocol. Earlier signatures and register numbers are void."""
 
         terms: ResultTerms
         reasons: Personal
@@ -74,7 +77,7 @@ class Result(Aggregate):
         self._prepared_anew(terms, reasons, digests, at, codes)
 
     def sign(self, by: UUID, digests: dict[str, str], at: datetime) -> None:
-        """Sign these very papers. Raises PapersChanged."""
+        """Sign the documents with exactly these digests. Raises PapersChanged if the digests differ."""
         if digests != self.digests:
             raise PapersChanged
         self._signed(by, at)
@@ -110,7 +113,7 @@ class Result(Aggregate):
 
 
 def result_stream_id(application: UUID) -> str:
-    """The stream of an application's result."""
+    """Return the stream id of an application's result."""
     return f"result:{application}"
 
 

@@ -1,4 +1,4 @@
-"""Commands on a result: each by the role that the procedure names for its step, when that step is open."""
+"""Command handlers for result documents. Each requires its step to be open and the caller to hold the step's role."""
 
 from datetime import datetime
 from uuid import UUID
@@ -22,7 +22,7 @@ from shared.web.commands import ActorContext, BackdatableCommand
 async def prepare_result(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: PrepareResult, press: DocumentIssuer
 ) -> str:
-    """The papers, from the protocol as it stands."""
+    """Prepare the result documents from the current protocol."""
     at, case = await _begin_step(work, acting, application, "prepare-result", command)
     result = await work.find(Result, result_stream_id(application))
     decided, reasons = _get_decision_terms(case)
@@ -53,7 +53,7 @@ async def sign_result(
 
 
 async def register_result(work: UnitOfWork, acting: ActorContext, application: UUID, command: RegisterResult) -> str:
-    """Each paper gets the next number of its register."""
+    """Give each result document the next number in the provider's register of outgoing documents."""
     at, case = await _begin_step(work, acting, application, "register-result", command)
     result = await load_result(work, application)
     acting.require_current_version(result)
@@ -75,8 +75,10 @@ async def issue_result(work: UnitOfWork, acting: ActorContext, application: UUID
 async def _begin_step(
     work: UnitOfWork, acting: ActorContext, application: UUID, kind: str, command: BackdatableCommand
 ) -> tuple[datetime, Case]:
-    """The case when its step of this kind is open for this caller, and the legal instant. Raises StepNotOpenYet,
-    AlreadyDone, CaseEnded, NotYourProvider, NotYourBody, AssignedToAnother."""
+    """Check that the case's step of this kind is open for the caller, and return the legal time and the case.
+
+    Raises StepNotOpenYet, AlreadyDone, CaseEnded, NotYourProvider, NotYourBody or AssignedToAnother.
+    """
     at, case = command.resolve_time(work), await load_case(work, application)
     step = case.get_current_step(kind)
     case.require_open_step(step.code, acting.caller, at, work.now)
@@ -87,7 +89,7 @@ async def _begin_step(
 
 
 def _get_decision_terms(case: Case) -> tuple[ResultTerms, Personal]:
-    """What was decided on the application, and why."""
+    """Return the body's decision on the application as `ResultTerms`, together with its reasons."""
     decided, drawn = require_latest_event(case, ApplicationDecided), require_latest_event(case, ProtocolDrawn)
     procedure, project = case.procedure, case.registered.project
     document_codes = procedure.given.papers if procedure.given else (procedure.result,)

@@ -1,4 +1,4 @@
-"""Numbers of a provider's register of outgoing papers, by year. Gaps are allowed."""
+"""Allocates numbers in a provider's yearly register of outgoing documents. Gaps are allowed."""
 
 from datetime import date
 
@@ -11,10 +11,12 @@ NEXT_NUMBER_SQL = (
 )
 
 OUTGOING_REGISTER = "outgoing"
-"""All papers stand in one register."""
+"""The name of the single register that all kinds of documents share."""
 
 
 async def allocate_document_number(pool: DbPool, provider: Provider, day: date) -> str:
-    """The next number, such as KRG-12/2019. Earlier ones, such as KRG/2019/extract/12, stay what they are."""
+    """Return the next register number, such as KRG-12/2019. Numbers in the old format (KRG/2019/extract/12) are
+    unchanged.
+    """
     last = await pool.fetchval(NEXT_NUMBER_SQL, provider.code, OUTGOING_REGISTER, day.year)
     return f"{provider.number_prefix}-{last}/{day.year}"

@@ -1,4 +1,4 @@
-"""What a result's facts mean to others."""
+"""Translates a result's domain events into integration events."""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime

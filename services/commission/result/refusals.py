@@ -1,11 +1,11 @@
-"""Why the papers of a result can't be prepared, signed, registered or read."""
+"""Errors for preparing, signing, registering or reading result documents."""
 
 from shared.refusal import NotFound, Refused
 
 
 class NoResultYet(NotFound):
-    """The papers of this application's result haven't been prepared, or aren't issued to its applicant yet."""
+    """The application's result documents have not been prepared yet or, for the applicant, not been issued yet."""
 
 
 class PapersChanged(Refused):
-    """The digests signed aren't those of the papers as they stand."""
+    """The signed digests do not match the current result documents."""

@@ -1,4 +1,4 @@
-"""A result as it is read."""
+"""Response schemas for result documents."""
 
 from typing import Literal
 from uuid import UUID
@@ -12,8 +12,10 @@ from shared.contracts.schema_names import published_as
 
 @published_as("services__commission__result__shown__PaperShown")
 class PaperShown(BaseModel):
-    """A paper: what is signed is `text`, byte for byte, as long as it is `intact`; it isn't once the personal words in
-    it were erased."""
+    """One result document. `text` is what was signed, byte for byte.
+
+    `intact` is false once personal data in it was erased.
+    """
 
     paper: str = Field(examples=["extract"])
     number: str | None = Field(description="In the register of outgoing papers", examples=["KRG-1/2019"])

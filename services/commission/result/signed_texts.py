@@ -1,6 +1,6 @@
-"""The papers of a result: which there are, and what each says, byte for byte.
+"""Decides which documents a result has and builds the exact text that is signed for each.
 
-What was signed must come out the same for ever: a form that has been used is never changed.
+A signed text must stay reproducible for ever, so a format that has been used is never changed.
 """
 
 from collections.abc import Mapping
@@ -17,8 +17,11 @@ REFUSAL = "refusal"
 
 
 class ResultTerms(BaseModel):
-    """What the papers tell of the decision. `papers`: their codes; `amount` in tenge; protocol, edition and the papers' files by
-    digests."""
+    """The decision data that result documents contain.
+
+    `papers` are the document codes and `amount` is in tenge. The protocol, the edition and the documents' `files` are
+    digests.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -37,15 +40,20 @@ class ResultTerms(BaseModel):
 
 
 def select_result_documents(document_codes: tuple[str, ...], outcome: str) -> tuple[str, ...]:
-    """Which papers are prepared of those that the procedure gives: a reasoned refusal stands for what isn't granted."""
+    """Return the codes of the documents to prepare.
+
+    After a refusal, a reasoned refusal replaces all but the cover letter.
+    """
     if outcome == "granted":
         return document_codes
     return tuple(dict.fromkeys(paper if paper == COVER_LETTER else REFUSAL for paper in document_codes))
 
 
 def build_signed_texts(terms: ResultTerms, reasons: str | None) -> dict[str, str]:
-    """Canonical JSON of each paper; the cover letter names the others by their digests. Since the second form the texts name the
-    papers' files, and the reasons stand there alone."""
+    """Return the canonical JSON of each document. The cover letter refers to the others by digest.
+
+    From format 2 on, each text refers to its document's file, and the reasons appear only in that file.
+    """
     texts_by_document = {
         paper: canonical(_build_content(terms, paper, reasons)) for paper in terms.papers if paper != COVER_LETTER
     }
@@ -57,7 +65,7 @@ def build_signed_texts(terms: ResultTerms, reasons: str | None) -> dict[str, str
 
 
 def hash_texts(texts_by_document: Mapping[str, str]) -> dict[str, str]:
-    """SHA-256 of each text."""
+    """Return the SHA-256 digest of each document's text."""
     return {paper: digest_of(text) for paper, text in texts_by_document.items()}
 
 

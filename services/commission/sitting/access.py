@@ -1,4 +1,4 @@
-"""A sitting, its body and the cases on its agenda, for who may decide on them."""
+"""Loads a sitting with its body and agenda cases, and checks the caller's right to act on it."""
 
 from collections.abc import Collection, Iterable
 from datetime import datetime
@@ -21,8 +21,11 @@ from shared.web.commands import ActorContext
 async def load_sitting(
     work: UnitOfWork, sitting_id: UUID, acting: ActorContext | None = None, only: Collection[UUID] | None = None
 ) -> Sitting:
-    """The sitting; its body and the cases that are on its agenda are read too, or of these `only` those that are decided on;
-    none where all of them wait until nothing refuses the command (`cases_of`). Raises NotFound, Stale."""
+    """Load a sitting and prefetch its body and the cases on its agenda. Raises NotFound or Stale.
+
+    `only` limits the cases to those that the command decides on. A command that needs all cases passes an empty `only`
+    and calls `load_cases` after its own checks have passed.
+    """
     sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
     if acting:
         acting.require_current_version(sitting)
@@ -34,20 +37,23 @@ async def load_sitting(
 
 
 async def load_cases(work: UnitOfWork, applications: Collection[UUID]) -> list[Case]:
-    """These cases, read at once."""
+    """Load the cases of these applications in one query."""
     await work.prefetch(map(str, applications))
     return [await load_case(work, application) for application in applications]
 
 
 async def load_sittings(work: UnitOfWork, ids: Iterable[UUID]) -> list[Sitting]:
-    """The sittings alone, read at once. Raises NotFound."""
+    """Load these sittings in one query, without their bodies or cases. Raises NotFound."""
     streams = [Sitting.create_id(sitting) for sitting in ids]
     await work.prefetch((), streams)
     return [await work.load(Sitting, stream) for stream in streams]
 
 
 async def load_sitting_for_reader(work: UnitOfWork, sitting_id: UUID, caller: Caller) -> tuple[Sitting, Body]:
-    """The sitting, for who may read it: now, or on its day. Raises NotFound, NotYourBody."""
+    """Load a sitting and its body for a caller who has access today or had it on the sitting's day.
+
+    Raises NotFound or NotYourBody.
+    """
     sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
     body = await load_body(work, sitting.body)
     require_body_access(caller, body, sitting.to_local_date(work.now), sitting.to_local_date(sitting.starts_at))
@@ -55,7 +61,7 @@ async def load_sitting_for_reader(work: UnitOfWork, sitting_id: UUID, caller: Ca
 
 
 async def load_sitting_as_convener(work: UnitOfWork, sitting_id: UUID, acting: ActorContext) -> tuple[Sitting, Body]:
-    """The sitting, for whoever convenes for the body's provider. Raises NotYourProvider."""
+    """Load a sitting and its body for the official who convenes sittings at the provider. Raises NotYourProvider."""
     sitting = await load_sitting(work, sitting_id, acting)
     body = await load_body(work, sitting.body)
     acting.caller.require_provider_role(sitting.terms.convener, provider=body.provider)
@@ -64,21 +70,29 @@ async def load_sitting_as_convener(work: UnitOfWork, sitting_id: UUID, acting: A
 
 
 async def require_case_on_agenda(work: UnitOfWork, acting: ActorContext, sitting: Sitting) -> None:
-    """Of executors, only one of an application on the agenda puts the sitting off. Raises AssignedToAnother."""
+    """Raise AssignedToAnother unless the caller may act on at least one application on the agenda.
+
+    This stops an unrelated executor from postponing or cancelling the sitting.
+    """
     cases, role = await load_cases(work, [item.application for item in sitting.active_items]), sitting.terms.convener
     if cases and not any([await may_act(work, acting.account, case, role, work.now) for case in cases]):
         raise AssignedToAnother
 
 
 async def require_may_schedule(work: UnitOfWork, acting: ActorContext, cases: Iterable[Case], at: datetime) -> None:
-    """These applications are put on an agenda, or taken off, by who convenes for each of them, perhaps for an executor
-    who is away. Raises AssignedToAnother."""
+    """Raise AssignedToAnother unless the caller may put each of these cases on an agenda or take it off.
+
+    The deputy of an absent executor may do so too.
+    """
     for case in cases:
         await acting.act_for_step(work, case, case.get_current_step("convene"), at)
 
 
 async def require_benefit_proposal(work: UnitOfWork, sitting: Sitting, application: UUID) -> None:
-    """No vote is entered or counted before it is said what is to be given, else nobody could give it. Raises NothingProposed."""
+    """Raise NothingProposed if the procedure grants a benefit and none has been proposed for this item.
+
+    Without a proposal, a positive vote could not be carried out.
+    """
     if sitting.get_item(application).proposed is None and (await load_case(work, application)).procedure.gives:
         raise NothingProposed
 
@@ -86,7 +100,7 @@ async def require_benefit_proposal(work: UnitOfWork, sitting: Sitting, applicati
 async def load_sitting_as_secretary(
     work: UnitOfWork, sitting_id: UUID, acting: ActorContext, only: Collection[UUID] | None = None
 ) -> tuple[Sitting, Body]:
-    """The sitting, for who is the body's secretary today. Raises NotYourBody."""
+    """Load a sitting and its body for the body's current secretary. Raises NotYourBody for any other caller."""
     sitting = await load_sitting(work, sitting_id, acting, only)
     body = await load_body(work, sitting.body)
     if not body.is_secretary(acting.account, sitting.to_local_date(work.now)):
@@ -98,7 +112,7 @@ async def load_sitting_as_secretary(
 async def load_sitting_as_participant(
     work: UnitOfWork, sitting_id: UUID, acting: ActorContext, *roles: Role, only: Collection[UUID] | None = None
 ) -> Sitting:
-    """The sitting, for who takes part in it, in the first of these roles that they hold there."""
+    """Load a sitting for a participant, and attribute the events to the first of these roles that the caller holds."""
     sitting = await load_sitting(work, sitting_id, acting, only)
     acting.act_as(work, *roles, provider=(await load_body(work, sitting.body)).provider)
     return sitting

@@ -1,6 +1,6 @@
-"""A sitting before it begins: date and place, what is on the agenda, who has been convened."""
+"""The first layer of the `Sitting` aggregate: date, place, agenda and invited members."""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import date, datetime
 from uuid import UUID
@@ -26,7 +26,7 @@ from shared.kernel.commands.aggregate import Aggregate
 
 
 class Agenda(Aggregate):
-    """What is fixed and told before a sitting; the sitting itself and its protocol build on it."""
+    """The part of a sitting that is planned and announced in advance. `Meeting` and `ProtocolSigning` build on it."""
 
     is_cached = True
 
@@ -115,7 +115,10 @@ class Agenda(Aggregate):
         self._item_taken_off(application, why, moved_to, at)
 
     def postpone(self, starts_at: datetime | None, composition: Composition, reason: str, at: datetime) -> None:
-        """Fix another date, with the body as composed on it, or none: then nothing is left on the agenda."""
+        """Move the sitting to another date, with the body's composition on that date.
+
+        Without a date the agenda is emptied.
+        """
         if self.end_reason == "postponed" and starts_at is None:
             return
         self._require_not_started()
@@ -130,18 +133,18 @@ class Agenda(Aggregate):
             self._cancelled(reason, at)
 
     def invite_new_member(self, member: UUID) -> None:
-        """Convene a member who joined the body after the others were convened; reopens nothing."""
+        """Invite a member who joined the body after the sitting was convened. No step of any case is reopened."""
         if member not in self.composition.members and not self.roll and not self.end_reason:
             self._member_joined(member)
 
     def mark_convocation_delivered(self, member: UUID) -> None:
-        """Evidence that the convocation was delivered: it stood in the member's queue."""
+        """Record that the convocation was delivered, because it appeared in the member's queue."""
         self._require_invited(member)
         if member not in self.delivered_to:
             self._convocation_delivered(member)
 
     def mark_convocation_read(self, member: UUID) -> None:
-        """Evidence that the member has read the convocation; what is read was delivered."""
+        """Record that the member has read the convocation, which implies that it was delivered."""
         self.mark_convocation_delivered(member)
         if member not in self.read_by:
             self._convocation_opened(member)
@@ -149,21 +152,21 @@ class Agenda(Aggregate):
     # -- reading
 
     def get_item(self, application: UUID) -> AgendaItem:
-        """The item while it is on the agenda. Raises NotOnAgenda."""
+        """Return the application's agenda item. Raises NotOnAgenda if it is not, or no longer, on the agenda."""
         if application not in self.items or self.items[application].removal_reason:
             raise NotOnAgenda
         return self.items[application]
 
     def as_personal_data(self, application: UUID, text: str) -> Personal:
-        """Words about an application, sealed under its applicant's key. Raises NotOnAgenda."""
+        """Wrap text about an application so that it is encrypted with the applicant's key. Raises NotOnAgenda."""
         return Personal(person=self.get_item(application).person, text=text)
 
     def get_removal_reason(self, application: UUID) -> RemovalReason | None:
-        """Why the application isn't on this agenda any more."""
+        """Return why the application was removed from this agenda, or None if it was not."""
         return self.items[application].removal_reason if application in self.items else None
 
     def to_local_date(self, at: datetime) -> date:
-        """The day of an instant where the body sits."""
+        """Return the date of an instant in the time zone in which the body sits."""
         return self.terms.to_local_date(at)
 
     def is_invited(self, member: UUID) -> bool:
@@ -225,7 +228,10 @@ class Agenda(Aggregate):
 
 
 def validate_sitting_date(starts_at: datetime, composition: Composition, at: datetime) -> None:
-    """A sitting is told before it begins, and has a chair. Raises SittingNotAhead, FarFromNow, BodyWithoutChair."""
+    """Check that a sitting is planned for the near future and that the body has a chair on that day.
+
+    Raises SittingNotAhead, FarFromNow or BodyWithoutChair.
+    """
     if starts_at <= at:
         raise SittingNotAhead(starts_at=starts_at)
     require_plausible_date(starts_at, at, "/starts_at")
@@ -234,7 +240,7 @@ def validate_sitting_date(starts_at: datetime, composition: Composition, at: dat
 
 
 def get_common_terms(terms: list[SittingTerms]) -> SittingTerms:
-    """The terms that all applications of one sitting share. Raises RulesDiffer."""
+    """Return the sitting terms that all applications on one agenda share. Raises RulesDiffer if they do not."""
     if any(other != terms[0] for other in terms):
         raise RulesDiffer
     return terms[0]

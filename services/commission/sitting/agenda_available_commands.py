@@ -1,4 +1,4 @@
-"""How agendas are arranged: the commands of whoever convenes, with the cases, bodies and sittings that there are to choose."""
+"""The convener's available commands for arranging agendas, with the cases, bodies and sittings to choose from."""
 
 from collections.abc import Iterable
 from uuid import UUID
@@ -24,12 +24,12 @@ from shared.web.available_commands.offer import Offer
 
 DRY_RUN_START_TIME = "2098-01-01T10:00:00+05:00"
 MAX_TARGET_SITTINGS = 20
-"""How many of a body's sittings are looked at for one to which an application can be moved."""
+"""How many of a body's sittings are considered as targets for moving an application."""
 Choices = dict[str, str]
 
 
 async def offer_convene_command(work: UnitOfWork, case: Case, caller: Caller, language: Language) -> list[Offer]:
-    """A sitting over this case, and what else waits for one."""
+    """Return the command that convenes a sitting for this case, with other waiting cases as agenda choices."""
     step = next(iter(case.get_steps_of_kind(CONVENE_STEP)), None)
     provider, body = case.registered.provider, case.procedure.body
     if (
@@ -57,7 +57,7 @@ async def offer_convene_command(work: UnitOfWork, case: Case, caller: Caller, la
 async def offer_agenda_commands(
     work: UnitOfWork, sitting: Sitting, body: Body, caller: Caller, items: Iterable[AgendaItem], language: Language
 ) -> list[Offer]:
-    """Another date or another agenda. `items`: those that are asked about."""
+    """Return the commands that change a sitting's date or agenda. Item commands are offered only for `items`."""
     if not caller.has_role(sitting.terms.convener, provider=body.provider):
         return []
     path_params, offers = {"sitting": sitting.sitting}, []
@@ -80,7 +80,7 @@ async def offer_agenda_commands(
 
 
 async def _list_waiting_cases(work: UnitOfWork, caller: Caller, provider: str, terms: str) -> Choices:
-    """What waits for a sitting by these terms and is this caller's to put on an agenda."""
+    """Return the cases that wait for a sitting under these terms and that the caller may put on an agenda."""
     cases = await query_awaiting_sitting(work.store, provider, terms)
     allowed_by_executor: dict[UUID | None, bool] = {None: True}
     for entry in cases:
@@ -95,7 +95,7 @@ async def _list_waiting_cases(work: UnitOfWork, caller: Caller, provider: str, t
 
 
 async def _list_other_sittings(work: UnitOfWork, sitting: Sitting, language: Language) -> Choices:
-    """The body's other sittings that haven't begun."""
+    """Return the body's other sittings that have not begun, as choices."""
     rows = await query_sittings(work.store.pool, body=sitting.body, after=None, limit=MAX_TARGET_SITTINGS)
     return {
         str(other.sitting): f"{format_day(at.date(), language)}, {at:%H:%M}, {other.place}"

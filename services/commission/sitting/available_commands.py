@@ -1,4 +1,4 @@
-"""What can be done at a sitting and with its protocol: the commands, with what there is to choose."""
+"""The commands that are available during a sitting and on its protocol, with their choices."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from uuid import UUID
@@ -16,7 +16,7 @@ NamesById = Mapping[UUID, str]
 
 
 def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account: UUID) -> Iterator[Offer]:
-    """What somebody with a seat in the body does."""
+    """Yield the commands of a body's member: vote, recuse, sign the protocol and approve it."""
     composition = sitting.roll.composition if sitting.roll else sitting.composition
     for item in items if account in composition.members else ():
         yield from _offer_voting_commands(sitting, item, account)
@@ -24,7 +24,7 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
         path_params, digest = {"sitting": sitting.sitting}, {"digest": protocol.digest}
         answer, papers = protocol.answers.get(account), list(iter_protocol_documents(sitting))
         if account in protocol.signers and not (answer and answer.signed):
-            step = None if answer else "sign-protocol"  # whom the secretary recorded as not signing may sign after all
+            step = None if answer else "sign-protocol"  # a member recorded as not signing may still sign
             yield Offer(
                 "sign-protocol", protocol_api.sign, path_params, digest, step_kind=step, documents_to_sign=papers
             )
@@ -40,7 +40,7 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
 
 
 def iter_protocol_documents(sitting: Sitting) -> Iterator[tuple[str, str]]:
-    """The protocol as it is signed: with the annex of each application."""
+    """Yield the kind and URL of each document that is signed: the protocol and one annex per application."""
     at = f"{PREFIX}/sittings/{sitting.sitting}"
     yield "protocol", f"{at}/protocol/paper"
     for item in sitting.active_items:
@@ -54,8 +54,11 @@ def offer_secretary_commands(
     titles: NamesById,
     benefit_choices: Mapping[UUID, Mapping[str, str]],
 ) -> Iterator[Offer]:
-    """What whoever keeps the body's sittings does. `names`: of its members; `titles`: of all that is on the agenda; `helps`: what
-    can be given, where that is decided on."""
+    """Yield the commands of the body's secretary.
+
+    `names` are the members' names and `titles` the titles of the agenda items. `benefit_choices` are the benefits that
+    can be proposed for each application.
+    """
     path_params = {"sitting": sitting.sitting}
     composition = sitting.roll.composition if sitting.roll else sitting.composition
     members = {str(m): names[m] for m in composition.members}
@@ -121,7 +124,7 @@ def _offer_hearing_commands(
             path_params,
             preset_fields={"conclusion": item.conclusion} | ({} if ask_for_silent else {"silent": []}),
             choices={"silent": silent} if ask_for_silent else {},
-            step_kind=None if ask_for_silent else "decide",  # it can be closed, but the next step is to vote
+            step_kind=None if ask_for_silent else "decide",  # the vote can be closed, but the next step is to vote
             example={"silent": list(silent)} if ask_for_silent else {},
             item=item_id,
             schema={"silent": {**STRING_LIST_SCHEMA, "minItems": len(silent)}} if ask_for_silent else {},
@@ -132,7 +135,7 @@ def _offer_hearing_commands(
 
 
 def offer_item_corrections(sitting: Sitting, item: AgendaItem, names: NamesById) -> Iterator[Offer]:
-    """Of what was written down about one item: the secretary's."""
+    """Yield the secretary's commands that correct the note, a vote or the reasons of one agenda item."""
     path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
     if item.note:
         yield Offer("correct-note", protocol_api.correct_discussion, path_params, item=item_id)

@@ -1,4 +1,4 @@
-"""What commands on a sitting bring: before it, at it, on its protocol, and to put right what was recorded."""
+"""Request bodies of the commands that convene and hold a sitting, sign its protocol and correct its record."""
 
 from uuid import UUID
 
@@ -48,7 +48,9 @@ class Discuss(BackdatableCommand):
 
 
 class ProposeHelp(Command):
-    """`what`: one of the things that the procedure gives; `count`: how much, where the act leaves that to the body."""
+    """Proposes a benefit. `what`: one of the procedure's benefits; `count`: the quantity, if the act lets the body
+    choose it.
+    """
 
     what: str = Field(max_length=64, examples=["hardship"])
     count: Count | None = None

@@ -1,6 +1,6 @@
-"""What the expertise concluded on an application, in every version.
+"""Reads the versions of the expert conclusion on an application.
 
-Why: docs/decisions/0014-pin-the-expert-conclusion.md
+See docs/decisions/0014-pin-the-expert-conclusion.md for the reasons.
 """
 
 from shared.case.case import Case
@@ -8,12 +8,12 @@ from shared.contracts.expertise import ExpertiseConcluded, ExpertiseCorrected
 
 
 def list_conclusion_versions(case: Case) -> list[ExpertiseConcluded | ExpertiseCorrected]:
-    """In the order in which they were filed."""
+    """Return all versions of the expert conclusion, in the order in which they were filed."""
     events = sorted(case.events.values(), key=lambda f: f.version)
     return [f.body for f in events if isinstance(f.body, ExpertiseConcluded | ExpertiseCorrected)]
 
 
 def get_latest_conclusion_digest(case: Case) -> str | None:
-    """The digest of the newest version that has come."""
+    """Return the digest of the latest version of the expert conclusion that has arrived, if any."""
     filed = list_conclusion_versions(case)
     return filed[-1].digest if filed else None

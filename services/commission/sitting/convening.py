@@ -1,5 +1,7 @@
-"""Commands before a sitting: the executor convenes, postpones, cancels, and arranges the agenda; members open what
-they were sent."""
+"""Command handlers used before a sitting.
+
+The executor convenes, postpones or cancels it and arranges the agenda. Members receive and open their convocations.
+"""
 
 from uuid import UUID, uuid4
 
@@ -26,7 +28,10 @@ from shared.web.commands import ActorContext
 
 
 async def convene_sitting(work: UnitOfWork, acting: ActorContext, command: ConveneSitting) -> str:
-    """Fix agenda, date, time and place; every member of the body as composed on that day is convened (000 §5.3)."""
+    """Create a sitting with its agenda, time and place, and invite everybody who is a member on that day.
+
+    See the Karaganda 2019 act, §5.3.
+    """
     at, sitting_id, agenda = command.resolve_time(work), uuid4(), dict.fromkeys(command.agenda)
     await work.prefetch(map(str, (sitting_id, *agenda)), [Body.create_id(command.body)])
     body = await load_body(work, command.body)
@@ -86,8 +91,10 @@ async def take_off_item(work: UnitOfWork, acting: ActorContext, sitting_id: UUID
 async def move_item(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: MoveItem
 ) -> str:
-    """From one agenda to another of the same body: what rested on the first reopens. Moved there already: nothing
-    changes."""
+    """Move an application to another sitting of the same body. Steps that depended on the first agenda reopen.
+
+    Moving it again to the same sitting changes nothing.
+    """
     sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
     target, case = await load_sitting(work, command.sitting), await load_case(work, application)
     if sitting.get_removal_reason(application) == "moved" and application in {
@@ -106,7 +113,7 @@ async def move_item(
 
 
 def _require_movable(sitting: Sitting, target: Sitting, case: Case) -> None:
-    """Raises NotOnAgenda, SameSitting, CaseEnded."""
+    """Check that the case can be moved between these sittings. Raises NotOnAgenda, SameSitting or CaseEnded."""
     sitting.get_item(case.application)
     if target.sitting == sitting.sitting:
         raise SameSitting
@@ -114,7 +121,7 @@ def _require_movable(sitting: Sitting, target: Sitting, case: Case) -> None:
 
 
 async def mark_convocations_delivered(work: UnitOfWork, account: UUID, sittings: list[UUID]) -> str:
-    """Evidence of delivery: these stood in the member's queue, while they were ahead."""
+    """Record delivery of the convocations that appeared in the member's queue, for sittings that have not begun."""
     for sitting_id in sittings:
         sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
         if sitting.is_invited(account) and not (sitting.roll or sitting.end_reason):
@@ -124,7 +131,7 @@ async def mark_convocations_delivered(work: UnitOfWork, account: UUID, sittings:
 
 
 async def mark_convocation_read(work: UnitOfWork, account: UUID, sitting_id: UUID) -> str:
-    """Evidence of reading: the member opened this one."""
+    """Record that the member has opened and read the convocation to this sitting."""
     sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
     sitting.mark_convocation_read(account)
     work.save(sitting)

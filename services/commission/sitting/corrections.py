@@ -1,4 +1,4 @@
-"""Commands of the secretary that put right what was recorded, until the protocol is approved."""
+"""Command handlers with which the secretary corrects a sitting's record, until the protocol is approved."""
 
 from uuid import UUID
 

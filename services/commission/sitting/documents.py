@@ -1,4 +1,4 @@
-"""The protocol of a sitting on paper, and for each application the annex that concerns it alone."""
+"""Builds the printable protocol of a sitting and a separate annex for each application."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -29,8 +29,10 @@ from shared.kernel.store.vault import derive_provider_key_id
 async def store_protocol_documents(
     work: UnitOfWork, press: DocumentIssuer, sitting: Sitting, draft: Protocol, body: Body
 ) -> dict[str, str]:
-    """The papers of a protocol that is to be signed: their digests, of the annexes by application. Each annex is its applicant's
-    own, so that whoever is erased takes no other paper along."""
+    """Render and store the protocol and its annexes, and return their digests (annexes by application id).
+
+    Each annex is encrypted with its applicant's key, so erasing one person destroys no other document.
+    """
     cases, drawing = await load_cases(work, sitting.items.keys()), len(sitting.protocol_drafted_at) + 1
     paper, place = (
         build_protocol_document(sitting, draft, body, cases, press.specimens),
@@ -49,7 +51,7 @@ async def store_protocol_documents(
 def build_protocol_document(
     sitting: Sitting, draft: Protocol, body: Body, cases: Sequence[Case], specimen: bool
 ) -> PdfDocument:
-    """`drawn`: as it is to be signed, or was; `cases`: those on its agenda."""
+    """Build the printable protocol from `draft`, before or after signing. `cases` are the cases on the agenda."""
     roll, first = sitting.roll_call, cases[0]
     numbers = {case.application: case.registered.number for case in cases}
     values = {
@@ -74,7 +76,7 @@ def build_protocol_document(
 
 
 def build_annex_document(sitting: Sitting, draft: Protocol, body: Body, case: Case, specimen: bool) -> PdfDocument:
-    """What was said and decided about one application."""
+    """Build the protocol's annex with the discussion, votes and decision on one application."""
     item, project = sitting.get_item(case.application), case.registered.project
     values = {
         "number": draft.number,
@@ -102,7 +104,7 @@ def _describe_proposed_benefit(case: Case, proposed_benefit: Proposed) -> dict[s
 
 
 def _build_signature_blocks(sitting: Sitting, draft: Protocol, body: Body, case: Case) -> list[dict[str, Any]]:
-    """In the order in which they answered; the approval is the last."""
+    """Return the protocol's signature blocks in the order in which the signers answered. The approval comes last."""
     answers = dict(draft.answers)
     if draft.approver and draft.approved_at:
         answers[draft.approver] = SignerAnswer(True, draft.approved_at)
@@ -129,7 +131,7 @@ def _get_signing_method(answer: SignerAnswer) -> SigningMethod:
 
 def _describe_decision(item: AgendaItem) -> dict[str, Any]:
     count = item.vote_count
-    assert count  # no protocol is drawn before every vote is closed
+    assert count  # a protocol is drafted only after every vote is closed
     return {"decision": count.outcome, "count": [count.in_favour, count.against, count.abstained]}
 
 

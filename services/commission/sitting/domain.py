@@ -1,7 +1,9 @@
-"""A sitting of a body: what was convened, met, decided and signed, with the corrections that are possible until the
-protocol is approved."""
+"""The complete `Sitting` aggregate. It adds corrections to the agenda, meeting and protocol layers.
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+Corrections are possible until the protocol is approved.
+"""
+
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
@@ -20,11 +22,11 @@ from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 ReasonsByApplication = Mapping[UUID, Personal]
-"""New reasons by application, for decisions that a correction turns round."""
+"""New reasons, by application, for the decisions that a correction reverses."""
 
 
 class Sitting(ProtocolSigning):
-    """One sitting of a body over many applications (000 §5.3-5.6)."""
+    """One sitting at which a body decides on several applications (Karaganda 2019 act, §5.3-5.6)."""
 
     class RollCallCorrected(Aggregate.Event):
         present: tuple[UUID, ...]
@@ -43,12 +45,12 @@ class Sitting(ProtocolSigning):
         choice: Choice
         reason: str
 
-    # -- rules: corrections drop all signatures; after the approval there are none
+    # -- rules: a correction voids all signatures; nothing can be corrected after the approval
 
     def correct_roll_call(
         self, present: Iterable[UUID], reason: str, at: datetime, reasons: ReasonsByApplication | None = None
     ) -> None:
-        """Put right who was there; each decision is counted again, and without a quorum there is none."""
+        """Correct who was present and count each vote again. If the quorum is lost, all decisions are void."""
         self._require_correctable()
         composition = self.roll_call.composition
         attendees = self._order_attendees(composition, present)
@@ -80,7 +82,7 @@ class Sitting(ProtocolSigning):
         at: datetime,
         reasons: Personal | None = None,
     ) -> None:
-        """Put right how a member's vote was recorded; a decision taken is counted again."""
+        """Correct a member's recorded vote. If the item is already decided, count the vote again."""
         self._require_correctable()
         item = self._get_discussed_item(application)
         self._require_may_vote(item, member, choice)
@@ -103,7 +105,7 @@ class Sitting(ProtocolSigning):
             self._reopen_protocol("reasons", reason, at)
             self._decide_again({application: item.vote_count}, {application: reasons})
 
-    # -- inside
+    # -- helpers
 
     def _require_correctable(self) -> None:
         self._require_held()
@@ -128,7 +130,7 @@ class Sitting(ProtocolSigning):
             self._protocol_reopened(corrected, reason, at)
 
     def _infer_abstentions(self, item: AgendaItem, attendees: tuple[UUID, ...]) -> dict[UUID, Choice]:
-        """Who was there after all and has no vote recorded: they abstained, where the rules know that."""
+        """Return an abstention for each present member without a recorded vote, if the rules allow abstaining."""
         non_voters = [m for m in attendees if m not in item.votes and m not in item.recused]
         return dict.fromkeys(non_voters, Choice.ABSTAIN) if self.terms.rules.abstention else {}
 

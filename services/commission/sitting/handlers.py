@@ -1,4 +1,4 @@
-"""Commands at a sitting and on its protocol: the secretary keeps it, members vote and sign, the chair approves."""
+"""Command handlers for a sitting and its protocol. The secretary records, members vote and sign, the chair approves."""
 
 from collections.abc import Collection
 from datetime import datetime
@@ -51,7 +51,7 @@ async def call_roll(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, co
 async def recuse(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, member: UUID, command: Recuse
 ) -> str:
-    """Recorded by the member, or by the secretary on the member's word."""
+    """Record a member's recusal from an item. The member does this, or the secretary at the member's request."""
     if member == acting.account:
         sitting = await load_sitting_as_participant(work, sitting_id, acting, *SEATED_ROLES, only=[application])
     else:
@@ -74,7 +74,10 @@ async def discuss(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, appl
 async def propose_help(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: ProposeHelp
 ) -> str:
-    """Raises NoSuchStep where the procedure gives nothing, and what `proposed` does."""
+    """Record the benefit on which the body will vote.
+
+    Raises NoSuchStep if the procedure grants no benefit, or a refusal if the proposal is invalid.
+    """
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     if (gives := (await load_case(work, application)).procedure.gives) is None:
         raise NoSuchStep
@@ -147,7 +150,10 @@ async def record_not_signed(
 async def approve_protocol(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: ApproveProtocol, press: DocumentIssuer
 ) -> str:
-    """Last of all signatures; the contracts of what was granted are drawn with it (000 §5.6, §5.8)."""
+    """Approve the protocol after all other signatures, and draft the contracts for the granted applications.
+
+    See the Karaganda 2019 act, §5.6 and §5.8.
+    """
     at = command.resolve_time(work)
     sitting = await load_sitting_as_participant(work, sitting_id, acting, Role.CHAIR, *SEATED_ROLES, only=())
     sitting.approve(acting.account, command.digest, at)
@@ -160,7 +166,10 @@ async def approve_protocol(
 async def _record_digital_signature(
     work: UnitOfWork, press: DocumentIssuer, sitting: Sitting, signature: str | None, dissent: str | None = None
 ) -> None:
-    """Members sign in person, and what they sign in office stays with the provider."""
+    """Verify and store a participant's certificate signature of the protocol, if one applies.
+
+    Members sign personally but in an official role, so the proof is kept under the provider's key.
+    """
     if sitting.pending_events and press.pen.uses_certificate(signature):
         office = derive_provider_key_id((await load_body(work, sitting.body)).provider)
         await press.pen.sign(
@@ -169,7 +178,7 @@ async def _record_digital_signature(
 
 
 async def _draft_contracts(work: UnitOfWork, press: DocumentIssuer, sitting: Sitting, at: datetime) -> None:
-    """Once the protocol is final, of what it grants."""
+    """Draft the contracts of the granted applications, if the protocol is final."""
     if sitting.drafted_protocol.is_final:
         granted = [
             item.application
@@ -185,9 +194,11 @@ async def _draft_contracts(work: UnitOfWork, press: DocumentIssuer, sitting: Sit
 async def _check_cases_and_save(
     work: UnitOfWork, sitting: Sitting, kind: str, at: datetime, applications: Collection[UUID] | None = None
 ) -> None:
-    """Save what is new, once each case that it is about (all on the agenda unless named) is open, and `at` not before what
-    the step of this kind rests on. Raises CaseEnded, BeforeItsGround. Whether the step may be done now is said when its
-    fact is stated."""
+    """Save the sitting's new events after checking the cases concerned (by default, all on the agenda).
+
+    Raises CaseEnded if a case has ended, or BeforeItsGround if `at` is before the prerequisites of the step of this
+    kind. Whether the step is open is checked later, when its integration event is built.
+    """
     if sitting.pending_events:
         for case in await load_cases(work, applications or [item.application for item in sitting.active_items]):
             case.require_not_ended()

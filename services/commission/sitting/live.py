@@ -1,4 +1,4 @@
-"""A live sitting: a WebSocket that sends it whole whenever something was said, voted or signed there."""
+"""A WebSocket that sends the whole sitting after each note, vote or signature."""
 
 from dataclasses import dataclass, field
 from uuid import UUID
@@ -18,14 +18,18 @@ from shared.web.access import require_any_role
 from shared.web.live_socket import Hello, Quiet, Renewed, stream_changes
 
 MIN_UPDATE_INTERVAL_SECONDS = 0.2
-"""Seconds: a dozen people look at a sitting, and wait for each other's votes."""
+"""The minimum time between live updates. It is short because about a dozen viewers wait for each other's votes."""
 STREAM_VERSION_SQL = "select max(version) from events where stream = $1"
 MESSAGES = (Hello, Renewed, SittingShown, Quiet)
 
 
 @dataclass(slots=True)
 class SittingWatcher:
-    """A sitting by one who watches it; `version`: how much of it they were sent, `opened`: which applications with it."""
+    """One client's live view of a sitting.
+
+    `version` is the last version sent. `logged_applications` are those already written to the access log for this
+    client.
+    """
 
     node: Node
     sitting: UUID
@@ -35,7 +39,10 @@ class SittingWatcher:
     logged_applications: set[UUID] = field(default_factory=set)
 
     async def authorize(self, caller: Caller) -> None:
-        """Raises WrongRole, NotFound, NotYourBody."""
+        """Check that the caller may watch the sitting, and remember the caller.
+
+        Raises WrongRole, NotFound or NotYourBody.
+        """
         require_any_role(caller, VIEWER_ROLES)
         await load_sitting_for_reader(await self.node.begin_work(), self.sitting, caller)
         self.caller = caller
@@ -54,7 +61,7 @@ class SittingWatcher:
         response = build_sitting_response(
             sitting, body, await query_docket_entries(work.store, sitting.items), self.language
         )
-        self.version = version  # last: what the store fails to answer is looked at again
+        self.version = version  # set last, so that a failed read is retried
         return response.model_dump_json()
 
 

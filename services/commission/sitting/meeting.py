@@ -1,4 +1,4 @@
-"""A sitting while it lasts: roll call, recusals, discussion, and an open vote on each item."""
+"""The second layer of the `Sitting` aggregate: roll call, recusals, discussion and an open vote on each item."""
 
 from collections.abc import Iterable, Mapping
 from datetime import datetime
@@ -36,7 +36,7 @@ from shared.refusal import Refused
 
 
 class Meeting(Agenda):
-    """What happens at the sitting, up to the decision on each item."""
+    """The part of a sitting that covers the meeting itself, up to the decision on each agenda item."""
 
     class RollCalled(Aggregate.Event):
         composition: Composition
@@ -50,7 +50,10 @@ class Meeting(Agenda):
         reason: Personal
 
     class Discussed(Aggregate.Event):
-        """`conclusion`: the digest of the expertise's conclusion that lay before the body, on which it then votes."""
+        """An item was discussed.
+
+        `conclusion` is the digest of the expert conclusion that the body saw and will vote on.
+        """
 
         application: UUID
         note: Personal
@@ -58,7 +61,7 @@ class Meeting(Agenda):
         conclusion: str | None = None
 
     class BenefitProposed(Aggregate.Event):
-        """What is to be given, and how much: on this the body votes."""
+        """A benefit and its quantity were proposed for the body to vote on."""
 
         application: UUID
         gives: Proposed
@@ -69,8 +72,11 @@ class Meeting(Agenda):
         choice: Choice
 
     class Decided(Aggregate.Event):
-        """`silent`: who was present and didn't vote, counted as abstaining; `conclusion`: the digest of the expertise's
-        conclusion that lay before the body."""
+        """The vote on an item was closed and counted.
+
+        `silent` lists present members who did not vote; they count as abstaining. `conclusion` is the digest of the
+        expert conclusion that the body saw.
+        """
 
         application: UUID
         count: Count
@@ -82,7 +88,7 @@ class Meeting(Agenda):
     # -- rules
 
     def call_roll(self, present: Iterable[UUID], composition: Composition, at: datetime) -> None:
-        """Who of the body, as composed on that day, is there. Without a quorum nothing is left on the agenda."""
+        """Record which of that day's members are present. Without a quorum, all items leave the agenda."""
         attendees = self._order_attendees(composition, present)
         if self.roll and self.roll.present == attendees:
             return
@@ -94,7 +100,7 @@ class Meeting(Agenda):
         self._roll_called(composition, attendees, self._is_quorum_present(composition, attendees), at)
 
     def recuse(self, application: UUID, member: UUID, reason: Personal) -> None:
-        """The member takes no part in this item: announced before it is decided, and before having voted on it."""
+        """Exclude a member from an item. This must happen before the decision and before the member votes on it."""
         item = self._get_undecided_item(application)
         self._require_member(member)
         if member in item.votes:
@@ -103,7 +109,7 @@ class Meeting(Agenda):
             self._recused(application, member, reason)
 
     def discuss(self, application: UUID, note: Personal, at: datetime, conclusion: str | None = None) -> None:
-        """The item was discussed, with a note and the expertise's conclusion as it stood; needs the quorum."""
+        """Record the discussion of an item, with a note and the current expert conclusion. Requires a quorum."""
         item = self._get_item_with_quorum(application)
         if at < self.roll_call.at:
             raise BeforeRollCall(at=self.terms.to_local_time(self.roll_call.at))
@@ -111,7 +117,7 @@ class Meeting(Agenda):
             self._discussed(application, note, at, conclusion)
 
     def propose_benefit(self, application: UUID, gives: Proposed) -> None:
-        """Said anew as often as it takes, until somebody has voted on it."""
+        """Set the benefit on which the body votes. It can be changed until the first vote is cast."""
         item = self._get_undecided_item(application)
         if item.proposed == gives:
             return
@@ -120,7 +126,7 @@ class Meeting(Agenda):
         self._benefit_proposed(application, gives)
 
     def vote(self, application: UUID, member: UUID, choice: Choice) -> None:
-        """One open vote of one who is present and not recused. The same vote again changes nothing."""
+        """Record the open vote of a member who is present and not recused. Repeating the same vote changes nothing."""
         item = self._get_item_with_quorum(application)
         self._require_may_vote(item, member, choice)
         if item.votes.get(member, choice) != choice:
@@ -137,8 +143,12 @@ class Meeting(Agenda):
         latest_conclusion: str | None = None,
         conclusion: str | None = None,
     ) -> None:
-        """Count the vote. Who is present and hasn't voted must be named as silent, which is abstaining. It was cast on the
-        `conclusion` that lay there when the item was discussed, which is named where a `newest` one has come since."""
+        """Count the votes on an item and record the decision.
+
+        Present members who have not voted must be listed in `silent`; they count as abstaining. The vote applies to the
+        expert conclusion that the body saw during the discussion. If a later one has arrived since, `conclusion` must
+        name the one that the body saw.
+        """
         item = self._get_item_with_quorum(application)
         if item.note is None:
             raise NotDiscussed
@@ -160,23 +170,23 @@ class Meeting(Agenda):
 
     @property
     def roll_call(self) -> RollCall:
-        """Raises NoRollCall."""
+        """The result of the roll call. Raises NoRollCall if it has not been held."""
         if self.roll is None:
             raise NoRollCall
         return self.roll
 
     @property
     def current_items(self) -> list[AgendaItem]:
-        """Those on which a vote is open, and the next one to be heard."""
+        """The agenda items with an open vote, followed by the next item to be discussed."""
         undecided = [item for item in self.active_items if not item.vote_count]
         return [*(i for i in undecided if i.note), *[i for i in undecided if not i.note][:1]]
 
     def list_voters(self, item: AgendaItem) -> list[UUID]:
-        """Who may vote on the item: present and not recused."""
+        """Return the members who may vote on the item: those present and not recused."""
         return [m for m in self.roll_call.present if m not in item.recused]
 
     def is_awaiting_vote(self, item: AgendaItem, member: UUID) -> bool:
-        """Whether the vote on the item is open and still lacks this member's."""
+        """Return whether the vote on the item is open and this member still has to vote."""
         try:
             self._require_may_vote(self._get_item_with_quorum(item.application), member, Choice.FOR)
         except Refused:
@@ -184,10 +194,13 @@ class Meeting(Agenda):
         return member not in item.votes
 
     def get_presiding_member(self, item: AgendaItem | None = None) -> UUID | None:
-        """The chair; the deputy acts for a chair who is absent, or recused from the item. None: neither is there."""
+        """Return the chair or, if the chair is absent or recused from the item, the deputy.
+
+        Return None if neither can preside.
+        """
         return _find_presiding_member(self.roll_call.composition, self.roll_call.present, item)
 
-    # -- inside
+    # -- helpers
 
     def _require_member(self, member: UUID) -> None:
         composition = self.roll.composition if self.roll else self.composition
@@ -195,7 +208,7 @@ class Meeting(Agenda):
             raise NotMember
 
     def _order_attendees(self, composition: Composition, present: Iterable[UUID]) -> tuple[UUID, ...]:
-        """Those present, in the order of the membership. Raises NotMember."""
+        """Return the present members in membership order. Raises NotMember if one of them is not a member."""
         present_set = set(present)
         if not present_set <= set(composition.members):
             raise NotMember
@@ -211,7 +224,7 @@ class Meeting(Agenda):
         return item
 
     def _get_item_with_quorum(self, application: UUID) -> AgendaItem:
-        """The undecided item, when enough members take part in it."""
+        """Return the undecided item, or raise NoQuorum if too few members take part in it."""
         if self.end_reason:
             raise SittingOver
         item, roll = self._get_undecided_item(application), self.roll_call

@@ -1,4 +1,4 @@
-"""Where sittings are found: by body, or by a member who is convened to it. What they are is read from themselves."""
+"""The read model that finds sittings by body or by invited member. A sitting's details come from its aggregate."""
 
 from datetime import datetime
 from typing import Any
@@ -40,6 +40,6 @@ async def query_sittings(
     after: tuple[datetime, str] | None,
     limit: int,
 ) -> list[EventRow]:
-    """The newest first; `after` is the place of the last row seen."""
+    """Return sitting rows, newest first. `after` is the sort key of the last row of the previous page."""
     rows: list[EventRow] = await pool.fetch(LIST_SITTINGS_SQL, body, member, *(after or (None, None)), limit)
     return rows

@@ -1,7 +1,7 @@
-"""The protocol's text: generated from the facts of the sitting, one digest over its canonical JSON.
+"""Builds the signed text of a protocol: canonical JSON generated from the sitting's state, with one digest over it.
 
-What was signed must come out the same for ever: a form that has been used is never changed; another one gets its own
-number in `FORMS`, by which the fact of the drawing names it.
+A signed text must stay reproducible for ever, so a format that has been used is never changed. A new format gets its
+own number in `PROTOCOL_FORMATS`, and the event that drafts a protocol records that number.
 """
 
 from collections.abc import Callable
@@ -16,12 +16,15 @@ from shared.contracts.personal import Personal
 
 
 def build_protocol_text(meeting: Meeting, protocol: Protocol) -> str:
-    """Canonical JSON of what is signed; accounts stand for names."""
+    """Return the canonical JSON that is signed. It contains account ids instead of names."""
     return canonical(PROTOCOL_FORMATS[protocol.form](meeting, protocol))
 
 
 def build_protocol_content(meeting: Meeting, protocol: Protocol) -> dict[str, Any]:
-    """What the protocol says, with the reasons for granting or not (000 §5.5), whether they stand in its text or in annexes."""
+    """Return the protocol's full content, including the reasons for each decision (Karaganda 2019 act, §5.5).
+
+    The reasons are included whether the signed text or its annexes hold them.
+    """
     return PROTOCOL_FORMATS[min(protocol.form, 2)](meeting, protocol)
 
 
@@ -67,13 +70,15 @@ def _get_text(value: Personal | None) -> str | None:
 
 
 def _build_format_2(meeting: Meeting, protocol: Protocol) -> dict[str, Any]:
-    """With each decision the conclusion of the expertise that lay before the body."""
+    """Build protocol format 2, which adds to each decision the expert conclusion that the body saw."""
     decided = [{**_serialize_decision(meeting, item), "conclusion": item.conclusion} for item in meeting.active_items]
     return {**_build_format_1(meeting, protocol), "decided": decided}
 
 
 def _build_format_3(meeting: Meeting, protocol: Protocol) -> dict[str, Any]:
-    """Names the papers by their digests in place of what was said about anybody, so that it stays whole when they are erased."""
+    """Build protocol format 3, which replaces personal texts with document digests, so that it stays intact after an
+    erasure.
+    """
     format_2 = _build_format_2(meeting, protocol)
     decided = [
         _strip_personal_texts(decision, protocol.files[decision["application"]]) for decision in format_2["decided"]
@@ -87,7 +92,7 @@ def _strip_personal_texts(decision: dict[str, Any], annex: str) -> dict[str, Any
 
 
 PROTOCOL_FILE_KEY = "protocol"
-"""The protocol's own paper among those that it has."""
+"""The key of the protocol's own document in `Protocol.files`; the other keys are those of its annexes."""
 PROTOCOL_FORMATS: dict[int, Callable[[Meeting, Protocol], dict[str, Any]]] = {
     1: _build_format_1,
     2: _build_format_2,

@@ -1,4 +1,4 @@
-"""What a sitting's facts mean to others: about the sitting itself, and about each application on its agenda."""
+"""Translates a sitting's domain events into integration events about the sitting and each application on its agenda."""
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime
@@ -112,7 +112,7 @@ def _build_application_scheduled(
 
 
 def _unschedule_all(sitting: Sitting, why: str, at: datetime, work: UnitOfWork) -> EventsBySubject:
-    """For every application that left the agenda with the sitting itself."""
+    """Yield `ApplicationUnscheduled` for every application that left the agenda because the sitting ended."""
     yield from (
         _build_application_unscheduled(sitting, item, at, work)
         for item in sitting.items.values()
@@ -132,7 +132,7 @@ def _build_application_unscheduled(
 
 
 def _get_conclusion_pins(item: AgendaItem) -> list[str]:
-    """What the expertise had concluded: it lay there."""
+    """Return the digest of the expert conclusion that the body saw, as a list that is empty if there is none."""
     return [item.conclusion] if item.conclusion else []
 
 
@@ -181,7 +181,7 @@ def _count_recused(sitting: Sitting, item: AgendaItem) -> int:
     return len(set(item.recused) & set(sitting.roll_call.present))
 
 
-# -- the protocol, told on each application in it
+# -- the protocol: its events are published on each application in it
 
 
 def _translate_protocol_event(event: DomainEvent, sitting: Sitting, work: UnitOfWork) -> EventsBySubject:
@@ -232,7 +232,10 @@ def _translate_for_application(
 def _build_protocol_signed(
     event: ProtocolSigning.ProtocolSigned | ProtocolSigning.ProtocolNotSigned, sitting: Sitting, case: Case
 ) -> ProtocolSigned:
-    """A signer's answer is a part of the step, whether it is a signature or the recorded reason for none."""
+    """Build the event for a signer's answer.
+
+    Both a signature and a recorded refusal complete that signer's part of the step.
+    """
     signed = isinstance(event, ProtocolSigning.ProtocolSigned)
     digest = sitting.drafted_protocol.digest
     outcome, pins = ("signed", [digest]) if signed else ("not-signed", [])

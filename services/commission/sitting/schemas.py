@@ -1,4 +1,4 @@
-"""A sitting, its convocation and its protocol as those see them who take part."""
+"""Response schemas for sittings, convocations and protocols."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -23,11 +23,11 @@ from shared.texts.texts import display_name
 from shared.web.codes import ItemState, SittingState
 
 PersonalText = str | None
-"""Personal text; none when the person was erased."""
+"""Personal text, or None if the person was erased."""
 
 
 class Convocation(BaseModel):
-    """What a member was sent, and the evidence that it was delivered and read."""
+    """A member's invitation to a sitting, with evidence of whether it was delivered and read."""
 
     sitting: UUID
     body: UUID
@@ -40,7 +40,7 @@ class Convocation(BaseModel):
 
 
 class SittingListed(BaseModel):
-    """One line of the list; `state` as in SittingShown."""
+    """One row of the list of sittings. `state` has the same values as in SittingShown."""
 
     id: UUID
     body: UUID
@@ -51,8 +51,10 @@ class SittingListed(BaseModel):
 
 
 class ItemShown(BaseModel):
-    """An application on the agenda; `off` says why it isn't on it any more. The vote is open: whoever may read the sitting
-    sees who has voted how as it goes."""
+    """An application on a sitting's agenda. `off` says why it was removed, if it was.
+
+    Voting is open: every reader of the sitting sees each vote as it is cast.
+    """
 
     application: UUID
     number: str | None = Field(examples=["KRG/2019/000001"])
@@ -75,8 +77,11 @@ class ItemShown(BaseModel):
 
 
 class SittingShown(BaseModel):
-    """One sitting. `version` is what If-Match takes. `state`: scheduled, begun, recorded (a protocol stands), approved
-    (or signed, where nobody approves), or why it is over: cancelled, postponed, no-quorum."""
+    """One sitting. Send `version` in If-Match.
+
+    `state` is scheduled, begun, recorded (a protocol is drafted), approved, or signed (if no approval is needed). A
+    sitting that ended early is cancelled, postponed or no-quorum.
+    """
 
     id: UUID
     body: UUID
@@ -99,7 +104,10 @@ class SittingShown(BaseModel):
 
 
 class AnswerShown(BaseModel):
-    """A signer's answer; neither signed nor a reason: none yet."""
+    """A signer's answer to a protocol.
+
+    If `signed` is false and there is no `reason`, the signer has not answered yet.
+    """
 
     member: UUID
     name: PersonalText
@@ -109,8 +117,10 @@ class AnswerShown(BaseModel):
 
 
 class ProtocolShown(BaseModel):
-    """A protocol: what is signed is `text`, byte for byte; `content` is the same as data. `intact`: whether this still
-    is the text that the digest was taken of; it isn't once the personal words in it were erased."""
+    """A sitting's protocol. The signers sign `text`, byte for byte; `content` holds the same as structured data.
+
+    `intact` says whether `text` still matches the digest. It is false once personal data in it was erased.
+    """
 
     sitting: UUID
     number: str
@@ -125,8 +135,11 @@ class ProtocolShown(BaseModel):
 
 
 class ConclusionShown(BaseModel):
-    """A version of the conclusion. `seen`: it lay there when the item was put on the agenda, or discussed if it is;
-    `later`: it came after that."""
+    """A version of the expert conclusion.
+
+    `seen`: this version was current when the item was discussed or, before that, put on the agenda. `later`: it arrived
+    afterwards.
+    """
 
     number: int
     digest: str
@@ -141,7 +154,7 @@ class ConclusionShown(BaseModel):
 def build_sitting_response(
     sitting: Sitting, body: Body, cases: Mapping[UUID, DocketEntry], language: Language
 ) -> SittingShown:
-    """`cases`: what the docket has of the applications on its agenda."""
+    """Build the response for one sitting. `cases` holds the docket entries of the applications on its agenda."""
     roll, title = sitting.roll, next((case.summary["body"] for case in cases.values()), None)
     return SittingShown(
         id=sitting.sitting,
@@ -191,7 +204,7 @@ def build_convocation_response(sitting: Sitting, member: UUID) -> Convocation:
 
 
 def build_protocol_response(sitting: Sitting, body: Body) -> ProtocolShown:
-    """Raises NoProtocol."""
+    """Build the response for a sitting's protocol. Raises NoProtocol if none is drafted."""
     protocol = sitting.drafted_protocol
     signed_text = build_protocol_text(sitting, protocol)
     return ProtocolShown(

@@ -1,6 +1,8 @@
-"""The protocol of a sitting: drawn from what happened, signed by the members, approved last by whoever presided."""
+"""The third layer of the `Sitting` aggregate: the protocol is drafted, signed by members, and approved by the presiding
+one.
+"""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -35,7 +37,7 @@ CorrectionKind = Literal["roll-call", "note", "vote", "reasons"]
 
 
 class ProtocolSigning(Meeting):
-    """What becomes of the protocol (000 §5.5, §5.6)."""
+    """The part of a sitting that drafts, signs and approves its protocol (Karaganda 2019 act, §5.5 and §5.6)."""
 
     class ProtocolDrawn(Aggregate.Event):
         number: str
@@ -47,7 +49,7 @@ class ProtocolSigning(Meeting):
         files: dict[str, str] = Field(default_factory=dict)
 
     class ProtocolReopened(Aggregate.Event):
-        """All signatures have fallen."""
+        """A correction reopened the protocol, which voids all its signatures."""
 
         corrected: CorrectionKind
         reason: str
@@ -71,8 +73,10 @@ class ProtocolSigning(Meeting):
     # -- rules
 
     def prepare_protocol(self, number: str) -> Protocol:
-        """The protocol, once every item is decided or off the agenda; its text isn't fixed yet. Raises SittingOver,
-        ItemsUndecided, NothingDecided, BodyWithoutChair."""
+        """Return the protocol to be drafted, still without its digest. Every item must be decided or off the agenda.
+
+        Raises SittingOver, ItemsUndecided, NothingDecided or BodyWithoutChair.
+        """
         self._require_held()
         if undecided := [i for i in self.active_items if not i.vote_count]:
             raise ItemsUndecided(undecided=len(undecided))
@@ -81,7 +85,7 @@ class ProtocolSigning(Meeting):
         return Protocol(number, "", self._list_signers(), self._get_approver(), LATEST_PROTOCOL_FORMAT)
 
     def draft_protocol(self, number: str, files: Mapping[str, str], at: datetime) -> None:
-        """Fix the protocol's text, which names its papers by their digests. Drawn already: nothing changes."""
+        """Fix the protocol's text, which refers to its documents by digest. Does nothing if it is already drafted."""
         protocol = self.prepare_protocol(number)
         if self.protocol is None:
             digest = digest_of(build_protocol_text(self, replace(protocol, files=files)))
@@ -90,7 +94,7 @@ class ProtocolSigning(Meeting):
             )
 
     def sign(self, member: UUID, digest: str, at: datetime, dissent: Personal | None = None) -> None:
-        """The member signs this very text, perhaps with a dissenting opinion beside the signature."""
+        """Record a member's signature of the text with this digest, optionally with a dissenting opinion."""
         protocol = self._get_protocol_for_signer(member)
         self._require_current_digest(digest)
         answer = protocol.answers.get(member)
@@ -101,7 +105,7 @@ class ProtocolSigning(Meeting):
         self._protocol_signed(member, digest, dissent, at)
 
     def record_not_signed(self, member: UUID, reason: Personal, at: datetime) -> None:
-        """The secretary records that the member refuses or isn't able to sign, and why."""
+        """Record, with a reason, that a member refuses or is unable to sign the protocol."""
         protocol = self._get_protocol_for_signer(member)
         answer = protocol.answers.get(member)
         if answer and answer.signed:
@@ -110,7 +114,7 @@ class ProtocolSigning(Meeting):
             self._protocol_not_signed(member, reason, at)
 
     def approve(self, by: UUID, digest: str, at: datetime) -> None:
-        """Whoever presided approves, when every signer has answered."""
+        """Approve the protocol as the presiding member, once every signer has answered."""
         protocol = self.drafted_protocol
         if by != protocol.approver:
             raise NotPresiding
@@ -124,12 +128,12 @@ class ProtocolSigning(Meeting):
 
     @property
     def drafted_protocol(self) -> Protocol:
-        """Raises NoProtocol."""
+        """The sitting's current protocol. Raises NoProtocol if none is drafted."""
         if self.protocol is None:
             raise NoProtocol
         return self.protocol
 
-    # -- inside
+    # -- helpers
 
     def _require_held(self) -> RollCall:
         if self.end_reason:
@@ -137,15 +141,20 @@ class ProtocolSigning(Meeting):
         return self.roll_call
 
     def _list_signers(self) -> tuple[UUID, ...]:
-        """All members of that day or those present, as the data say, and the secretary where the data say so;
-        whoever approves isn't one of them."""
+        """Return the protocol's signers: all members or only those present, plus the secretary, as the rules say.
+
+        The approver is not a signer.
+        """
         roll, approver = self.roll_call, self._get_approver()
         members = roll.composition.members if self.terms.signers == "all" else roll.present
         secretary = roll.composition.secretary if self.terms.secretary_signs else None
         return tuple(m for m in dict.fromkeys((*members, secretary)) if m and m != approver)
 
     def _get_approver(self) -> UUID | None:
-        """Whoever presided; when neither chair nor deputy was there, the chair. None where nobody approves."""
+        """Return the member who presided or, if chair and deputy were both absent, the chair.
+
+        None if no approval is needed.
+        """
         if not self.terms.approved:
             return None
         approver = self.get_presiding_member() or self.roll_call.composition.chair

@@ -1,4 +1,4 @@
-"""What a sitting remembers: its agenda, the roll call, each item, and the protocol."""
+"""The value objects in a sitting's state: agenda items, the roll call and the protocol."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -17,8 +17,11 @@ RemovalReason = Literal["cancelled", "postponed", "no-quorum", "taken-off", "mov
 
 
 class AgendaEntry(BaseModel):
-    """An application on the agenda; `person`: whose key its notes and reasons are sealed under; `conclusion`: the digest
-    of the expertise's conclusion that lay there when it was put on."""
+    """An application as it is put on an agenda.
+
+    `person` is the applicant, whose key encrypts its notes and reasons. `conclusion` is the digest of the expert
+    conclusion at that time.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -29,7 +32,7 @@ class AgendaEntry(BaseModel):
 
 @dataclass(frozen=True, slots=True)
 class RollCall:
-    """The roll call: the body as composed on that day, who of it was there, and whether that is a quorum."""
+    """A roll call: the body's composition on that day, the members present, and whether they form a quorum."""
 
     composition: Composition
     present: tuple[UUID, ...]
@@ -39,9 +42,11 @@ class RollCall:
 
 @dataclass(slots=True)
 class AgendaItem:
-    """An application on the agenda and what has happened to it at the sitting. `off`: why it isn't on it any more; `proposed`:
-    what the vote is on, where the procedure gives something;
-    `conclusion`: what the expertise had concluded when it was put on the agenda, then when it was discussed."""
+    """An application on the agenda and its progress at the sitting.
+
+    `proposed` is the benefit being voted on, if the procedure grants one. `conclusion` is the digest of the expert
+    conclusion when the item was put on the agenda, updated when it is discussed.
+    """
 
     application: UUID
     person: UUID
@@ -59,7 +64,9 @@ class AgendaItem:
 
 @dataclass(frozen=True, slots=True)
 class SignerAnswer:
-    """A signer's answer: signed, perhaps with a dissenting opinion beside it, or the recorded reason why not."""
+    """A signer's answer to a protocol: a signature with an optional dissenting opinion, or the reason for not
+    signing.
+    """
 
     signed: bool
     at: datetime
@@ -69,8 +76,11 @@ class SignerAnswer:
 
 @dataclass(slots=True)
 class Protocol:
-    """A protocol as it was drawn, and who has answered. `form`: how its text is put together; `approver`: none where the
-    signatures suffice; `files`: the digests of its papers, by application those of the annexes."""
+    """A drafted protocol and its signers' answers.
+
+    `form` is the format number of its signed text. `approver` is None if signatures are enough. `files` holds the
+    digests of its documents; annexes are keyed by application id.
+    """
 
     number: str
     digest: str
@@ -91,10 +101,12 @@ class Protocol:
 
     @property
     def awaits_approval(self) -> bool:
-        """Every signer has answered, and only the approval is missing."""
+        """Whether every signer has answered and only the approval is missing."""
         return self.approver is not None and not self.approved and not self.pending_signers
 
     @property
     def is_final(self) -> bool:
-        """Nothing in it is corrected any more: it is approved, or nobody approves and all have answered."""
+        """Whether the protocol can no longer be corrected: it is approved, or it needs no approval and all signers have
+        answered.
+        """
         return self.approved or (self.approver is None and not self.pending_signers)

@@ -1,4 +1,4 @@
-"""Whose turn it is at a sitting, and to do what."""
+"""Works out each participant's pending tasks at a sitting."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -11,8 +11,11 @@ from shared.identity.roles import Role
 
 @dataclass(frozen=True, slots=True)
 class SittingTask:
-    """What somebody has to do about these applications. `kind`: the step that it is, or is part of; `part`: which part of
-    it; `command`: none where one has only to come; `at`: when, where it is fixed."""
+    """A task that a participant has for some applications.
+
+    `kind` is the kind of step that the task is or belongs to, and `part` is its part of that step. `command` is None if
+    the participant only has to attend. `at` is the fixed time, if there is one.
+    """
 
     kind: str
     role: Role
@@ -23,7 +26,7 @@ class SittingTask:
 
 
 def iter_pending_tasks(sitting: Sitting, account: UUID, is_secretary: bool) -> Iterator[SittingTask]:
-    """What waits for this account at the sitting now. `secretary`: whether it keeps the body's sittings."""
+    """Yield the tasks that this account has at the sitting now."""
     applications, own_part = tuple(item.application for item in sitting.active_items), str(account)
     if not applications:
         return
@@ -45,7 +48,7 @@ def iter_pending_tasks(sitting: Sitting, account: UUID, is_secretary: bool) -> I
 
 
 def _get_secretary_task(sitting: Sitting) -> SittingTask:
-    """To hear what wasn't discussed, to close the votes, to draw the protocol."""
+    """Return the secretary's next task: record the remaining discussions, close the votes, or draft the protocol."""
     undecided = [item for item in sitting.active_items if item.vote_count is None]
     if undiscussed := [item for item in undecided if item.note is None]:
         kind, command, items = "sit", "discuss", undiscussed

@@ -1,4 +1,4 @@
-"""Counting: whether a sitting has its quorum, and what a vote decides. Pure, by the body's rules."""
+"""Pure functions that check a sitting's quorum and count a vote under the body's rules."""
 
 from collections.abc import Mapping
 from enum import StrEnum
@@ -19,7 +19,7 @@ class Choice(StrEnum):
 
 
 class Count(BaseModel):
-    """The vote, counted, and what it decides."""
+    """The counted votes on an item and the resulting decision."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -31,14 +31,20 @@ class Count(BaseModel):
 
 
 def has_quorum(rules: Rules, members: int, present: int, recused: int = 0) -> bool:
-    """Whether enough of the members are there. `recused` are among those present; the rules say if they count."""
+    """Return whether enough members are present.
+
+    The `recused` are among the `present`; the rules say whether they count.
+    """
     counted = present if rules.recused_count_for_quorum else present - recused
     return counted > members * rules.quorum.more_than
 
 
 def count_votes(rules: Rules, votes: Mapping[UUID, Choice], chair: UUID | None) -> Count:
-    """Granted when more are for than against. A tie is broken by the vote of whoever presides, if the rules say so and
-    they didn't abstain; an unbroken tie refuses."""
+    """Count the votes. The application is granted if more members vote for it than against it.
+
+    If the rules allow it, the presiding member's vote breaks a tie, unless that member abstained. An unbroken tie is a
+    refusal.
+    """
     choices = list(votes.values())
     in_favour, against = choices.count(Choice.FOR), choices.count(Choice.AGAINST)
     casting_vote = votes.get(chair) if chair and rules.tie == "chair" and in_favour == against else None

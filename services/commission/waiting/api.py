@@ -1,4 +1,6 @@
-"""What waits for whoever asks: sittings to come, votes, signatures under protocols and contracts."""
+"""The HTTP route that lists the caller's pending tasks: upcoming sittings, votes, and protocols and contracts to
+sign.
+"""
 
 from typing import Annotated
 
@@ -59,7 +61,7 @@ async def list_my_tasks(
 
 
 async def _load_open_sittings(work: UnitOfWork, caller: Caller) -> list[tuple[Sitting, list[DocketEntry]]]:
-    """Those of the caller's providers that aren't over, each with the cases on its agenda."""
+    """Return the unfinished sittings of the caller's providers, each with the docket entries on its agenda."""
     providers = {g.provider for g in caller.grants if g.role in SEATED_ROLES and g.provider}
     cases = await query_on_agenda(work.store, providers) if providers else []
     ids = list(dict.fromkeys(e.sitting for e in cases if e.sitting))

@@ -1,4 +1,4 @@
-"""What waits for somebody, in the words of the queues."""
+"""The response schema of a pending task, with the same fields as a work queue entry."""
 
 from datetime import datetime
 from uuid import UUID
@@ -21,8 +21,10 @@ class Procedure(BaseModel):
 
 
 class Waiting(BaseModel):
-    """Something that waits for the caller, in the words of the queues' entries (notification's `queues/{role}`). It stands
-    for each of its `applications`: a queue's entry of one of them with the same `kind` and `part` is the same work."""
+    """A task that waits for the caller, with the same fields as an entry of the notification service's `queues/{role}`.
+
+    It covers all of its `applications`. A queue entry for one of them with the same `kind` and `part` is the same task.
+    """
 
     application: UUID = Field(description="The most urgent of `applications`: `number` and `about` are its")
     applications: list[UUID]
@@ -50,9 +52,9 @@ class Waiting(BaseModel):
 def build_task_response(
     task: SittingTask, entries: list[DocketEntry], now: datetime, language: Language, sitting: Sitting | None = None
 ) -> Waiting:
-    """`about`: the cases that it is about, the most urgent first."""
+    """Build the response for a pending task. `entries` are the cases that it concerns, most urgent first."""
     first = entries[0].summary
-    step = first["steps"].get(task.kind) or next(iter(first["steps"].values()))  # the docket may be a moment behind
+    step = first["steps"].get(task.kind) or next(iter(first["steps"].values()))  # the docket may lag
     due = datetime.fromisoformat(step["due"]) if step["due"] else None
     if sitting and task.at:
         due = sitting.terms.to_local_time(task.at)

@@ -1,4 +1,4 @@
-"""Reports over HTTP."""
+"""HTTP routes with which officials file and correct reports on an application."""
 
 from typing import Annotated
 from uuid import UUID

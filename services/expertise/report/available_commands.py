@@ -1,4 +1,4 @@
-"""What can be done where an official has to report, or to pass papers on."""
+"""The commands that are available to an official who has to file a report or pass documents on."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any
@@ -19,7 +19,10 @@ from shared.web.available_commands.offer import Offer
 
 
 def offer_report_commands(case: Case, caller: Caller, language: Language) -> Iterator[Offer]:
-    """One of a kind, whatever number of steps the caller may do: which, is chosen."""
+    """Yield at most one command per kind of step.
+
+    If the caller may do several such steps, the form lets them choose.
+    """
     path_params = {"application": case.application}
     if step_titles := _get_open_steps(case, caller, REPORT_STEP, language):
         yield Offer(
@@ -44,7 +47,7 @@ def offer_report_commands(case: Case, caller: Caller, language: Language) -> Ite
 
 
 def _build_incomes_form(case: Case) -> dict[str, Any]:
-    """A field for each member of the household."""
+    """Return the `Offer` arguments for a form with one income field per household member."""
     members = {str(position): name.text or "–" for position, name in enumerate(list_household_names(case))}
     fields = {position: {"type": "string", "format": "money", "title": name} for position, name in members.items()}
     schema = {"incomes": {"type": "object", "required": list(members), "properties": fields}}
@@ -59,7 +62,7 @@ def _get_open_steps(case: Case, caller: Caller, kind: str, language: Language) -
 def _filter_caller_steps(
     case: Case, caller: Caller, kind: str, language: Language, among: Iterable[OpenStep | StepCompletion]
 ) -> dict[str, str]:
-    """The caller's steps of this kind, by code."""
+    """Return the titles of the steps of this kind that the caller may do, by step code."""
     return {
         o.step.code: getattr(o.action.title, language)
         for o in among
@@ -68,5 +71,5 @@ def _filter_caller_steps(
 
 
 def _build_step_choice(step_titles: dict[str, str]) -> tuple[dict[str, str], dict[str, dict[str, str]]]:
-    """What is given, and what is chosen: nobody is asked about a single one."""
+    """Return the prefilled values and the choices for the `step` field. A single step is prefilled."""
     return ({}, {"step": step_titles}) if len(step_titles) > 1 else ({"step": next(iter(step_titles))}, {})

@@ -1,4 +1,4 @@
-"""What commands on reports bring."""
+"""Request bodies of the commands that file or correct reports."""
 
 from decimal import Decimal
 from typing import Annotated
@@ -10,7 +10,7 @@ from shared.web.commands import REJECT_THOUSANDS_SEPARATORS, BackdatableCommand,
 
 
 class FileReport(BackdatableCommand):
-    """`findings` are read by whoever decides, and by the applicant."""
+    """Files an official's report. The deciding official or body and the applicant can read the `findings`."""
 
     step: str = Field(max_length=64, description="Which of the steps that ask for a report", examples=["inspection"])
     outcome: Finding
@@ -19,13 +19,13 @@ class FileReport(BackdatableCommand):
 
 
 class PassOn(BackdatableCommand):
-    """The papers have gone to whoever is next."""
+    """Records that the documents were passed on to the next office."""
 
     step: str = Field(max_length=64, description="Which of the steps that pass papers on", examples=["send"])
 
 
 class Inquire(BackdatableCommand):
-    """Whether a paper is missing that another body has: `asked` says whom the official asked, and for what."""
+    """Records whether a missing document was requested from another authority. `asked` says from whom, and what."""
 
     asked: Text | None = None
 
@@ -36,7 +36,10 @@ Money = Annotated[
 
 
 class ComputeIncome(BackdatableCommand):
-    """`incomes`: what each member earned over all the months that count, the applicant first; the rest the program works out."""
+    """Calculates the household's income per head.
+
+    `incomes`: each member's total over the relevant months, the applicant first.
+    """
 
     incomes: dict[str, Money] = Field(max_length=31, examples=[{"0": "171000.00", "1": "0"}])
     findings: Text
@@ -44,12 +47,12 @@ class ComputeIncome(BackdatableCommand):
 
 
 class CorrectReport(FileReport):
-    """All of it anew; the applicant reads the `reason` too."""
+    """Replaces a whole report. The applicant can also read the `reason`."""
 
     reason: Text
 
 
 class CorrectIncome(ComputeIncome):
-    """Every income anew; the applicant reads the `reason` too."""
+    """Replaces all incomes of a household. The applicant can also read the `reason`."""
 
     reason: Text

@@ -1,7 +1,7 @@
-"""A report is put right by those who could file it, until the application is decided. No text says so: a mistyped income
-would else cost somebody their assistance.
+"""Handlers that correct a report. Officials who could file it can correct it until the application is decided.
 
-Why it reopens nothing: docs/decisions/0014-pin-the-expert-conclusion.md
+No act provides for this, but otherwise a mistyped income could cost an applicant their assistance. A correction reopens
+no step; see docs/decisions/0014-pin-the-expert-conclusion.md.
 """
 
 from uuid import UUID
@@ -38,7 +38,7 @@ async def correct_report(
 async def correct_income(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectIncome, press: DocumentIssuer
 ) -> str:
-    """Against the same threshold as at first, also in a new year."""
+    """Recalculate a household's income against the same threshold as the first time, even in a new year."""
     case = await load_case(work, application)
     step = case.get_current_step(COMPUTE_INCOME_STEP)
     first = (await _get_correctable_report(work, acting, case, step, command)).versions[0]
@@ -49,7 +49,10 @@ async def correct_income(
 async def _get_correctable_report(
     work: UnitOfWork, acting: ActorContext, case: Case, step: Step, command: BackdatableCommand
 ) -> ReportHistory:
-    """What the caller may still correct. Raises NotYourProvider, CaseEnded, NothingReported, DecidedOnIt."""
+    """Return the step's report if the caller may still correct it.
+
+    Raises NotYourProvider, CaseEnded, NothingReported or DecidedOnIt.
+    """
     acting.caller.require_provider_role(step.role, provider=case.get_step_office(step))
     case.require_not_ended()
     if (history := collect_reports(case).get(step.code)) is None:
@@ -75,7 +78,10 @@ async def _file_correction(
     income: Income | None,
     press: DocumentIssuer,
 ) -> str:
-    """Raises OutcomeSetTheWay."""
+    """Store the corrected report and its signed document.
+
+    Raises OutcomeSetTheWay if it would change an outcome that decided the case's next steps.
+    """
     history, at = collect_reports(case)[step.code], command.resolve_time(work)
     if outcome != history.outcome and _outcome_affects_steps(case.procedure, step):
         raise OutcomeSetTheWay

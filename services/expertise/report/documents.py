@@ -1,4 +1,4 @@
-"""What an official found who looked into a case, to print: a report, or the household's income with its reckoning."""
+"""Builds the printable document of an official's report or of a household's income calculation."""
 
 from datetime import datetime
 from typing import Any
@@ -34,7 +34,7 @@ def build_report_document(
     at: datetime,
     specimen: bool,
 ) -> PdfDocument:
-    """`official`: who found it, `at` this instant."""
+    """Build the printable report. `official` is the author's name and `at` the time of the report."""
     role = bilingual(participant_title(case.edition, case.get_step_performer(step)))
     values = {
         "number": case.registered.number,
@@ -58,7 +58,7 @@ def build_report_document(
 
 
 def _format_income_details(income: Income) -> dict[str, Any]:
-    """Sums in figures."""
+    """Format an income calculation for the document, with sums written in digits."""
     figure_definition = load_figures().get(income.of)
     return {
         "members": income.members,

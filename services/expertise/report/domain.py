@@ -1,6 +1,8 @@
-"""What an official found who looked into a case: on the spot, in its papers, or as a body that has to concur."""
+"""The `Report` aggregate: an official's findings from a site visit, a document check, or another authority's
+consent.
+"""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import datetime
 from typing import Literal
@@ -17,7 +19,10 @@ Outcome = Literal["positive", "negative", "done", "complete", "asked"]
 
 
 class Report(Aggregate):
-    """One for each step of an application that asks for one; `by`: whose words stand. Who only passes papers on finds nothing."""
+    """The report of one step of an application. `by` is the author of the current version.
+
+    A step that only passes documents on has no findings.
+    """
 
     class Filed(Aggregate.Created):
         application: UUID

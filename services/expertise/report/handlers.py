@@ -1,4 +1,4 @@
-"""Commands by which an official reports or passes papers on, in the role that the procedure names for the step."""
+"""Command handlers with which an official files a report or passes documents on, in the role that the step requires."""
 
 from datetime import datetime
 from uuid import UUID
@@ -51,7 +51,7 @@ async def inquire(work: UnitOfWork, acting: ActorContext, application: UUID, com
 async def compute_income(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: ComputeIncome, press: DocumentIssuer
 ) -> str:
-    """Raises IncomesMissing, MissingFigure."""
+    """Calculate the household's income per head and file it as a report. Raises IncomesMissing or MissingFigure."""
     at, case, step = await _begin_step(work, acting, application, command, COMPUTE_INCOME_STEP)
     outcome, income = await assess_household_income(work, case, command, at)
     return await _store_report(work, acting, case, step, at, outcome, command, press, income)
@@ -60,7 +60,7 @@ async def compute_income(
 async def assess_household_income(
     work: UnitOfWork, case: Case, command: ComputeIncome, at: datetime
 ) -> tuple[Finding, Income]:
-    """By the figure of that day. Raises IncomesMissing, MissingFigure."""
+    """Compare the household's income with the threshold in force at `at`. Raises IncomesMissing or MissingFigure."""
     means, members = case.procedure.means, len(list_household_names(case))
     assert means, "lint refuses a procedure that computes an income and doesn't say how it is judged"
     if command.incomes.keys() != set(map(str, range(members))):
@@ -73,7 +73,7 @@ async def assess_household_income(
 
 
 def list_household_names(case: Case) -> list[Personal]:
-    """The household's names, the applicant first."""
+    """Return the names of the household's members, the applicant first."""
     return [case.registered.applicant.name, *(relative.name for relative in case.registered.household)]
 
 
@@ -85,8 +85,11 @@ async def _begin_step(
     kind: str,
     code: str | None = None,
 ) -> tuple[datetime, Case, Step]:
-    """When something is done, on what, and which step it is; `code`: of several of this kind. Raises NoSuchStep, AlreadyDone,
-    StepNotOpenYet, CaseEnded, NotYourProvider, AssignedToAnother."""
+    """Check that the step is open for the caller, and return the legal time, the case and the step.
+
+    `code` selects one of several steps of this kind. Raises NoSuchStep, AlreadyDone, StepNotOpenYet, CaseEnded,
+    NotYourProvider or AssignedToAnother.
+    """
     case, at = await load_case(work, application), command.resolve_time(work)
     steps = (
         [s for s in case.get_steps_of_kind(kind) if s.code == code]

@@ -1,4 +1,4 @@
-"""The income of a household by month and head, against a threshold. Compared without dividing, so that no tiyn is lost."""
+"""Compares a household's monthly income per head with a threshold. The comparison avoids division, so it is exact."""
 
 from collections.abc import Collection
 from decimal import Decimal
@@ -13,14 +13,14 @@ from shared.procedure.figures import Figure, round_to_tiyn
 def assess_income(
     means: Means, incomes: Collection[Decimal], base_figure: Figure
 ) -> tuple[Literal["positive", "negative"], Decimal]:
-    """Whether it is low enough, and how much it is by month and head. `incomes`: of each member over all the months."""
+    """Return whether the income is low enough, and the monthly income per head. `incomes` are the members' totals."""
     total, person_months = sum(incomes, Decimal(0)), len(incomes) * means.months
     limit = base_figure.tenge * means.at_most.percent
     return "positive" if total * 100 <= limit * person_months else "negative", round_to_tiyn(total / person_months)
 
 
 def build_income_details(means: Means, members: int, per_head: Personal, base_figure: Figure) -> Income:
-    """What it was judged by, to be shown with the outcome."""
+    """Return the figures behind an income assessment, to be shown with its outcome."""
     percent = means.at_most.percent
     limit = round_to_tiyn(base_figure.tenge * percent / 100)
     return Income(

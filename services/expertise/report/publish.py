@@ -1,4 +1,4 @@
-"""What a report means to others."""
+"""Translates a report's domain events into integration events."""
 
 from collections.abc import Iterable
 

@@ -1,10 +1,10 @@
-"""Why an official can't report so."""
+"""Errors for commands that file or correct a report."""
 
 from shared.refusal import Refused
 
 
 class IncomesMissing(Refused):
-    """Each member of the household has an income, if only none."""
+    """An income must be given for every household member, even if it is zero."""
 
     status = 422
     field = "/incomes"
@@ -12,15 +12,15 @@ class IncomesMissing(Refused):
 
 
 class NothingReported(Refused):
-    """Only what was filed can be corrected."""
+    """There is no filed report that could be corrected."""
 
 
 class DecidedOnIt(Refused):
-    """The application was decided with the report as it stands."""
+    """The report can no longer be corrected because the application has been decided."""
 
 
 class OutcomeSetTheWay(Refused):
-    """Steps were opened or passed over by the report's outcome, and a correction reopens nothing."""
+    """The report's outcome cannot be changed: it opened or skipped later steps, and a correction reopens no step."""
 
     status = 422
     field = "/outcome"

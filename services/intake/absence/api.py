@@ -1,4 +1,4 @@
-"""Absences of executors over REST."""
+"""REST routes for recording and listing executors' absences."""
 
 from uuid import UUID
 

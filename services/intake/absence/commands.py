@@ -1,4 +1,4 @@
-"""What may be asked of absences: the commands, as they come over REST."""
+"""Request bodies of the commands that record an executor's absence and return."""
 
 from datetime import date
 from uuid import UUID

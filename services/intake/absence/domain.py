@@ -1,4 +1,4 @@
-"""When an executor is away, and who acts for them meanwhile."""
+"""The aggregate that records when an executor is absent and which deputy acts for them."""
 
 from datetime import date
 from typing import NamedTuple
@@ -11,7 +11,7 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class AbsencePeriod(NamedTuple):
-    """From the first day away until the first day back."""
+    """A period in which an executor is absent. `since` is the first day away and `until` is the first day back."""
 
     deputy: UUID
     since: date
@@ -37,7 +37,7 @@ class Absences(Aggregate):
         until: date
 
     class ReturnedEarly(Aggregate.Event):
-        """Earlier than was said: `day` is the first day back."""
+        """The executor returned earlier than planned. `day` is the first day back."""
 
         day: date
 
@@ -53,7 +53,10 @@ class Absences(Aggregate):
     # -- rules
 
     def add(self, deputy: UUID, since: date, until: date) -> None:
-        """Another absence. The same again changes nothing. Raises AwayAlready."""
+        """Add an absence, unless the same absence is already recorded.
+
+        Raise AwayAlready if it overlaps another absence.
+        """
         new_period = AbsencePeriod(deputy, since, until)
         if new_period in self.periods:
             return
@@ -64,7 +67,10 @@ class Absences(Aggregate):
         self._added(deputy, since, until)
 
     def end_early(self, day: date) -> None:
-        """End the absence that covers this day. Back since then already: nothing changes. Raises NotAway."""
+        """End the absence that covers this day. Do nothing if an absence already ends on this day.
+
+        Raise NotAway if no absence covers the day.
+        """
         if any(period.until == day for period in self.periods):
             return
         if not any(period.covers(day) for period in self.periods):
@@ -83,7 +89,7 @@ class Absences(Aggregate):
 
 
 def validate_absence(executor: UUID, deputy: UUID, since: date, until: date) -> None:
-    """Raises ActsForThemselves, BackBeforeAway."""
+    """Raise ActsForThemselves if the executor is their own deputy, or BackBeforeAway if the period has no days."""
     if executor == deputy:
         raise ActsForThemselves
     if until <= since:

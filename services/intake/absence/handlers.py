@@ -1,4 +1,7 @@
-"""The head records who is away and who acts for them; whoever acts so does it on the absent one's behalf."""
+"""Command handlers with which a head records an executor's absence, deputy and return.
+
+The deputy acts on behalf of the absent executor.
+"""
 
 from uuid import UUID
 
@@ -12,7 +15,10 @@ from shared.web.commands import ActorContext
 
 
 async def record_absence(work: UnitOfWork, acting: ActorContext, executor: UUID, command: RecordAbsence) -> str:
-    """Raises NotYourProvider, NotAnExecutor, and what an absence refuses with."""
+    """Record an executor's absence and deputy.
+
+    Raise NotYourProvider, NotAnExecutor, or one of the refusals in `absence.refusals`.
+    """
     work.actor = build_event_actor(acting.caller, Role.HEAD, provider=command.provider)
     validate_absence(executor, command.deputy, command.since, command.until)
     for account in (executor, command.deputy):

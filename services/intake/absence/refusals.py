@@ -1,10 +1,10 @@
-"""Why an absence can't be recorded so."""
+"""Errors raised when an executor's absence or return cannot be recorded."""
 
 from shared.refusal import Refused
 
 
 class ActsForThemselves(Refused):
-    """Nobody is their own deputy."""
+    """An executor cannot be their own deputy."""
 
     status = 422
     field = "/deputy"

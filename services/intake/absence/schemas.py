@@ -1,4 +1,4 @@
-"""What is read of absences."""
+"""Response schema for executors' absences."""
 
 from datetime import date
 from uuid import UUID

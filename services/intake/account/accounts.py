@@ -1,4 +1,7 @@
-"""Accounts in the log: by number through the keyed digest that names the stream, by id and by role through indexes."""
+"""Look up and open accounts in the event store.
+
+An account's stream is named by the keyed digest of its IIN or BIN. Lookups by id and by role use indexes.
+"""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -39,12 +42,15 @@ def account_stream_id(secret: bytes, number: str) -> str:
 
 
 async def find_by_number(work: UnitOfWork, secret: bytes, number: str) -> Account | None:
-    """The account of this IIN or BIN, erased ones included."""
+    """Return the account with this IIN or BIN, even if it was erased, or None if there is none."""
     return await work.find(Account, account_stream_id(secret, number))
 
 
 async def load_by_id(work: UnitOfWork, account: UUID) -> Account:
-    """Raises UnknownAccount, also for a person erased whose number has been opened anew."""
+    """Load the account with this id.
+
+    Raise UnknownAccount if there is none, or if the person was erased and their IIN or BIN has a new account.
+    """
     aggregate = await load_by_current_or_former_id(work, account)
     if aggregate.account != account:
         raise UnknownAccount
@@ -52,7 +58,10 @@ async def load_by_id(work: UnitOfWork, account: UUID) -> Account:
 
 
 async def find_name(work: UnitOfWork, account: UUID | None) -> str | None:
-    """None where nobody knows it: on a paper there is a line to write it on."""
+    """Return the account holder's name, or None if it is unknown.
+
+    A generated document then has a blank line on which to write the name.
+    """
     with suppress(UnknownAccount):
         name = (await load_by_id(work, account)).name if account else None
         return name.text if name else None
@@ -60,7 +69,7 @@ async def find_name(work: UnitOfWork, account: UUID | None) -> str | None:
 
 
 async def load_by_current_or_former_id(work: UnitOfWork, account: UUID) -> Account:
-    """The account that has this id, or had it before an erasure. Raises UnknownAccount."""
+    """Load the account that has this id or had it before an erasure. Raise UnknownAccount if there is none."""
     stream = await work.store.pool.fetchval(STREAM_BY_ACCOUNT_ID_SQL, str(account))
     aggregate = await work.find(Account, stream) if stream else None
     if aggregate is None:
@@ -69,7 +78,7 @@ async def load_by_current_or_former_id(work: UnitOfWork, account: UUID) -> Accou
 
 
 async def list_role_holders(work: UnitOfWork, *grants: Grant) -> list[Account]:
-    """Those that hold any of these roles for its provider."""
+    """Return the accounts that hold any of these grants. A grant is a role for one provider."""
     roles_and_providers = [grant.role for grant in grants], [grant.provider for grant in grants]
     streams = [row["stream"] for row in await work.store.pool.fetch(ROLE_HOLDERS_SQL, *roles_and_providers)]
     await work.prefetch((), streams)
@@ -78,27 +87,30 @@ async def list_role_holders(work: UnitOfWork, *grants: Grant) -> list[Account]:
 
 
 async def fetch_staffing_status(pool: DbPool) -> tuple[bool, bool]:
-    """Whether anybody was ever made operator, and whether anybody was given any office."""
+    """Return two flags: whether the operator role was ever granted, and whether any official role was."""
     row = await pool.fetchrow(STAFFING_STATUS_SQL)
     assert row is not None  # the query always returns one row
     return row["operator"], row["officials"]
 
 
 async def list_unpublished_officials(work: UnitOfWork) -> list[Account]:
-    """Those who hold an office, or held one, and of whom no other service was told, or not which they hold."""
+    """Return current and former officials for whom no `OfficialNamed` event with a list of offices was published."""
     streams = [row["stream"] for row in await work.store.pool.fetch(UNPUBLISHED_OFFICIALS_SQL)]
     await work.prefetch((), streams)
     return [await work.load(Account, stream) for stream in streams]
 
 
 async def resolve_person_id(work: UnitOfWork, secret: bytes, number: str) -> UUID:
-    """Who this IIN or BIN is, or, for one not known yet, a new id that nothing was written under."""
+    """Return the person id for this IIN or BIN, or a new unused id if the person is unknown or erased."""
     account = await find_by_number(work, secret, number)
     return account.account if account and not account.erased else uuid4()
 
 
 async def get_or_open_many(work: UnitOfWork, secret: bytes, numbers: Sequence[str]) -> list[Account]:
-    """The accounts of these IINs, each opened if there is none; to be saved by the caller. Raises Conflict as `open_for` does."""
+    """Return the accounts with these IINs, opening any that do not exist. The caller must save them.
+
+    Raise Conflict if one of the people is erased concurrently.
+    """
     streams = [account_stream_id(secret, number) for number in numbers]
     await work.prefetch((), streams)
     existing = [await work.find(Account, stream) for stream in streams]
@@ -122,10 +134,12 @@ def _open_or_reopen(secret: bytes, number: str, person: UUID, existing: Account 
 
 
 async def get_or_open(work: UnitOfWork, secret: bytes, number: str, person: UUID | None = None) -> Account:
-    """The account of this IIN or BIN, opened under a key of its own if there is none; to be saved by the caller.
+    """Return the account with this IIN or BIN, or open one with its own encryption key. The caller must save it.
 
-    `person`: who they are, as `person_of` told in this unit of work, where a stream is read once: whoever opens the account
-    meanwhile wins at the commit. Raises Conflict where the person was erased between the reading of the account and of its key.
+    `person` is the id that `resolve_person_id` returned in this unit of work, which reads each stream only once. If
+    another command opens the account meanwhile, that command wins at commit.
+
+    Raise Conflict if the person was erased between reading the account and reading its key.
     """
     existing = await find_by_number(work, secret, number)
     if existing and not existing.erased:

@@ -1,4 +1,4 @@
-"""Accounts over REST: log-in and sessions, one's own account, the operator's work, and whom one can name."""
+"""REST routes for login, sessions, the caller's own account, account administration and lists of officials."""
 
 from collections.abc import Awaitable, Callable
 from functools import partial
@@ -34,9 +34,12 @@ from shared.web.language import RequestLanguage
 from shared.web.load_shedding import ConcurrencyLimit
 
 LOGIN_CONCURRENCY_LIMIT = Depends(ConcurrencyLimit(16))
-"""Hashing takes tens of milliseconds of a core: beyond this, log-ins would take the places of everything else."""
+"""Limits concurrent logins.
+
+Hashing a password takes tens of milliseconds of CPU time, so unlimited logins would crowd out all other requests.
+"""
 ASSIGNING_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY, Role.INSTITUTE_HEAD, Role.OPERATOR)
-"""Who names somebody for a part in a case, by some procedure, or for a seat."""
+"""Roles that may assign a person to a task in a case, under some procedure, or to a seat on a body."""
 
 LoginMethod = Literal["password", "certificate"]
 
@@ -95,8 +98,11 @@ async def log_in_by_certificate(
     "/sessions/renewals", summary="Have the next token", dependencies=[Depends(allow_anyone), Depends(no_key_needed)]
 )
 async def renew(request: Request, command: commands.Renew) -> Session:
-    """Each renewal is good once. Sent again within 30 seconds, after a lost answer, it gives the same next one; later it
-    ends the session, since somebody else has it."""
+    """Exchange a refresh token (`renewal`) for a new access token and the next refresh token.
+
+    Each refresh token works once. If the response was lost, repeat the request within 30 seconds to get the same next
+    refresh token. Later reuse ends the session, because the token must have been stolen.
+    """
     return await get_authenticator(request).renew(await get_node(request).begin_work(), command)
 
 
@@ -110,7 +116,7 @@ async def list_my_sessions(request: Request, caller: AnyCaller, language: Reques
 
 @router.post("/sessions/current/end", status_code=204, summary="Log out", dependencies=[Depends(no_key_needed)])
 async def log_out(request: Request, caller: AnyCaller) -> None:
-    """The session gives no more tokens; the last one runs on to its end."""
+    """End the current session. It issues no more tokens, but the last access token stays valid until it expires."""
     await sessions.end(get_node(request).store.pool, caller.account, caller.session)
 
 
@@ -132,7 +138,7 @@ async def end_other_sessions(request: Request, caller: AnyCaller) -> None:
     dependencies=[Depends(no_key_needed)],
 )
 async def end_session(request: Request, session: UUID, caller: AnyCaller) -> None:
-    """One that has ended already is no error."""
+    """End the session with this id. Ending a session that has already ended is not an error."""
     await sessions.end(get_node(request).store.pool, caller.account, session)
 
 
@@ -164,7 +170,7 @@ async def choose_password(
 async def _perform_with_attempt_limit(
     request: Request, key: IdempotencyKey, number: str, command: Callable[[UnitOfWork], Awaitable[str]]
 ) -> Accepted:
-    """For who isn't logged in and gives a code: it can be guessed only so often."""
+    """Run a command that an anonymous caller authorises with a one-time code, limiting failed guesses."""
     authenticator = get_authenticator(request)
     attempt_key = f"code:{compute_holder_digest(authenticator.secret, number)}"
     authenticator.attempts.start_attempt(attempt_key)
@@ -243,7 +249,7 @@ async def give_password_code(request: Request, by: ByOperator, command: commands
 
 @router.post("/accounts/first-codes", status_code=201, summary="Give a newcomer a one-time code, to file from home")
 async def give_first_code(request: Request, by: ByChancellery, command: commands.GiveFirstCode) -> PasswordCodeShown:
-    """Their account is opened where there is none."""
+    """Issue a one-time code for setting a password to a new applicant, and open their account if it does not exist."""
     secret = get_installation_secret(request)
     accepted = await by.execute(handlers.issue_newcomer_code, secret, command)
     return PasswordCodeShown(
@@ -273,7 +279,10 @@ async def set_password(account: UUID, by: ByOperator, command: commands.SetPassw
 
 @router.post("/persons/{account}/erasure", summary="Erase a person for ever")
 async def erase(request: Request, account: UUID, by: ByOperatorNoDryRun) -> Accepted:
-    """Interrupted in the middle it is finished by asking again."""
+    """Close the account and delete the person's encryption key.
+
+    If the erasure is interrupted, repeat the request to finish it.
+    """
     node = get_node(request)
     await node.execute(partial(erasure.close_account, account=account), by.event_actor)
     await erasure.delete_personal_data(await node.begin_work(by.event_actor), account)

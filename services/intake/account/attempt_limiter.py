@@ -1,6 +1,6 @@
-"""Slowing down who guesses: attempts by number that didn't succeed, counted in this process alone.
+"""Rate limiting of failed login and one-time-code attempts, counted per IIN or BIN.
 
-Several API processes each count for themselves, so an installation with n of them lets through n times as many.
+Each API process counts separately, so an installation with n processes allows n times as many attempts.
 """
 
 from collections import OrderedDict, deque
@@ -14,9 +14,10 @@ MAX_TRACKED_KEYS = 100_000
 
 @dataclass
 class AttemptLimiter:
-    """At most `limit` failures for one name within `seconds`; beyond `NAMES` names the oldest are forgotten.
+    """A rate limiter that allows at most `limit` failed attempts per key within `window_seconds`.
 
-    An attempt counts as failed from its beginning until it has succeeded, so that many at once aren't let through.
+    An attempt counts as failed from its start until it succeeds, so parallel attempts cannot pass the limit. Beyond
+    `MAX_TRACKED_KEYS` keys, the oldest are dropped.
     """
 
     limit: int = 10
@@ -24,7 +25,7 @@ class AttemptLimiter:
     failures: OrderedDict[str, deque[float]] = field(default_factory=OrderedDict)
 
     def start_attempt(self, key: str) -> None:
-        """Raises TooManyRequests while there are too many recent failures."""
+        """Count a new attempt, or raise TooManyRequests if the key has too many recent failures."""
         recent = self.failures.get(key, deque())
         while recent and recent[0] < monotonic() - self.window_seconds:
             recent.popleft()

@@ -1,6 +1,6 @@
-"""Log-in by certificate: its holder signs a text that only this installation gives, and that is good once.
+"""Login by certificate: the user signs a single-use challenge that only this installation can issue.
 
-Nothing is kept of a text until it comes back signed: whoever only asks for some leaves nothing here.
+A challenge is stored only after it comes back signed, so requesting challenges uses no storage.
 """
 
 import hmac
@@ -27,7 +27,7 @@ DELETE_OLD_CHALLENGES_SQL = "delete from challenges where at < now() - 2 * $1::i
 
 
 def create_challenge(secret: bytes) -> str:
-    """`seal`: only we could have made it."""
+    """Return a new challenge text. Its `seal` field is a keyed digest that proves this installation issued it."""
     payload = {"address": get_public_address() or "", "log-in": str(uuid4()), "at": instant(datetime.now(UTC))}
     return canonical({**payload, "seal": _compute_mac(secret, payload)})
 
@@ -35,7 +35,11 @@ def create_challenge(secret: bytes) -> str:
 async def verify_signed_challenge(
     work: UnitOfWork, notary: SignatureVerifier, secret: bytes, command: LogInByCertificate
 ) -> tuple[str, str]:
-    """The IIN or BIN whose holder signed, and their name. Raises ChallengeOver, and whatever is wrong with the signature."""
+    """Verify a signed challenge and return the signer's IIN or BIN and name.
+
+    Raise ChallengeOver if the challenge is invalid, expired or used, or a signature refusal if the signature is
+    invalid.
+    """
     nonce = _read_nonce(secret, command.text)
     signed = await notary.verify(command.text, command.signature, work.now)
     holder = signed.holder
@@ -49,19 +53,22 @@ async def verify_signed_challenge(
 
 
 async def _default_login_number(work: UnitOfWork, secret: bytes, holder: CertificateHolder) -> str:
-    """Whoever decides for an organisation comes as that, but for our own officials."""
+    """Return the IIN or BIN to log in with when the request names none.
+
+    A person who may sign for an organisation logs in as that organisation, unless they are an official here.
+    """
     account = await accounts.find_by_number(work, secret, holder.iin) if holder.iin else None
     organisation = holder.bin if holder.signs_for_organisation and not (account and account.offices) else None
     return organisation or holder.iin or ""
 
 
 def _display_name(holder: CertificateHolder, number: str) -> str:
-    """Certificates write people in capitals."""
+    """Return the organisation's name, or the person's name in title case, because certificates use capitals."""
     return holder.organisation or holder.name if number == holder.bin else holder.name.title()
 
 
 def _read_nonce(secret: bytes, text: str) -> str:
-    """Raises ChallengeOver."""
+    """Return the challenge's nonce. Raise ChallengeOver if the challenge is malformed, forged or expired."""
     try:
         payload: dict[str, Any] = json.loads(text)
         mac, nonce, issued_at = payload.pop("seal"), str(payload["log-in"]), datetime.fromisoformat(payload["at"])

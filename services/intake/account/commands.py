@@ -1,4 +1,4 @@
-"""What may be asked of accounts: the commands, as they come over REST, and the fields that others share."""
+"""Request bodies of the account commands, and field types that other commands share."""
 
 from typing import Annotated
 
@@ -21,11 +21,10 @@ IinOrBin = Annotated[
     ),
 ]
 MIN_PASSWORD_LENGTH = 10
-"""Characters of a password."""
 
 
 def _validate_password_length(password: str) -> str:
-    """Raises PasswordTooShort."""
+    """Return the password, or raise PasswordTooShort if it has too few characters."""
     if len(password.strip()) < MIN_PASSWORD_LENGTH:
         raise PasswordTooShort(characters=MIN_PASSWORD_LENGTH)
     return password
@@ -42,7 +41,7 @@ Name = Annotated[
     Field(min_length=1, max_length=200, pattern=STORABLE_TEXT_PATTERN, examples=["Асқар Бейсенов"]),
 ]
 EMAIL_CHARACTER_RANGES = r"0-9A-Za-z_\u00C0-\u1FFF\u3040-\uD7FF"
-"""Of any alphabet, said so that every reader of the pattern takes them alike: `\\w` is another thing to each."""
+"""Digits and letters of any alphabet. The ranges are explicit because regex engines disagree on the word class."""
 EMAIL_LOCAL_PART_PATTERN = rf"[{EMAIL_CHARACTER_RANGES}!#$%&'*+/=?^`{{|}}~-]+"
 DOMAIN_LABEL_PATTERN = rf"[{EMAIL_CHARACTER_RANGES}-]+"
 Email = Annotated[
@@ -54,7 +53,7 @@ Email = Annotated[
     ),
     BeforeValidator(strip_invisible),
 ]
-"""One address: nothing in it that could name a second."""
+"""A single email address. The pattern excludes characters that could add a second recipient."""
 
 
 class LogIn(Command):
@@ -63,8 +62,11 @@ class LogIn(Command):
 
 
 class LogInByCertificate(Command):
-    """`text`: as it was given. `number`: whose account, where the certificate names a person and an organisation; else the
-    organisation's if they sign for all of it."""
+    """Log in with a signed challenge. `text` is the challenge exactly as it was issued.
+
+    `number` selects the account when the certificate names both a person and an organisation. The default is the
+    organisation, if the person may sign for all of it.
+    """
 
     text: str = Field(max_length=1000)
     signature: Signature
@@ -76,7 +78,7 @@ class Renew(Command):
 
 
 class OpenAccount(Command):
-    """Open the account of an official, or name, grant and give a password to one that there is."""
+    """Open an official's account, or set the name, roles and password of an existing account."""
 
     number: IinOrBin
     name: Name
@@ -97,7 +99,7 @@ class ClaimAccount(Command):
 
 
 class GivePasswordCode(Command):
-    """To somebody who has no password yet, or forgot it."""
+    """Issue a one-time code to a user who has no password yet or has forgotten it."""
 
     number: IinOrBin
 
@@ -112,14 +114,16 @@ class BecomeOperator(Command):
 
 
 class GiveCodeAtTheCounter(Command):
-    """To the applicant, or to who acts for them, who has no password yet or forgot it."""
+    """Issue a one-time code to an applicant or representative who has no password yet or has forgotten it."""
 
     identity_seen: bool = Field(description="The clerk has seen who it is")
     representative: bool = Field(False, description="To the representative, not to the applicant")
 
 
 class GiveFirstCode(Command):
-    """To somebody who wants to file from home, has no EDS, and no application here yet."""
+    """Issue a one-time code to a person who wants to apply online but has no digital signature and no application
+    yet.
+    """
 
     number: IinOrBin
     name: Name
@@ -127,7 +131,7 @@ class GiveFirstCode(Command):
 
 
 class ChoosePassword(Command):
-    """Choose a password with the one-time code of the operator, or of the counter."""
+    """Set a password with a one-time code issued by the operator or at the counter."""
 
     number: IinOrBin
     code: str = Field(max_length=64, examples=["7K3QD-M0XRT-9AB"])
@@ -135,7 +139,7 @@ class ChoosePassword(Command):
 
 
 class GiveContact(Command):
-    """Where letters to somebody go, and in which language: of letters and of all else that is written here."""
+    """Set a user's email address and language. The language applies to emails and to all other texts for this user."""
 
     email: Email
     language: Language
@@ -146,7 +150,7 @@ class SetPassword(Command):
 
 
 class ChangePassword(Command):
-    """Choose a new password; who knows the old one may, and an applicant who has none yet."""
+    """Change the caller's password. The old password is required, except from an applicant who has none yet."""
 
     old: str = Field("", max_length=200, examples=["correct horse battery"])
     new: Password

@@ -1,7 +1,7 @@
-"""Password hashes: the one thing about accounts that isn't in the log.
+"""Storage of password hashes, which are kept outside the event store.
 
-Each is kept under an id of its own before the account's fact names it, so that a command that is refused or loses a race
-leaves the password as it was.
+Each hash is stored under its own id before an account event refers to it. A command that is refused or hits a version
+conflict therefore leaves the password unchanged.
 """
 
 from uuid import UUID, uuid4
@@ -22,7 +22,10 @@ async def fetch_password_hash(pool: DbPool, credential: UUID | None) -> str | No
 
 
 async def store_password_hash(pool: DbPool, account: UUID, password_hash: str, current: UUID | None) -> UUID:
-    """Keep a hash beside the `current` one; returns its id. Those that no command can be about to name any more go."""
+    """Store a new password hash next to the `current` one and return its id.
+
+    Also delete the account's other hashes that are too old for a running command to refer to.
+    """
     credential = uuid4()
     await pool.execute(DELETE_UNUSED_HASHES_SQL, account, current)
     await pool.execute(INSERT_HASH_SQL, credential, account, password_hash)

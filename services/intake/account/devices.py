@@ -1,4 +1,7 @@
-"""What somebody logs in with, so that they know it again in the list of their sessions; no more of it is kept."""
+"""Detect the device and browser of a login, so that users can recognise their sessions in a list.
+
+Nothing else from the User-Agent header is stored.
+"""
 
 import re
 from typing import NamedTuple
@@ -6,7 +9,7 @@ from typing import NamedTuple
 from shared.texts.languages import Language
 from shared.texts.texts import display_name
 
-# Browsers also name those that they want to be taken for, so the first that fits is it.
+# User-Agent headers also name the browsers they imitate, so order matters: the first match wins.
 DEVICE_BY_PATTERN = {
     "iPhone": "iphone",
     "iPad": "ipad",
@@ -30,7 +33,7 @@ BROWSER_BY_PATTERN = {
 
 
 class Device(NamedTuple):
-    """A device by its code among the names, and the name of a browser, or nothing."""
+    """The device type, as a key of the translated device names, and the browser's name, which may be empty."""
 
     device: str
     browser: str
@@ -41,7 +44,7 @@ class Device(NamedTuple):
 
 
 def parse_user_agent(user_agent: str) -> Device:
-    """By the header that browsers send."""
+
     return Device(_first_match(DEVICE_BY_PATTERN, user_agent), _first_match(BROWSER_BY_PATTERN, user_agent))
 
 

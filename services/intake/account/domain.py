@@ -1,7 +1,8 @@
-"""An account: one for each IIN or BIN, opened by the first filing or by the operator.
+"""The account aggregate. Each IIN or BIN has one account, opened by the first application or by the operator.
 
-Its stream is named by the keyed digest of the number, so the number itself is only ever written sealed. Its id is the
-id of the person, under whose key everything about them is sealed. Who files again after an erasure is a new person.
+The stream is named by a keyed digest of the number, so the number is only ever stored encrypted. The account id is also
+the person id, whose key encrypts all their personal data. An applicant who files again after an erasure becomes a new
+person.
 """
 
 from datetime import datetime
@@ -29,7 +30,7 @@ APPLICANT_GRANT = Grant(role=Role.APPLICANT)
 
 
 class Account(Aggregate):
-    """Who somebody is here, what they may do, and what they have filed."""
+    """A user's account: their identity, their roles and the applications they have filed."""
 
     class Opened(Aggregate.Created):
         holder: str
@@ -67,7 +68,7 @@ class Account(Aggregate):
         application: UUID
 
     class Listed(Aggregate.Event):
-        """Somebody is on a list that an organisation proposed, in that part of it."""
+        """The person appears in the given part of a list of people that an organisation proposed."""
 
         application: UUID
         part: int
@@ -76,7 +77,10 @@ class Account(Aggregate):
         application: UUID
 
     class Claimed(Aggregate.Event):
-        """With the code of an application; or without any, by certificate or by a first code."""
+        """The holder opened their cabinet.
+
+        `application` is the application whose code they used, or None if they used a certificate or a newcomer's code.
+        """
 
         application: UUID | None = None
 
@@ -85,7 +89,7 @@ class Account(Aggregate):
 
     @staticmethod
     def create_id(holder: str) -> str:
-        """`holder`: the keyed digest of the IIN or BIN."""
+        """Return the stream id. `holder` is the keyed digest of the IIN or BIN."""
         return f"account:{holder}"
 
     @event(Opened)
@@ -109,12 +113,15 @@ class Account(Aggregate):
 
     @property
     def token_grants(self) -> tuple[Grant, ...]:
-        """What a token of this account says: the roles granted, and the cabinet once it was opened, or for who is on a list."""
+        """The grants to put in this account's access token.
+
+        They include the applicant role once the cabinet is opened or the person is on a list of people.
+        """
         return (*self.grants, APPLICANT_GRANT) if self.claimed or self.list_part_by_application else self.grants
 
     @property
     def offices(self) -> tuple[Role, ...]:
-        """The roles held beside that of an applicant."""
+        """The official roles that the account holds, that is, all roles except applicant."""
         return tuple(grant.role for grant in self.grants if grant.role != Role.APPLICANT)
 
     @property
@@ -124,7 +131,7 @@ class Account(Aggregate):
     # -- rules
 
     def reopen(self, account: UUID, number: Personal) -> None:
-        """After an erasure the holder of the number is a new person."""
+        """Reopen an erased account with a new person id. Do nothing if the account is not erased."""
         if self.erased:
             self._reopened(account, number)
 
@@ -134,26 +141,35 @@ class Account(Aggregate):
             self._named(name, language)
 
     def set_contact(self, email: Personal, language: Language) -> None:
-        """Where the holder is written to, and in which language, which is theirs from then on. Raises AccountErased."""
+        """Set the holder's email address and preferred language. Raise AccountErased if the account is erased."""
         self._require_not_erased()
         if self.email is None or (self.email.text, self.contact_language) != (email.text, language):
             self._contact_set(email, language)
 
     def set_password(self, credential: UUID) -> None:
-        """The hash itself is kept apart, under this id. Raises AccountErased."""
+        """Record the id of the new password hash, which is stored separately.
+
+        Raise AccountErased if the account is erased.
+        """
         self._require_not_erased()
         self._password_set(credential)
 
     def issue_password_code(self, code: UUID, until: datetime, application: UUID | None = None) -> None:
-        """It takes the place of an earlier one, and ends with the next password. Raises AccountErased, NotAtTheCounter."""
+        """Issue a one-time code that replaces any earlier code and expires when a password is set.
+
+        Raise AccountErased, or NotAtTheCounter if a clerk issues it to an official.
+        """
         self._require_not_erased()
         if application and self.offices:
             raise NotAtTheCounter
         self._password_code_issued(code, until, application, first=False)
 
     def issue_newcomer_code(self, code: UUID, until: datetime) -> None:
-        """Nobody is told of it, so it is for an account with nothing to show: no case, and nobody who ever came in and may
-        have left a draft. Raises NotAtTheCounter, NoNewcomer, AccountInUse."""
+        """Issue a one-time code to a new applicant. Raise NotAtTheCounter, NoNewcomer or AccountInUse otherwise.
+
+        The holder is not notified of this code, so the account must have nothing to reveal. It must have no case and no
+        earlier login, which could have left a draft.
+        """
         if self.offices:
             raise NotAtTheCounter
         if self.cases:
@@ -163,8 +179,11 @@ class Account(Aggregate):
         self._password_code_issued(code, until, None, first=True)
 
     def accepts_code(self, code: PasswordCode, now: datetime) -> bool:
-        """Whether it still opens the account: no clerk's code does that of somebody who was given an office since, and no
-        first one that of somebody who has a case by now, or has come by certificate."""
+        """Return whether the one-time code is still valid for this account.
+
+        A code from a clerk becomes invalid when the holder gets an official role. A newcomer's code also becomes
+        invalid when the holder has a case or has logged in by certificate.
+        """
         invalidated = (code.application and self.offices) or (
             code.first and (self.offices or self.cases or self.claimed)
         )
@@ -180,43 +199,58 @@ class Account(Aggregate):
             self._revoked(grant)
 
     def require_executor_role(self, provider: str) -> None:
-        """Raises NotAnExecutor."""
+        """Raise NotAnExecutor unless the account holds the executor role for this provider."""
         if not any((grant.role, grant.provider) == (Role.EXECUTOR, provider) for grant in self.grants):
             raise NotAnExecutor
 
     def record_application(self, application: UUID) -> None:
-        """Remember what was filed, so that an erasure and a registration at once can't both happen."""
+        """Record a filed application, so that a concurrent erasure and registration cannot both commit."""
         self._require_not_erased()
         self._applied(application)
 
     def record_listing(self, application: UUID, part: int) -> None:
-        """Raises AccountErased."""
+        """Record that the person is on an application's list of people.
+
+        Raise AccountErased if the account is erased.
+        """
         self._require_not_erased()
         if application not in self.list_part_by_application:
             self._listed(application, part)
 
     def record_representation(self, application: UUID) -> None:
-        """Act for somebody else in a case: nothing of it is kept with this account. Raises AccountErased."""
+        """Record that the holder represents the applicant in a case. No case data is stored with this account.
+
+        Raise AccountErased if the account is erased.
+        """
         self._require_not_erased()
         if application not in self.represented_applications:
             self._became_representative(application)
 
     def claim(self, application: UUID) -> None:
-        """The applicant opened the cabinet with a one-time code. Raises AlreadyClaimed."""
+        """Record that the applicant opened the cabinet with a one-time code.
+
+        Raise AlreadyClaimed if it is already open.
+        """
         self._require_not_erased()
         if self.claimed:
             raise AlreadyClaimed
         self._claimed(application)
 
     def confirm_identity(self) -> None:
-        """The number's holder has shown who they are, by a certificate or at the counter, so the cabinet opens without a
-        receipt. An official's account is for the office until they file something."""
+        """Open the cabinet without a receipt, because the holder proved their identity by certificate or at the
+        counter.
+
+        An official gets no cabinet until they file an application.
+        """
         self._require_not_erased()
         if not (self.claimed or self.offices):
             self._claimed(None)
 
     def erase(self) -> None:
-        """Raises StillInOffice: decisions name the official who took them."""
+        """Mark the account as erased.
+
+        Raise StillInOffice if it holds an official role, because decisions name the official who made them.
+        """
         if self.offices:
             raise StillInOffice(roles=self.offices)
         if not self.erased:
@@ -226,7 +260,7 @@ class Account(Aggregate):
         if self.erased:
             raise AccountErased
 
-    # -- facts
+    # -- events
 
     @event(Reopened)
     def _reopened(self, account: UUID, number: Personal) -> None:
@@ -269,7 +303,7 @@ class Account(Aggregate):
         self.represented_applications = (*self.represented_applications, application)
 
     @event(Claimed)
-    def _claimed(self, application: UUID | None) -> None:  # noqa: ARG002 - remembered by the fact alone
+    def _claimed(self, application: UUID | None) -> None:  # noqa: ARG002 - stored only in the event
         self.claimed = True
 
     @event(Erased)

@@ -1,6 +1,7 @@
-"""What somebody has begun to apply for: kept beside the log, sealed under their key, until it is filed or forgotten.
+"""Storage of draft applications, outside the event store and encrypted with the applicant's key.
 
-A draft has the id that its application will have: once there is that one, the draft is over.
+A draft is kept until it is filed or expires. It has the id that its application will have, so a draft counts as filed
+as soon as that application exists.
 """
 
 from datetime import datetime, timedelta
@@ -12,7 +13,7 @@ from shared.kernel.store.event_store import Conflict
 from shared.kernel.store.vault import KeyRing
 
 DRAFT_RETENTION = timedelta(days=60)
-"""After the last change; assumed."""
+"""How long a draft is kept after its last change. The value is an assumption."""
 IS_FILED_SQL = "exists(select from events where stream = 'application:' || drafts.id)"
 DELETE_EXPIRED_DRAFTS_SQL = "delete from drafts where saved < now() - $1::interval"
 DELETE_FILED_DRAFTS_SQL = f"delete from drafts where account = $1 and {IS_FILED_SQL}"
@@ -35,7 +36,7 @@ UNTRACK_SCAN_SQL = "delete from draft_scans where account = $1 and digest = $2"
 
 
 class StoredDraft(NamedTuple):
-    """`content`: None where its holder's key is gone."""
+    """A decrypted row of the `drafts` table. `content` is None if the owner's encryption key was deleted."""
 
     id: UUID
     account: UUID
@@ -45,7 +46,10 @@ class StoredDraft(NamedTuple):
 
 
 async def get_or_create(pool: DbPool, keys: KeyRing, account: UUID, procedure: str, content: bytes) -> UUID:
-    """A new one, or the one that there is for this procedure. Those that were filed go."""
+    """Return the id of the account's draft for this procedure, creating the draft if needed.
+
+    The account's filed drafts are deleted first.
+    """
     await pool.execute(DELETE_FILED_DRAFTS_SQL, account)
     draft_id: UUID = await pool.fetchval(
         INSERT_DRAFT_SQL, uuid4(), account, procedure, keys.encrypt_bytes(account, content)
@@ -63,7 +67,7 @@ async def save(
     expected_saved_at: datetime,
     handed_in: bool,
 ) -> None:
-    """`read`: when what is changed was saved. Raises Conflict where another device was faster."""
+    """Update a draft. Raise Conflict if another device has saved it since `expected_saved_at`."""
     if not await pool.fetchval(
         UPDATE_DRAFT_SQL, draft, account, keys.encrypt_bytes(account, content), handed_in, expected_saved_at
     ):
@@ -76,22 +80,22 @@ async def find(pool: DbPool, keys: KeyRing, draft: UUID) -> StoredDraft | None:
 
 
 async def list_for_account(pool: DbPool, keys: KeyRing, account: UUID) -> list[StoredDraft]:
-    """The last changed first."""
+    """Return the account's unfiled drafts, most recently changed first."""
     return [_decrypt_row(keys, row) for row in await pool.fetch(DRAFTS_BY_ACCOUNT_SQL, account)]
 
 
 async def list_submitted(pool: DbPool) -> list[tuple[UUID, UUID]]:
-    """Drafts that wait, each with its account."""
+    """Return the draft id and account id of each draft that was submitted but is not filed yet."""
     return [(row["id"], row["account"]) for row in await pool.fetch(SUBMITTED_DRAFTS_SQL)]
 
 
 async def track_scan(pool: DbPool, account: UUID, digest: str) -> None:
-    """So that it is deleted unless it is filed."""
+    """Mark a scan as uploaded for a draft, so that it is deleted if it is never filed."""
     await pool.execute(TRACK_SCAN_SQL, account, digest)
 
 
 async def untrack_scan(pool: DbPool, account: UUID, digest: str) -> None:
-    """It stays, whatever becomes of the draft that it came for."""
+    """Exempt a scan from cleanup, so that it is kept even if its draft is deleted."""
     await pool.execute(UNTRACK_SCAN_SQL, account, digest)
 
 

@@ -1,8 +1,8 @@
-"""Erasing a person: refused while it must not be, then in three steps, each of which may be repeated.
+"""Erasure of a person's data by crypto-shredding, in three idempotent steps.
 
-First the account closes, so that nothing new can be filed under it; then the key, the documents, the password and the
-sessions go; only then is it told, since readers build their rows anew when they hear of it and must not find the key any
-more.
+First the account is closed, unless a rule forbids it, so that nothing new can be filed. Then the encryption key,
+documents, password and sessions are deleted. The event is published last, because projections rebuild their rows when
+they receive it and must no longer find the key.
 """
 
 from datetime import date, datetime
@@ -33,13 +33,16 @@ from shared.web.commands import ActorContext
 
 @cache
 def retention_years() -> int:
-    """How many years a person's cases are kept after the last one ended; assumed."""
+    """Return how many years a person's cases are kept after the last one ended. The value is an assumption."""
     data = yaml.safe_load(Path(__file__).with_name("retention.yaml").read_text())
     return int(data["after_last_case"]["years"])
 
 
 async def close_account(work: UnitOfWork, account: UUID) -> str:
-    """Close the account for good. Raises CasesOpen, GrantRuns, RetentionRuns, StillInOffice."""
+    """Close the account permanently.
+
+    Raise CasesOpen, GrantRuns, RetentionRuns or StillInOffice if it must stay open.
+    """
     aggregate = await accounts.load_by_current_or_former_id(work, account)
     if aggregate.erased or aggregate.account != account:
         return str(account)
@@ -76,7 +79,7 @@ def _has_unsettled_payments(benefit_state: Standing) -> bool:
 
 
 async def delete_personal_data(work: UnitOfWork, account: UUID) -> None:
-    """Delete the key, then what it sealed."""
+    """Delete the person's encryption key, then their documents, password hashes, sessions and drafts."""
     await work.vault.delete_key(account)
     await documents.delete_documents(work.store.pool, account)
     await credentials.delete_for_account(work.store.pool, account)
@@ -85,7 +88,7 @@ async def delete_personal_data(work: UnitOfWork, account: UUID) -> None:
 
 
 async def publish_erasure(work: UnitOfWork, _: ActorContext, account: UUID) -> str:
-    """Tell every service, once."""
+    """Publish `ApplicantErased` to all services, unless it was already published."""
     if not any(row.type == ApplicantErased.name() for row in await work.load_events(str(account))):
         work.record(str(account), ApplicantErased(happened_at=work.now))
     return str(account)

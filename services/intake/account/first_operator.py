@@ -1,4 +1,7 @@
-"""Who came with the installation's code: it is good once, also where two come at once."""
+"""The aggregate that records the first operator.
+
+Its single stream ensures that the installation code works only once, even for concurrent requests.
+"""
 
 from uuid import UUID
 

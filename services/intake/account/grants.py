@@ -1,4 +1,7 @@
-"""For whom a role is held: a slip there would make an account with which nothing can ever be done."""
+"""Validation of a grant's scope: the provider or body for which a role is held.
+
+A wrong scope would create an account that can never do anything.
+"""
 
 from services.intake.account.refusals import BodyMissing, ProviderMissing
 from shared.case.providers import UnknownProvider, load_body_kinds
@@ -17,16 +20,19 @@ PROVIDER_ROLES = {
     Role.DISTRICT_DEPARTMENT,
     Role.REGISTRY_OFFICER,
 }
-"""They act for a provider; who sits in a body may, since the seat says for whom."""
+"""Roles that must name a provider. For members of a body the provider is optional, because their seat defines it."""
 BODY_SEAT_ROLES = {Role.SECRETARY, Role.MEMBER, Role.CHAIR}
 
 EVALUATED_BODY_ROLES = {Role.EVALUATED_BODY, Role.REPORTER}
-"""They speak for a body that is evaluated, a reporter for one organisation of it."""
+"""Roles that represent a body under evaluation. A reporter represents one organisation of that body."""
 
 
 async def validate_grant_scope(store: EventStore, grant: Grant, pointer: str = "") -> None:
-    """`within`: JSON pointer to the grant. Raises ProviderMissing, UnknownProvider, BodyMissing, and InvalidNumber for a
-    reporter of an organisation that there can't be."""
+    """Check that the grant names the provider or body that its role needs. `pointer` is the grant's JSON pointer.
+
+    Raise ProviderMissing, UnknownProvider or BodyMissing. Raise InvalidNumber if a reporter's organisation has an
+    invalid BIN.
+    """
     field = f"{pointer}/provider"
     if grant.role in PROVIDER_ROLES and grant.provider is None:
         raise ProviderMissing(role=grant.role).for_field(field)

@@ -1,4 +1,4 @@
-"""What is done with accounts: opened, granted roles, given passwords, claimed by applicants."""
+"""Command handlers that open accounts, grant roles, set passwords and open applicants' cabinets."""
 
 from datetime import timedelta
 from uuid import UUID, uuid4
@@ -48,7 +48,7 @@ PASSWORD_CODE_LIFETIME = timedelta(days=7)
 
 
 async def open_account(work: UnitOfWork, _: ActorContext, secret: bytes, command: OpenAccount) -> str:
-    """Raises ProviderMissing, UnknownProvider, BodyMissing, AccountThere."""
+    """Open or update an account. Raise ProviderMissing, UnknownProvider, BodyMissing or AccountThere."""
     for index, grant in enumerate(command.grants):
         await validate_grant_scope(work.store, grant, f"/grants/{index}")
     existing = await accounts.find_by_number(work, secret, command.number)
@@ -69,7 +69,10 @@ async def open_account(work: UnitOfWork, _: ActorContext, secret: bytes, command
 
 
 async def open_by_certificate(work: UnitOfWork, secret: bytes, number: str, name: str, language: Language) -> str:
-    """The account of this IIN or BIN, whose holder has just signed; a new one is called as the certificate has it."""
+    """Open or reuse the account of a user who has just logged in by certificate.
+
+    An account without a name takes the name from the certificate.
+    """
     account = await accounts.get_or_open(work, secret, number)
     if account.name is None:
         account.set_name(Personal(person=account.account, text=name), language)
@@ -79,7 +82,7 @@ async def open_by_certificate(work: UnitOfWork, secret: bytes, number: str, name
 
 
 async def grant_role(work: UnitOfWork, _: ActorContext, account: UUID, grant: Grant) -> str:
-    """Raises ProviderMissing, UnknownProvider, BodyMissing."""
+    """Grant a role. Raise ProviderMissing, UnknownProvider or BodyMissing if the grant's scope is invalid."""
     await validate_grant_scope(work.store, grant)
     aggregate = await accounts.load_by_id(work, account)
     aggregate.grant(grant)
@@ -111,7 +114,7 @@ async def set_password(work: UnitOfWork, _: ActorContext, account: UUID, command
 
 
 async def issue_password_code(work: UnitOfWork, _: ActorContext, secret: bytes, command: GivePasswordCode) -> str:
-    """Returns what the code is made of. Raises NoAccountYet."""
+    """Issue a one-time code and return the id from which it is derived. Raise NoAccountYet if there is no account."""
     account = await accounts.find_by_number(work, secret, command.number)
     if account is None or account.erased:
         raise NoAccountYet
@@ -119,7 +122,7 @@ async def issue_password_code(work: UnitOfWork, _: ActorContext, secret: bytes, 
 
 
 def issue_code_for_account(work: UnitOfWork, account: Account) -> str:
-    """A one-time code for a password; returns what it is made of."""
+    """Issue a one-time password code for the account and return the id from which the code is derived."""
     code = uuid4()
     account.issue_password_code(code, work.now + PASSWORD_CODE_LIFETIME)
     work.save(account)
@@ -129,8 +132,11 @@ def issue_code_for_account(work: UnitOfWork, account: Account) -> str:
 async def issue_code_at_counter(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: GiveCodeAtTheCounter
 ) -> str:
-    """It stands on the receipt, and the applicant is told who gave it, and to whom. Raises IdentityNotSeen, NotAtTheCounter,
-    UnknownAccount where nobody acts for the applicant here."""
+    """Issue a one-time code that is printed on the receipt. The applicant is notified who issued it and to whom.
+
+    Raise IdentityNotSeen or NotAtTheCounter. Raise UnknownAccount if the code is for a representative and the case has
+    none.
+    """
     case = await load_case(work, application)
     applicant, provider = case.registered.applicant.account, case.registered.provider
     acting.caller.require_provider_role(Role.CHANCELLERY, provider=provider)
@@ -154,7 +160,10 @@ async def issue_code_at_counter(
 
 
 async def issue_newcomer_code(work: UnitOfWork, _: ActorContext, secret: bytes, command: GiveFirstCode) -> str:
-    """Returns what the code is made of. Raises IdentityNotSeen, NotAtTheCounter, NoNewcomer, AccountInUse."""
+    """Issue a one-time code to a new applicant and return the id from which it is derived.
+
+    Raise IdentityNotSeen, NotAtTheCounter, NoNewcomer or AccountInUse.
+    """
     if not command.identity_seen:
         raise IdentityNotSeen
     account, code = await accounts.get_or_open(work, secret, command.number), uuid4()
@@ -165,7 +174,10 @@ async def issue_newcomer_code(work: UnitOfWork, _: ActorContext, secret: bytes, 
 
 
 async def choose_password(work: UnitOfWork, secret: bytes, command: ChoosePassword) -> str:
-    """All sessions end. Who filed has proved who they are, so the cabinet opens too. Raises PasswordCodeNotAccepted."""
+    """Set a password with a one-time code, which ends all sessions. Raise PasswordCodeNotAccepted for a bad code.
+
+    A user who has filed an application has proved their identity, so their cabinet is opened too.
+    """
     account = await accounts.find_by_number(work, secret, command.number)
     password_code = account.password_code if account else None
     if account is None or password_code is None or not account.accepts_code(password_code, work.now):
@@ -183,8 +195,11 @@ async def choose_password(work: UnitOfWork, secret: bytes, command: ChoosePasswo
 
 
 async def become_operator(work: UnitOfWork, secret: bytes, command: BecomeOperator, language: Language) -> str:
-    """The installation's code is good until there is an operator. Who has a password already gives that one. Raises
-    OperatorThere, InstallationCodeNotAccepted, OldPasswordWrong."""
+    """Create the first operator with the installation code, which is valid until an operator exists.
+
+    A user who already has a password must enter it. Raise OperatorThere, InstallationCodeNotAccepted or
+    OldPasswordWrong.
+    """
     has_operator, _ = await accounts.fetch_staffing_status(work.store.pool)
     if has_operator or await work.find(FirstOperator, FirstOperator.create_id()):
         raise OperatorThere
@@ -205,13 +220,15 @@ async def become_operator(work: UnitOfWork, secret: bytes, command: BecomeOperat
 
 
 async def change_password(work: UnitOfWork, acting: ActorContext, command: ChangePassword) -> str:
-    """The session in which it is changed goes on, all others end. An applicant who came by certificate and has none chooses the
-    first, with which a phone logs in; an official has that from the operator's code. Raises OldPasswordWrong,
-    SessionOver."""
+    """Change the caller's password and end all their other sessions. Raise OldPasswordWrong or SessionOver.
+
+    An applicant who logged in by certificate may set a first password this way, for example to log in on a phone. An
+    official needs a code from the operator for the first password.
+    """
     aggregate = await accounts.load_by_id(work, acting.account)
     if (aggregate.credential or aggregate.offices) and not await _is_password_correct(work, aggregate, command.old):
         raise OldPasswordWrong
-    if not aggregate.credential:  # the session is the only proof, and a token outlives it
+    if not aggregate.credential:  # the session is the only proof of identity, and a token can outlive its session
         await sessions.fetch_account_id(work.store.pool, acting.caller.session)
     reject_guessable_password(command.new, "/new")
     await _set_password(work, aggregate, command.new)
@@ -221,11 +238,14 @@ async def change_password(work: UnitOfWork, acting: ActorContext, command: Chang
 
 
 async def claim_account(work: UnitOfWork, secret: bytes, command: ClaimAccount) -> str:
-    """With the code of the receipt, be it for the first time or to choose another password. Raises CodeNotAccepted for whatever
-    of the three doesn't fit, and AlreadyClaimed.
+    """Open the cabinet, or reset the password, with the code printed on a receipt.
 
-    Whoever has a password already gives that one, and an official chooses it first: a receipt's code opens a cabinet, never
-    somebody's account. The first code is the applicant's alone, and nobody's where another filed for them.
+    A user who already has a password must enter it, and an official must set one first. The receipt's original code
+    thus opens a cabinet but never takes over an account. That code works only for the applicant, and not at all if
+    another person filed the application.
+
+    Raise CodeNotAccepted if the IIN or BIN, the application number or the code is wrong. Raise AlreadyClaimed if the
+    cabinet is already open.
     """
     account = await accounts.find_by_number(work, secret, command.number)
     application = await find_application_by_number(work, command.application)
@@ -255,8 +275,11 @@ async def claim_account(work: UnitOfWork, secret: bytes, command: ClaimAccount) 
 
 
 async def publish_official_name(work: UnitOfWork, account: Account, *, held_office: bool = False) -> None:
-    """Papers of other services name officials, also after they left, and whoever has something new to do is written to: each is
-    told of once, and again when they are called otherwise or hold other offices. Who never held one is named to nobody."""
+    """Publish `OfficialNamed` if the official is new or their name or offices have changed.
+
+    Other services need the name for documents, even after the official has left, and the offices to notify officials of
+    new work. Nothing is published for a person who never held an office.
+    """
     published_rows = [row for row in await work.load_events(str(account.account)) if row.type == OfficialNamed.name()]
     last = work.parse_event(OfficialNamed, max(published_rows, key=lambda row: row.version)) if published_rows else None
     if account.name is None or account.name.text is None or not (account.offices or last or held_office):
@@ -276,7 +299,7 @@ async def _is_password_correct(work: UnitOfWork, account: Account, password: str
 
 
 async def _set_password(work: UnitOfWork, account: Account, password: str) -> None:
-    """The hash is kept first; it counts once the fact names it."""
+    """Store the password hash, then record its id in the account. The hash takes effect when that event commits."""
     password_hash = await hash_password(password)
     account.set_password(
         await credentials.store_password_hash(work.store.pool, account.account, password_hash, account.credential)

@@ -1,6 +1,6 @@
-"""Log-in: number and password for a short-lived token, signed with the key that only this service holds.
+"""Login: exchange an IIN or BIN and a password for a short-lived access token and a refresh token.
 
-Each token comes with a renewal, for which the next one is given.
+Only this service holds the key that signs tokens. The API calls the refresh token `renewal`.
 """
 
 from dataclasses import dataclass, field
@@ -25,7 +25,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 @dataclass(frozen=True)
 class Authenticator:
-    """What log-in and codes need: the signing key, the installation's secret, and who failed how often."""
+    """Logs users in and issues tokens.
+
+    Holds the signing key, the installation's secret and the failed-attempt limiter.
+    """
 
     key: Ed25519PrivateKey
     secret: bytes
@@ -33,7 +36,10 @@ class Authenticator:
     attempts: AttemptLimiter = field(default_factory=AttemptLimiter)
 
     async def log_in(self, work: UnitOfWork, command: LogIn, device: Device) -> Session:
-        """Raises LoginFailed, the same and after as long for an unknown number as for a wrong password."""
+        """Verify the password and start a session, or raise LoginFailed.
+
+        An unknown IIN or BIN gives the same error, after the same time, as a wrong password.
+        """
         attempt_key = compute_holder_digest(self.secret, command.number)
         self.attempts.start_attempt(attempt_key)
         account = await accounts.find_by_number(work, self.secret, command.number)
@@ -44,11 +50,14 @@ class Authenticator:
         return await self.start_session(work, account, device)
 
     async def start_session(self, work: UnitOfWork, account: Account, device: Device) -> Session:
-        """For who has proved to be the account's holder."""
+        """Start a session for a user who is already authenticated as the account's holder."""
         return self._issue_tokens(account, await sessions.create_session(work.store.pool, account, device), 0)
 
     async def renew(self, work: UnitOfWork, command: Renew) -> Session:
-        """A token with the roles that the account has by now, and the next renewal. Raises SessionOver."""
+        """Return an access token with the account's current roles, and the next refresh token.
+
+        Raise SessionOver if the session has ended.
+        """
         session, renewal_count = sessions.parse_refresh_token(self.key, command.renewal)
         account = await accounts.load_by_current_or_former_id(
             work, await sessions.fetch_account_id(work.store.pool, session)
@@ -77,5 +86,5 @@ def get_authenticator(request: Request) -> Authenticator:
 
 
 def get_installation_secret(request: Request) -> bytes:
-    """The installation's secret, for keyed digests and codes."""
+    """Return the installation's secret, which is used for keyed digests and one-time codes."""
     return get_authenticator(request).secret

@@ -1,4 +1,4 @@
-"""A one-time code of an account."""
+"""The record of a one-time code for setting an account's password."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -6,9 +6,12 @@ from uuid import UUID
 
 
 class PasswordCode(NamedTuple):
-    """With which the holder chooses a password, once; what is typed is made of the id and the installation's secret.
-    `application`: of the receipt on which it stands, where it was given at the counter; `first`: it was given there to
-    somebody who has filed nothing yet."""
+    """A one-time code with which an account's holder sets a password.
+
+    The text that the user types is derived from `id` and the installation's secret. `application` is set if the code
+    was issued at the counter and printed on that application's receipt. `first` is true if it was issued at the counter
+    to a person who has not applied yet.
+    """
 
     id: UUID
     until: datetime

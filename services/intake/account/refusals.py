@@ -1,36 +1,36 @@
-"""Why an account can't be opened, used or erased."""
+"""Errors raised when an account cannot be opened, used or erased."""
 
 from shared.refusal import NotFound, Refused, Unauthenticated
 
 
 class LoginFailed(Unauthenticated):
-    """Number and password don't belong together; which of them is wrong isn't told."""
+    """The IIN or BIN and the password do not match. The response does not reveal which is wrong."""
 
 
 class ChallengeOver(Unauthenticated):
-    """The text that a log-in signs is good once, for two minutes; or it isn't ours."""
+    """The login challenge was already used, is older than two minutes, or was not issued by this installation."""
 
 
 class SessionOver(Unauthenticated):
-    """The renewal gives no token any more: the session was ended, it took too long, or the renewal was used before."""
+    """The refresh token is no longer valid: the session was ended or has expired, or the token was already used."""
 
 
 class OldPasswordWrong(Refused):
-    """Who changes a password has to know the old one."""
+    """The current password is wrong. It is required to change the password."""
 
     status = 422
     field = "/old"
 
 
 class PasswordTooShort(Refused, ValueError):
-    """A ValueError too, so that the field says it."""
+    """The password is too short. This is also a ValueError, so that validation reports it on the field."""
 
     status = 422
     param_names = ("characters",)
 
 
 class ProviderMissing(Refused):
-    """Who holds this role acts for a provider, and none is named."""
+    """The role must be granted for a provider, but the grant names none."""
 
     status = 422
     field = "/provider"
@@ -38,7 +38,10 @@ class ProviderMissing(Refused):
 
 
 class BodyMissing(Refused):
-    """Who holds this role speaks for a body that is evaluated, and none is named; a reporter's names an organisation too."""
+    """The role must be granted for a body under evaluation, but the grant names none.
+
+    A reporter's grant must also name an organisation.
+    """
 
     status = 422
     field = "/body"
@@ -46,59 +49,62 @@ class BodyMissing(Refused):
 
 
 class AccountThere(Refused):
-    """There is an account with this number, and only a new one was to be opened."""
+    """The request asked for a new account, but this IIN or BIN already has one."""
 
 
 class CodeNotAccepted(Refused):
-    """Application, IIN or BIN, and one-time code don't belong together; which of them is wrong isn't told."""
+    """The application number, IIN or BIN, and one-time code do not match.
+
+    The response does not reveal which is wrong.
+    """
 
     status = 422
 
 
 class PasswordCodeNotAccepted(Refused):
-    """IIN or BIN and code don't belong together, or the code was used or is too old; which of them isn't told."""
+    """The IIN or BIN and the code do not match, or the code is used or expired. The response does not reveal which."""
 
     status = 422
 
 
 class OperatorThere(Refused):
-    """The installation has had an operator: its code is good no more."""
+    """The installation already has or had an operator, so its installation code is no longer valid."""
 
 
 class InstallationCodeNotAccepted(Refused):
-    """It isn't the code that was printed when this installation was started."""
+    """The code differs from the one printed when this installation was started."""
 
     status = 422
     field = "/code"
 
 
 class NoAccountYet(Refused):
-    """Nobody has an account with this IIN or BIN."""
+    """No account exists for this IIN or BIN."""
 
     status = 422
     field = "/number"
 
 
 class IdentityNotSeen(Refused):
-    """Who can't show who they are gets no code for an account."""
+    """A one-time code is issued only after the clerk has checked the person's identity."""
 
     status = 422
     field = "/identity_seen"
 
 
 class NotAtTheCounter(Refused):
-    """Somebody who holds an office gets codes from the operator alone."""
+    """An official can get a one-time code only from the operator, not at the counter."""
 
 
 class NoNewcomer(Refused):
-    """Who has a case here gets a code in that case, where they are told of it."""
+    """The person already has a case. The code must be issued within that case, so that they are notified of it."""
 
     status = 422
     field = "/number"
 
 
 class AccountInUse(Refused):
-    """Its holder has a password, or came by certificate."""
+    """The account is already in use: its holder has a password or has logged in by certificate."""
 
     status = 422
     field = "/number"
@@ -109,11 +115,11 @@ class UnknownAccount(NotFound):
 
 
 class AccountErased(Refused):
-    """The person was erased; nothing can be done with the account any more."""
+    """The person was erased, so the account can no longer be used."""
 
 
 class AlreadyClaimed(Refused):
-    """The cabinet account is open already; a forgotten password is mended by the operator."""
+    """The cabinet is already open. The operator can reset a forgotten password."""
 
 
 class CasesOpen(Refused):
@@ -123,25 +129,25 @@ class CasesOpen(Refused):
 
 
 class GrantRuns(Refused):
-    """In these cases something is still to be paid to the person, or back by them, or their right still holds."""
+    """The person cannot be erased: in these cases a payment or repayment is outstanding, or a right is still valid."""
 
     param_names = ("numbers",)
 
 
 class RetentionRuns(Refused):
-    """The person's cases have to be kept for some time after the last one ended."""
+    """The person cannot be erased until the retention period after their last case has ended."""
 
     param_names = ("until",)
 
 
 class StillInOffice(Refused):
-    """The person holds a role other than that of an applicant, and goes on acting under this account."""
+    """The person cannot be erased because they still hold an official role under this account."""
 
     param_names = ("roles",)
 
 
 class NotAnExecutor(Refused):
-    """Who is to be named executor doesn't hold that role for this provider."""
+    """The person to be assigned does not hold the executor role for this provider."""
 
     status = 422
     field = "/executor"

@@ -1,4 +1,4 @@
-"""What is read of accounts and sessions."""
+"""Response schemas for accounts and sessions."""
 
 from collections.abc import Iterable
 from uuid import UUID
@@ -11,8 +11,11 @@ from shared.texts.languages import Language
 
 
 class AccountShown(BaseModel):
-    """An account; `name` is none for one that was erased or never named. `email`: where letters to an official go.
-    `claimed`: the cabinet was opened. `number`: told to its holder alone."""
+    """A user's account.
+
+    `name` is null if the account was erased or never named. `email` is the address for notifications. `claimed` is true
+    once the cabinet was opened. `number` is returned only to the account's holder.
+    """
 
     account: UUID
     number: str | None = Field(None, description="IIN or BIN", examples=["900101300017"])
@@ -26,7 +29,7 @@ class AccountShown(BaseModel):
 
 
 class Session(BaseModel):
-    """A token for the Authorization header; `expires_at` is system time."""
+    """An access token for the Authorization header, and a refresh token. `expires_at` is in system time."""
 
     token: str = Field(examples=["eyJhbGciOiJFZERTQSJ9…"])
     expires_at: AwareDatetime
@@ -38,13 +41,13 @@ class Session(BaseModel):
 
 
 class ChallengeShown(BaseModel):
-    """What whoever logs in by certificate signs."""
+    """The challenge text that a user signs to log in by certificate."""
 
     text: str = Field(description="Good once, for two minutes", examples=['{"at":"2026-03-02T09:00:00Z","log-in":"…"}'])
 
 
 class SessionShown(BaseModel):
-    """One of the caller's sessions, by system time."""
+    """One of the caller's login sessions. Times are in system time."""
 
     id: UUID
     since: AwareDatetime = Field(description="When the log-in was")
@@ -54,21 +57,21 @@ class SessionShown(BaseModel):
 
 
 class InstallationShown(BaseModel):
-    """Whether somebody runs this installation by now."""
+    """Whether the installation has an operator and officials yet."""
 
     operated: bool = Field(description="There was an operator: the code that was printed at its start is good no more")
     staffed: bool = Field(description="Somebody was given an office here")
 
 
 class PasswordCodeShown(BaseModel):
-    """A one-time code, to be told to the account's holder and nobody else."""
+    """A one-time code for setting a password. Give it only to the account's holder."""
 
     code: str = Field(examples=["7K3QD-M0XRT-9AB"])
     days: int = Field(description="How long it is good, once; the next one ends it", examples=[7])
 
 
 class Option(BaseModel):
-    """One of a list to choose from, as in a JSON Schema."""
+    """An account as an option in a selection list, in JSON Schema form (`const` and `title`)."""
 
     const: str = Field(description="The account", examples=["0f8fad5b-d9cb-469f-a165-70867728950e"])
     title: str = Field(examples=["Ерлан Сағатов"])
@@ -89,6 +92,6 @@ def build_account_response(account: Account, *, is_own: bool = False) -> Account
 
 
 def build_account_options(accounts: Iterable[Account]) -> list[Option]:
-    """Those that have a name, by name."""
+    """Return the accounts that have a name as selection options, sorted by name."""
     named = [(a.name.text, a) for a in accounts if a.name and a.name.text]
     return [Option(const=str(a.account), title=name) for name, a in sorted(named, key=lambda pair: pair[0])]

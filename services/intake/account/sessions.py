@@ -1,8 +1,8 @@
-"""Sessions: opened by a log-in, renewed for each new token, ended by their holder, by a new password or by time.
+"""Login sessions and their refresh tokens. A session ends on logout, on a password change or by timeout.
 
-A renewal is signed with the key that signs the tokens, so the store holds nothing that one could be made of. It names its
-session and its place among that session's renewals: one that comes again is known for what it is, however old. The next one
-is always the same, so two requests at once with one renewal, and one whose answer was lost, go on as one session.
+A refresh token is signed with the access-token key, so it cannot be rebuilt from the database. It contains the session
+id and a renewal count, so reuse is always detected, however old the token is. The next token is deterministic. Two
+concurrent requests with one token, or a retry after a lost response, therefore continue the same session.
 """
 
 import hmac
@@ -22,9 +22,9 @@ from shared.texts.languages import Language
 
 APPLICANT_SESSION_LIMITS = timedelta(days=30), timedelta(days=7)
 OFFICIAL_SESSION_LIMITS = timedelta(hours=12), timedelta(hours=12)
-"""How long a session lasts in all, and unused."""
+"""The maximum lifetime and the maximum idle time of a session."""
 MAX_SESSIONS_PER_ACCOUNT = 50
-"""Sessions that an account may have; one more ends the one that was used longest ago."""
+"""Opening a session beyond this limit ends the account's least recently used session."""
 
 DELETE_IDLE_SESSIONS_SQL = "delete from sessions where used < now() - $1::interval"
 DELETE_EXCESS_SESSIONS_SQL = (
@@ -37,7 +37,7 @@ IS_ACTIVE_SQL = (
     "account = $1 and $2 = any(credentials) and since > now() - $3::interval and used > now() - $4::interval"
 )
 ACTIVE_SESSIONS_SQL = f"select id, since, used, device, browser from sessions where {IS_ACTIVE_SQL} order by used desc"
-# Of two at once the second waits for the row, and then finds a renewal that was used just now.
+# Of two concurrent renewals, the second waits for the row lock and then sees that the token was used just now.
 RENEW_SESSION_SQL = f"""update sessions set renewals = $6 + 1, used = case renewals when $6 then now() else used end
   where id = $5 and (renewals = $6 or renewals = $6 + 1 and used > now() - interval '30 seconds') and {IS_ACTIVE_SQL}
   returning id"""
@@ -48,7 +48,7 @@ DELETE_ACCOUNT_SESSIONS_SQL = "delete from sessions where account = $1"
 
 
 async def create_session(pool: DbPool, account: Account, device: Device) -> UUID:
-    """A new session; those of everybody that were unused for too long go."""
+    """Create a session and return its id. Also delete the sessions of all accounts that have been idle too long."""
     await pool.execute(DELETE_IDLE_SESSIONS_SQL, max(APPLICANT_SESSION_LIMITS[1], OFFICIAL_SESSION_LIMITS[1]))
     session_id: UUID = await pool.fetchval(INSERT_SESSION_SQL, account.account, _current_credential(account), *device)
     await pool.execute(DELETE_EXCESS_SESSIONS_SQL, account.account, MAX_SESSIONS_PER_ACCOUNT)
@@ -56,13 +56,16 @@ async def create_session(pool: DbPool, account: Account, device: Device) -> UUID
 
 
 def sign_refresh_token(key: Ed25519PrivateKey, session: UUID, renewal_count: int) -> str:
-    """What the next token is given for, as long as the session was renewed `place` times."""
+    """Return the refresh token that is valid after the session has been renewed `renewal_count` times."""
     payload = f"{session}.{renewal_count}"
     return f"{payload}.{urlsafe_b64encode(key.sign(f'renewal {payload}'.encode())).decode().rstrip('=')}"
 
 
 def parse_refresh_token(key: Ed25519PrivateKey, text: str) -> tuple[UUID, int]:
-    """Session and place of a renewal. Raises SessionOver for what this installation never gave."""
+    """Return the session id and renewal count of a refresh token.
+
+    Raise SessionOver if this installation did not issue the token.
+    """
     match = re.fullmatch(r"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\.([0-9]{1,9})\.[\w-]+", text, re.ASCII)
     if match:
         session, renewal_count = UUID(match[1]), int(match[2])
@@ -72,21 +75,24 @@ def parse_refresh_token(key: Ed25519PrivateKey, text: str) -> tuple[UUID, int]:
 
 
 async def fetch_account_id(pool: DbPool, session: UUID | None) -> UUID:
-    """Raises SessionOver."""
+    """Return the id of the session's account. Raise SessionOver if the session does not exist."""
     if account := await pool.fetchval(SESSION_ACCOUNT_SQL, session):
         return UUID(str(account))
     raise SessionOver
 
 
 async def renew(pool: DbPool, account: Account, session: UUID, renewal_count: int) -> None:
-    """Raises SessionOver, and ends the session, for a renewal used before: one of the two who have it stole it."""
+    """Advance the session's renewal count, or end the session and raise SessionOver if the token is not valid.
+
+    A refresh token that was used before must have been stolen.
+    """
     if not await pool.fetchval(RENEW_SESSION_SQL, *_active_session_params(account), session, renewal_count):
         await pool.execute(DELETE_SESSION_SQL, session, account.account)
         raise SessionOver
 
 
 async def list_active(pool: DbPool, account: Account, current: UUID | None, language: Language) -> list[SessionShown]:
-    """Those that go on, the last used first."""
+    """Return the account's active sessions, most recently used first."""
     return [
         SessionShown(
             id=row["id"],
@@ -100,12 +106,12 @@ async def list_active(pool: DbPool, account: Account, current: UUID | None, lang
 
 
 async def allow_credential(pool: DbPool, account: UUID, session: UUID | None, credential: UUID | None) -> None:
-    """Let the session go on with a new password, should that take effect; the others end with the old one."""
+    """Keep this session valid under a new password, if that takes effect. Other sessions end with the old password."""
     await pool.execute(ADD_CREDENTIAL_SQL, session, account, credential)
 
 
 async def end(pool: DbPool, account: UUID, session: UUID | None) -> None:
-    """Nothing happens to a session that is over, or somebody else's."""
+    """End a session. Do nothing if it has already ended or belongs to another account."""
     await pool.execute(DELETE_SESSION_SQL, session, account)
 
 
@@ -118,7 +124,7 @@ async def delete_for_account(pool: DbPool, account: UUID) -> None:
 
 
 def _active_session_params(account: Account) -> tuple[UUID, UUID | None, timedelta, timedelta]:
-    """What `GOES_ON` asks."""
+    """Return the query parameters of `IS_ACTIVE_SQL` for this account."""
     return (
         account.account,
         _current_credential(account),
@@ -127,6 +133,8 @@ def _active_session_params(account: Account) -> tuple[UUID, UUID | None, timedel
 
 
 def _current_credential(account: Account) -> UUID | None:
-    """What a session is good for: the password's id, or where there is none yet, since its holder came with a certificate, the
-    account's own. None for an account that was erased."""
+    """Return the credential id to which the account's sessions are bound, or None if the account is erased.
+
+    This is the id of the password hash. If the holder logs in by certificate and has no password, it is the account id.
+    """
     return None if account.erased else account.credential or account.account

@@ -1,4 +1,4 @@
-"""Acts over REST: checked and published as archives, had back, and called for applications."""
+"""REST routes to check, publish and download acts as ZIP archives, and to announce calls for applications."""
 
 from fastapi import APIRouter, Depends, Request, Response, UploadFile
 
@@ -22,7 +22,7 @@ from shared.web.load_shedding import ConcurrencyLimit
 ZIP_MEDIA_TYPE = "application/zip"
 MAX_ARCHIVE_MEGABYTES = 5
 ACT_PARSING_CONCURRENCY_LIMIT = Depends(ConcurrencyLimit(1, retry_after_seconds=2))
-"""Each takes a processor for a second, and some hundred megabytes."""
+"""Parsing an act takes about a second of CPU time and several hundred megabytes, so only one is parsed at a time."""
 
 router = APIRouter(prefix=PREFIX, tags=["acts"])
 
@@ -33,7 +33,7 @@ router = APIRouter(prefix=PREFIX, tags=["acts"])
     dependencies=[ACT_PARSING_CONCURRENCY_LIMIT, Depends(allow(Role.OPERATOR)), Depends(no_key_needed)],
 )
 async def check(file: UploadFile, language: RequestLanguage) -> ActChecked:
-    """A ZIP archive of the act's folder. What is wrong is told with file and line; nothing is kept."""
+    """Validate a ZIP archive of an act's folder. Errors are reported with file and line. Nothing is stored."""
     return build_check_response(await parse_act(await file.read()), language)
 
 
@@ -44,7 +44,10 @@ async def check(file: UploadFile, language: RequestLanguage) -> ActChecked:
     dependencies=[ACT_PARSING_CONCURRENCY_LIMIT],
 )
 async def publish(file: UploadFile, by: ByOperator, language: RequestLanguage) -> ActAccepted:
-    """The same archive again changes nothing. Cases that run keep the edition that they began with."""
+    """Publish an act from a ZIP archive of its folder.
+
+    Publishing the same archive again changes nothing. Running cases keep the edition they started with.
+    """
     archive = await file.read()
     act = await parse_act(archive)
     accepted = await by.execute(handlers.publish_act, act, archive)
@@ -64,6 +67,7 @@ async def list_acts(request: Request, _: OperatorCaller, language: RequestLangua
     responses=openapi.describe_file_response(ZIP_MEDIA_TYPE),
 )
 async def download_act_archive(act: str, request: Request, caller: OperatorCaller) -> Response:
+    """Return the ZIP archive from which the act was last published."""
     archive = (await (await begin_read_work(request, caller)).load(Act, Act.create_id(act))).archive_bytes
     if archive is None:
         raise NotFound
@@ -77,17 +81,24 @@ async def download_act_archive(act: str, request: Request, caller: OperatorCalle
     summary="Publish a region's own act with this procedure: what is asked is its own, all else is taken over",
 )
 async def publish_regional_copy(act: str, procedure: str, by: ByOperator, command: TakeOver) -> Accepted:
-    """Its archive can be had from then on, with a mark wherever it is to be compared with the region's text."""
+    """Copy an act for another region, replace the details given in the request, and publish the copy.
+
+    The new archive can then be downloaded. It marks every place that should be compared with the region's own text.
+    """
     return await by.execute(handlers.adapt_act_for_region, act, procedure, command)
 
 
 @router.post("/procedures/{act}/{procedure}/calls", summary="Announce a call for applications, or move one")
 async def announce_call(act: str, procedure: str, by: ByOperator, command: AnnounceCall) -> Accepted:
-    """Another edition: cases filed before keep theirs."""
+    """Publish a new edition of the procedure that contains the call. Cases filed earlier keep their edition."""
     return await by.execute(handlers.announce_call, f"{act}/{procedure}", command)
 
 
 @router.post("/acts/{act}/figures", summary="Say how much a figure is by which this act counts, from a day on")
 async def set_figure(act: str, by: ByOperator, command: SetFigure) -> Accepted:
-    """For cases that run too; what was counted before stays. Another sum for the same day puts it right."""
+    """Set the amount of a figure such as the monthly calculation index (MCI).
+
+    It also applies to running cases, but amounts already calculated do not change. To correct a figure, send another
+    amount for the same day.
+    """
     return await by.execute(handlers.set_figure, act, command)

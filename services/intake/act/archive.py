@@ -1,5 +1,7 @@
-"""The archive in which an act comes, whoever packed it: with a folder around it or without, names in an encoding of Windows, and
-what other systems leave behind. How large its files are is believed, since no more than that is ever unpacked.
+"""Pack and unpack the ZIP archive of an act.
+
+Unpacking accepts an enclosing folder, file names in a Windows encoding, and junk files from other systems. The declared
+file sizes can be trusted, because no more than the declared size is ever unpacked.
 """
 
 import zlib
@@ -20,17 +22,17 @@ from services.intake.act.refusals import (
 
 ACT_FILE_NAME = "act.yaml"
 ACT_FILE_SUFFIXES = (".yaml", ".yml", ".typ")
-"""What an act is written in. Whatever else lies beside it is nobody's business."""
+"""The file types that make up an act. Other files in the archive are ignored."""
 MAX_FILES = 1000
 MAX_UNPACKED_MEGABYTES = 10
-# Of a file's flags.
 ZIP_UTF8_FLAG = 0x800
 ZIP_ENCRYPTED_FLAG = 0x1
+
 MAX_NAMES_IN_ERROR = 10
 
 
 def pack_act(folder: Path) -> bytes:
-    """The files of the act in this folder."""
+    """Return a ZIP archive of the act's files in this folder."""
     buffer = BytesIO()
     with ZipFile(buffer, "w", ZIP_DEFLATED, strict_timestamps=False) as archive:
         for name in sorted(path.relative_to(folder) for path in folder.rglob("*") if path.is_file()):
@@ -40,7 +42,7 @@ def pack_act(folder: Path) -> bytes:
 
 
 def unpack_act(archive: Path, target: Path) -> None:
-    """Lay the act's files there, `act.yaml` at the top. Raises what is wrong with the archive."""
+    """Extract the act's files into a folder, with `act.yaml` at the top. Raise a refusal if the archive is invalid."""
     try:
         with ZipFile(archive) as zip_file:
             named_entries = ((_decode_entry_name(entry), entry) for entry in zip_file.infolist() if not entry.is_dir())
@@ -59,20 +61,24 @@ def unpack_act(archive: Path, target: Path) -> None:
 
 
 def _is_act_file(name: PurePath) -> bool:
-    """Also what Notepad has called `grant.yaml.txt`: it is refused by its name, and not passed over."""
+    """Return whether the file name has one of an act's file types.
+
+    A name such as `grant.yaml.txt`, which Notepad produces, also counts, so that it is rejected later and not silently
+    skipped.
+    """
     return name.name.lower().removesuffix(".txt").endswith(ACT_FILE_SUFFIXES)
 
 
 def _is_junk_file(name: PurePath) -> bool:
-    """What macOS, Git and editors leave beside the files, under names like theirs."""
+    """Return whether the file is a hidden or temporary file left by macOS, Git or an editor."""
     return any(segment.startswith((".", "~$", "__MACOSX")) for segment in name.parts)
 
 
 def _decode_entry_name(entry: ZipInfo) -> PurePosixPath:
-    """As whoever packed it reads it: without a flag for UTF-8 it may be in that all the same, or in the encoding of Windows."""
+    """Return a ZIP entry's path. Without the UTF-8 flag, try UTF-8 first and then the Windows encoding cp866."""
     name = entry.filename
     if not entry.flag_bits & ZIP_UTF8_FLAG:
-        raw_name = name.encode("cp437")  # as Python has read it
+        raw_name = name.encode("cp437")  # undo the decoding that zipfile applied
         try:
             name = raw_name.decode()
         except UnicodeDecodeError:
@@ -81,7 +87,7 @@ def _decode_entry_name(entry: ZipInfo) -> PurePosixPath:
 
 
 def _find_act_folder(names: Collection[PurePosixPath]) -> PurePosixPath:
-    """The folder of the act. Raises NoActInArchive, SeveralActs."""
+    """Return the shallowest folder that contains `act.yaml`. Raise NoActInArchive or SeveralActs."""
     acts = sorted(
         (name.parent for name in names if name.name == ACT_FILE_NAME), key=lambda folder: (len(folder.parts), folder)
     )
@@ -94,7 +100,7 @@ def _find_act_folder(names: Collection[PurePosixPath]) -> PurePosixPath:
 
 
 def _validate_entries(entries: Collection[ZipInfo]) -> None:
-    """Raises ArchiveTooLarge, LockedArchive."""
+    """Raise ArchiveTooLarge if the files exceed the limits, or LockedArchive if any file is encrypted."""
     if len(entries) > MAX_FILES or sum(entry.file_size for entry in entries) > MAX_UNPACKED_MEGABYTES * 1_000_000:
         raise ArchiveTooLarge(files=MAX_FILES, megabytes=MAX_UNPACKED_MEGABYTES)
     if any(entry.flag_bits & ZIP_ENCRYPTED_FLAG for entry in entries):
@@ -102,7 +108,7 @@ def _validate_entries(entries: Collection[ZipInfo]) -> None:
 
 
 def _read_entry(zip_file: ZipFile, entry: ZipInfo) -> bytes:
-    """Asked for by its stated size, it can't unpack to more. Raises BrokenArchive."""
+    """Read at most the declared size of a ZIP entry. Raise BrokenArchive if its checksum does not match."""
     with zip_file.open(entry) as stream:
         content = stream.read(entry.file_size)
     if zlib.crc32(content) != entry.CRC:

@@ -1,4 +1,4 @@
-"""What an operator can do with a procedure."""
+"""The commands available to an operator for a procedure."""
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
@@ -20,12 +20,13 @@ OPTIONAL_FIELD_DEFAULTS: dict[str, Any] = {"also": [], "units": None, "offices":
 def list_available_commands(
     edition: Edition, sibling_editions: Iterable[Edition], entered: EnteredFigures, now: datetime, language: Language
 ) -> Iterator[Offer]:
-    """`edition`: the last one of the procedure; `beside`: the others of its act."""
+    """Yield the operator's available commands for a procedure.
+
+    `edition` is the procedure's latest edition. `sibling_editions` are the other procedures of its act.
+    """
     act, _, procedure = edition.code.partition("/")
-    path_params, example = (
-        {"act": act, "procedure": procedure},
-        {"code": act},
-    )  # it is there, so nothing is written to try it
+    # this code exists, so a dry run writes nothing
+    path_params, example = {"act": act, "procedure": procedure}, {"code": act}
     local_now = now.astimezone(ZoneInfo(edition.act.zone)).replace(tzinfo=None)
     if calls := edition.procedure.calls:
         upcoming_calls = {
@@ -67,7 +68,7 @@ def list_available_commands(
 
 
 def _optional_field_schemas(act: Act, has_others: bool, language: Language) -> dict[str, Any]:
-    """What only some acts have."""
+    """Return the schemas of the `TakeOver` fields that only some acts need, if this act needs them."""
     fields = get_body_schema(api.publish_regional_copy)["properties"]
     offices = {
         code: fields["name"] | {"title": getattr(office.title, language)}

@@ -1,4 +1,7 @@
-"""Calls for applications in an edition: another one is another edition, and cases filed before keep theirs."""
+"""Add calls for applications to an edition.
+
+Each change creates a new edition. Cases filed earlier keep their edition.
+"""
 
 from collections.abc import Collection, Sequence
 from typing import Any
@@ -9,7 +12,10 @@ from shared.procedure.calls import Call, Calls, local_time_to_instant
 
 
 def with_call(edition: Edition, call: Call, instead: str | None = None) -> Edition:
-    """`instead`: the code of the call in whose place it stands. Raises TakesApplicationsAlways, CallsOverlap."""
+    """Return a copy of the edition with this call added. `instead` is the code of a call that it replaces.
+
+    Raise TakesApplicationsAlways if the procedure has no calls, or CallsOverlap.
+    """
     if (calls := edition.procedure.calls) is None:
         raise TakesApplicationsAlways
     others = [other for other in calls.announced if other.code != instead]
@@ -22,8 +28,10 @@ def with_call(edition: Edition, call: Call, instead: str | None = None) -> Editi
 
 
 def merge_announced_calls(edition: Edition, earlier: Sequence[Edition], announced: Collection[str]) -> Edition:
-    """As its files have it, with the calls that were `announced` or moved beside them. Files win where they say something new:
-    one that only has a call as it was before doesn't move it back."""
+    """Return the edition from the files, plus the calls that were `announced` or moved through the API.
+
+    A call in the files wins only if it is new. A file that still has a call's old dates does not move the call back.
+    """
     if (calls := edition.procedure.calls) is None or not earlier:
         return edition
     latest_announced = [call for call in list_calls(earlier[-1]) if call.code in announced]

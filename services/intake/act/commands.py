@@ -1,4 +1,4 @@
-"""What may be asked of acts: the commands, as they come over REST."""
+"""Request bodies of the commands that copy an act, announce a call for applications or set a figure."""
 
 from datetime import date
 from decimal import Decimal
@@ -15,7 +15,7 @@ from shared.web.commands import REJECT_THOUSANDS_SEPARATORS, STORABLE_TEXT_PATTE
 
 
 def _validate_time_zone(zone: str) -> str:
-    """Raises UnknownZone."""
+    """Return the time zone name, or raise UnknownZone if there is no such zone."""
     try:
         get_zone(zone)
     except NoZone:
@@ -24,7 +24,7 @@ def _validate_time_zone(zone: str) -> str:
 
 
 class TakeOver(Command):
-    """Write a region's own act from one that there is: what is asked is its own, all else is taken over."""
+    """Create a region's own act from an existing act. These fields are replaced and everything else is copied."""
 
     code: Code = Field(description="Of the act", examples=["abai-2027"])
     name: Names = Field(description="Who provides the service")
@@ -69,12 +69,12 @@ class TakeOver(Command):
 
     @property
     def provider(self) -> str:
-        """Its code: the act's without the year."""
+        """The provider's code, which is the act's code without the year."""
         return self.code.rstrip("0123456789").rstrip("-") or self.code
 
 
 class AnnounceCall(Command):
-    """From when until when applications are taken."""
+    """Announce the period in which applications are accepted."""
 
     opens: Instant = Field(examples=["2031-03-03T09:00:00+05:00"])
     closes: Instant = Field(examples=["2031-03-14T17:59:00+05:00"])
@@ -82,7 +82,7 @@ class AnnounceCall(Command):
 
 
 class SetFigure(Command):
-    """How much it is from a day on, and what says so."""
+    """Set the amount of a statutory figure from a given day, with the legal source of that amount."""
 
     figure: Code = Field(examples=["mci"])
     tenge: Annotated[

@@ -1,7 +1,7 @@
-"""An act that is changed here: published in an archive, or given another call for applications.
+"""The aggregate for an act that was published from an archive or given a call for applications.
 
-Its editions are public facts of their own; what stands here keeps two changes at once from losing one, and the archive, so that
-whoever amends the act next year finds its files.
+Editions are separate integration events. This aggregate prevents concurrent changes from overwriting each other. It
+also keeps the archive, so that the act can be amended later.
 """
 
 from base64 import b64decode, b64encode
@@ -16,8 +16,12 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class Act(Aggregate):
-    """`archive`: as it came last, in base 64; sealed, since it may name who signs. `undecided`: what lint said of it then.
-    `calls`: by procedure, the codes of those that were announced or moved here, and so stand in no file."""
+    """An act that was changed through the API.
+
+    `archive` is the last uploaded archive in base64. It is encrypted because it may name signatories. `undecided` holds
+    the lint remarks on that archive. `calls` maps each procedure to the codes of calls that were announced or moved
+    through the API and so are in no file.
+    """
 
     class Started(Aggregate.Created):
         code: str
@@ -43,11 +47,11 @@ class Act(Aggregate):
 
     @property
     def archive_bytes(self) -> bytes | None:
-        """The archive, where it was published in one."""
+        """The uploaded ZIP archive, or None if the act was not published from one."""
         return b64decode(self.archive.text) if self.archive and self.archive.text else None
 
     def publish(self, office: UUID, archive: bytes, undecided: Iterable[Remark]) -> None:
-        """`office`: under whose key it is kept. The same again changes nothing."""
+        """Store the archive, encrypted with the key of `office`. Do nothing if the archive is unchanged."""
         if self.archive_bytes != archive:
             self._published(Personal(person=office, text=b64encode(archive).decode()), tuple(undecided))
 
@@ -57,7 +61,7 @@ class Act(Aggregate):
 
     @event(CallAnnounced)
     def record_call(self, procedure: str, call: str) -> None:
-        """The call itself stands in the procedure's editions."""
+        """Record that a call was announced through the API. The call's dates are stored in the procedure's editions."""
         self.calls.setdefault(procedure, set()).add(call)
 
 

@@ -1,4 +1,6 @@
-"""The figures by which an act counts, and from when one is lacking."""
+"""Find the statutory figures that an act uses, such as the monthly calculation index, and the years they are missing
+for.
+"""
 
 from collections.abc import Iterable, Iterator
 from datetime import date, timedelta
@@ -9,7 +11,7 @@ from shared.procedure.figures import EnteredFigures, Figure, MissingFigure, get_
 from shared.procedure.format import Procedure
 
 NEXT_YEAR_NOTICE_PERIOD = timedelta(days=21)
-"""So long before New Year the next year's is asked for: the budget's law is out by then."""
+"""How long before New Year the operator is asked for next year's figure. The budget law is published by then."""
 
 
 def list_figure_codes(editions: Iterable[Edition]) -> list[str]:
@@ -31,6 +33,6 @@ def find_figure(code: str, day: date, entered: EnteredFigures) -> Figure | None:
 
 
 def find_missing_figure_date(act: Act, code: str, today: date, entered: EnteredFigures) -> date | None:
-    """The New Year's Day of the year for which it is needed, now or soon, and not known."""
+    """Return 1 January of the year for which the figure is missing and needed now or soon, or None."""
     needed = (day for day in (today, today + NEXT_YEAR_NOTICE_PERIOD) if act.in_force.includes(day))
     return next((date(day.year, 1, 1) for day in needed if not find_figure(code, day, entered)), None)

@@ -1,4 +1,4 @@
-"""What is done with acts: published in an archive, given another call for applications, or a figure."""
+"""Command handlers that publish or copy an act, announce a call for applications, or set a figure."""
 
 import asyncio
 from collections.abc import Iterable, Sequence
@@ -54,7 +54,10 @@ from shared.web.commands import ActorContext
 async def adapt_act_for_region(
     work: UnitOfWork, acting: ActorContext, act: str, procedure: str, command: TakeOver
 ) -> str:
-    """Returns the code of the new act. Raises ActThere, NotFound, LettersTaken, ProviderThere."""
+    """Publish a region's adapted copy of an act and return the new act's code.
+
+    Raise ActThere, NotFound, LettersTaken or ProviderThere.
+    """
     editions = await load_edition_contents(work.store)
     if command.code in {edition.act.code for edition in editions}:
         raise ActThere
@@ -74,7 +77,10 @@ async def adapt_act_for_region(
 
 
 async def _locate_act_folder(work: UnitOfWork, code: str, temp_dir: Path) -> Path:
-    """The folder of an act at hand: its own, or one with the files that it was published with. Raises NotFound."""
+    """Return the folder with an act's files. Unpack its published archive if the act has no folder of its own.
+
+    Raise NotFound if it has neither.
+    """
     if folder := find_act_folder(code):
         return folder
     if (archive := (await work.load(Act, Act.create_id(code))).archive_bytes) is None:
@@ -85,7 +91,10 @@ async def _locate_act_folder(work: UnitOfWork, code: str, temp_dir: Path) -> Pat
 
 
 async def publish_act(work: UnitOfWork, _: ActorContext, act: ParsedAct, archive: bytes) -> str:
-    """All of its editions and papers, or nothing. Raises ActOfTheProduct, PrefixTaken, OfficeTaken."""
+    """Publish all editions and document templates of an act atomically.
+
+    Raise ActOfTheProduct, PrefixTaken or OfficeTaken.
+    """
     aggregate = await work.find(Act, Act.create_id(act.code)) or Act(act.code)
     await _require_no_collisions(work, act)
     offices = [derive_provider_key_id(located.published.edition.procedure.provider.code) for located in act.editions]
@@ -105,7 +114,10 @@ async def publish_act(work: UnitOfWork, _: ActorContext, act: ParsedAct, archive
 
 
 async def publish_from_folder(work: UnitOfWork, published: PublishedEdition) -> str:
-    """As at every start; files that were changed take no call away that was announced here. Returns its digest."""
+    """Publish an edition read from a folder, as every startup does, and return its digest.
+
+    Changed files do not remove calls that were announced through the API.
+    """
     edition = published.edition
     if await work.load_events(published.digest):
         return published.digest
@@ -117,7 +129,10 @@ async def publish_from_folder(work: UnitOfWork, published: PublishedEdition) -> 
 
 
 async def _remarks_on_missing_procedures(work: UnitOfWork, act: ParsedAct) -> list[Remark]:
-    """Whoever deletes a procedure's file would take it for ended."""
+    """Return a remark for each published procedure that the archive lacks.
+
+    An operator who deletes a procedure's file might wrongly assume that this ends the procedure.
+    """
     previous = {e.procedure.code for e in await load_edition_contents(work.store) if e.act.code == act.code}
     missing = sorted(previous - {located.published.edition.procedure.code for located in act.editions})
     what = "the procedure {code} isn't in this archive, so its published edition stays in use"
@@ -132,7 +147,11 @@ async def _remarks_on_missing_procedures(work: UnitOfWork, act: ParsedAct) -> li
 
 
 async def _require_no_collisions(work: UnitOfWork, act: ParsedAct) -> None:
-    """Two providers whose numbers begin alike would give two applications the same one. Who never gave any can be replaced."""
+    """Refuse an act whose code is built in, or whose number prefix or offices belong to another provider.
+
+    Two providers with one prefix would issue the same application number. A provider that never issued a number can be
+    replaced.
+    """
     if act.code in map(read_act_code, find_act_folders(BUILT_IN_ACTS_DIR)):
         raise ActOfTheProduct(file=ACT_FILE_NAME, line=act.line, act=act.code)
     editions, numbered = await load_edition_contents(work.store), await providers_with_numbers(work.store.pool)
@@ -148,7 +167,11 @@ async def _require_no_collisions(work: UnitOfWork, act: ParsedAct) -> None:
 
 
 def _require_unique_offices(act: ParsedAct, known_editions: Sequence[Edition]) -> None:
-    """Roles are held by an office's code alone. Acts of one provider share theirs, and an act keeps those that it has."""
+    """Raise OfficeTaken if the act adds an office code that an unrelated act uses.
+
+    Roles are granted by office code alone. Acts of one provider share their offices, and an act keeps the offices it
+    already has.
+    """
     own_editions = [located.published.edition for located in act.editions]
     providers = {edition.procedure.provider.code for edition in own_editions}
     related = {e.act.code for e in known_editions if e.act.code == act.code or e.procedure.provider.code in providers}
@@ -161,12 +184,12 @@ def _require_unique_offices(act: ParsedAct, known_editions: Sequence[Edition]) -
 
 
 def _grant_scopes(editions: Iterable[Edition]) -> set[str]:
-    """For whom roles are held."""
+    """Return the provider and office codes for which roles can be granted under these editions."""
     return {place for e in editions for place in (e.procedure.provider.code, *e.act.office_scopes())}
 
 
 async def _publish_document_templates(work: UnitOfWork, act: ParsedAct) -> None:
-    """Where they are others than before."""
+    """Publish the act's document templates and requisites if they differ from the published ones."""
     if await load_document_settings(work, act.code) != ActDocumentSettings(
         act.templates, parse_requisites(act.requisites)
     ):
@@ -178,9 +201,9 @@ async def _publish_document_templates(work: UnitOfWork, act: ParsedAct) -> None:
 
 
 async def announce_call(work: UnitOfWork, _: ActorContext, procedure: str, command: AnnounceCall) -> str:
-    """In the edition that is in force when it opens, and in the last one, which stays the last.
+    """Add a call to the edition in force when it opens, and to the latest edition, which remains the latest.
 
-    Raises NotInForce, ClosesBeforeItOpens, CallOver, UnknownCall, TakesApplicationsAlways, CallsOverlap.
+    Raise NotInForce, ClosesBeforeItOpens, CallOver, UnknownCall, TakesApplicationsAlways or CallsOverlap.
     """
     act = procedure.partition("/")[0]
     aggregate, known_editions = (
@@ -214,7 +237,7 @@ async def announce_call(work: UnitOfWork, _: ActorContext, procedure: str, comma
 
 
 async def set_figure(work: UnitOfWork, _: ActorContext, act: str, command: SetFigure) -> str:
-    """Raises NotFound where no such act counts by such a figure."""
+    """Publish a figure's amount. Raise NotFound if the act does not exist or does not use this figure."""
     if command.figure not in list_figure_codes(e for e in await load_edition_contents(work.store) if e.act.code == act):
         raise NotFound
     await work.prepare_to_record(figures_subject(act))

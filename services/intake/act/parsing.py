@@ -1,6 +1,7 @@
-"""An act as it came, read in a process of its own: its data and templates may do without end what they never should.
+"""Parse an uploaded act in a subprocess with memory and time limits, because its data and templates are untrusted.
 
-What can't run is all that is wrong with it; what lint says beside that is still to be decided, and hinders nothing.
+Only errors that would stop the act from running are fatal. Other lint findings are reported as open questions and do
+not block publishing.
 """
 
 from collections.abc import Iterator
@@ -40,11 +41,11 @@ from shared.texts.languages import LANGUAGES
 from shared.texts.sentences import message_in_language, translate
 
 PARSING_LIMITS = ResourceLimits(1 << 30, 10)
-"""The largest act at hand takes a second, with templates of its own two."""
+"""Memory and time limits for parsing. The largest known act takes one second, or two with its own templates."""
 
 
 class LocatedEdition(NamedTuple):
-    """A procedure as it will run; `file`, `line`: where it says how its provider's numbers begin."""
+    """An edition ready to publish, with the file and line that define its provider's number prefix."""
 
     published: PublishedEdition
     file: str
@@ -53,8 +54,11 @@ class LocatedEdition(NamedTuple):
 
 @dataclass
 class ParsedAct:
-    """`line`, `offices_line`: where act.yaml says its code, and its offices; `templates`: by their place; `requisites`: by
-    provider, as JSON; `undecided`: what lint says."""
+    """The result of parsing an act's archive.
+
+    `line` and `offices_line` are the lines of act.yaml that define the code and the offices. `templates` is keyed by
+    relative path. `requisites` holds JSON per provider. `undecided` holds the lint findings.
+    """
 
     line: int = 1
     offices_line: int = 1
@@ -69,7 +73,11 @@ class ParsedAct:
 
 
 async def parse_act(archive: bytes) -> ParsedAct:
-    """Raises WrongAct with all that is wrong in its files, ActTakesTooMuch, and what is wrong with the archive."""
+    """Unpack and parse an act's archive.
+
+    Raise WrongAct with all errors in its files, ActTakesTooMuch if a limit is exceeded, or a refusal about the archive
+    itself.
+    """
     parsed, errors = ParsedAct(), list[Remark]()
 
     async def on_message(message: list[Any]) -> None:
@@ -99,7 +107,7 @@ async def parse_act(archive: bytes) -> ParsedAct:
     return parsed
 
 
-# -- in that process
+# -- runs in the subprocess
 
 
 def _parse_in_subprocess(act: Path, send: SendMessage) -> None:
@@ -155,7 +163,10 @@ def _find_line(path: Path, *loc: str) -> int | None:
 
 
 def _find_misplaced_files(act: Path, procedures: set[str]) -> Iterator[FileFault]:
-    """Files in a place where nobody looks for them: whoever wrote one would take it for published."""
+    """Yield an error for each file in a location that is never read.
+
+    Its author would wrongly assume it was published.
+    """
     for path in sorted(path for path in act.rglob("*") if path.is_file()):
         relative_path = path.relative_to(act)
         is_template = path.suffix == ".typ" and relative_path.parent in (

@@ -1,4 +1,4 @@
-"""Acts as they are now, each with what was last said of it when it came in an archive."""
+"""The query that lists all acts, each with the lint remarks on its last published archive."""
 
 from itertools import groupby
 

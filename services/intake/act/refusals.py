@@ -1,31 +1,31 @@
-"""Why an act can't be published, or a call for applications announced."""
+"""Errors raised when an act cannot be published or a call for applications cannot be announced."""
 
 from shared.refusal import Refused
 
 
 class NoArchive(Refused):
-    """The file is no ZIP archive."""
+    """The file is not a ZIP archive."""
 
     status = 422
     field = "/file"
 
 
 class LockedArchive(Refused):
-    """The archive asks for a password."""
+    """The archive is protected by a password."""
 
     status = 422
     field = "/file"
 
 
 class BrokenArchive(Refused):
-    """The archive can't be unpacked: cut off on its way, or packed in a way of its own."""
+    """The archive cannot be unpacked. It is truncated or uses an unsupported compression method."""
 
     status = 422
     field = "/file"
 
 
 class ArchiveTooLarge(Refused):
-    """Unpacked it would have more files, or more bytes, than any act."""
+    """The unpacked archive would have too many files or too many bytes."""
 
     status = 422
     field = "/file"
@@ -33,7 +33,7 @@ class ArchiveTooLarge(Refused):
 
 
 class NoActInArchive(Refused):
-    """The `file` that says which act it is isn't in it; `found`: what there is."""
+    """The archive lacks `file`, which identifies the act. `found` lists files that it does contain."""
 
     status = 422
     field = "/file"
@@ -41,7 +41,7 @@ class NoActInArchive(Refused):
 
 
 class SeveralActs(Refused):
-    """Each act comes in an archive of its own; `found`: where there is one."""
+    """The archive contains more than one act. `found` lists their folders."""
 
     status = 422
     field = "/file"
@@ -49,35 +49,35 @@ class SeveralActs(Refused):
 
 
 class ActTakesTooMuch(Refused):
-    """Reading it takes more memory or time than any act: something in it has no end."""
+    """Parsing the act exceeded the memory or time limit, probably because something in it never terminates."""
 
     status = 422
     field = "/file"
 
 
 class WrongAct(Refused):
-    """Its files can't be read, or don't fit each other: the problem lists what is wrong, with file and line."""
+    """The act's files are invalid or inconsistent. The response lists each error with its file and line."""
 
     status = 422
     param_names = ("problems",)
 
 
 class InFile(Refused):
-    """One of its files is wrong as a whole."""
+    """An error or open question that concerns a whole file of the act."""
 
     status = 422
     param_names = ("file", "what")
 
 
 class AtLine(Refused):
-    """At this place of its files something is wrong, or still to be decided."""
+    """An error or open question at a given line of one of the act's files."""
 
     status = 422
     param_names = ("file", "line", "what")
 
 
 class ActOfTheProduct(Refused):
-    """An act of this code comes along with the program."""
+    """A built-in act already has this code."""
 
     status = 422
     field = "/file"
@@ -85,7 +85,7 @@ class ActOfTheProduct(Refused):
 
 
 class PrefixTaken(Refused):
-    """Another provider's numbers begin so, and two applications would have the same."""
+    """Another provider uses this prefix for application numbers, so two applications could get the same number."""
 
     status = 422
     field = "/file"
@@ -101,7 +101,7 @@ class OfficeTaken(Refused):
 
 
 class LettersTaken(Refused):
-    """The same, where one writes no files but fills in a form."""
+    """Another provider uses this number prefix. This is the form of PrefixTaken for an act created from a web form."""
 
     status = 422
     field = "/prefix"
@@ -109,7 +109,7 @@ class LettersTaken(Refused):
 
 
 class UnknownZone(Refused, ValueError):
-    """The database of time zones has none of this name. A ValueError too, so that the field says it."""
+    """There is no time zone with this name. This is also a ValueError, so that validation reports it on the field."""
 
     status = 422
 
@@ -122,7 +122,10 @@ class ActThere(Refused):
 
 
 class ProviderThere(Refused):
-    """Acts whose codes differ by the year alone have one provider, whose officials would see the cases of both."""
+    """The act's code implies an existing provider that has a different number prefix.
+
+    Acts whose codes differ only by year share one provider, whose officials would see the cases of both.
+    """
 
     status = 422
     field = "/code"
@@ -130,19 +133,19 @@ class ProviderThere(Refused):
 
 
 class RegisteredBeforeAdopted(Refused, ValueError):
-    """One of the two days is a slip."""
+    """The act's registration date is before its adoption date."""
 
     status = 422
 
 
 class InForceBeforeAdopted(Refused, ValueError):
-    """One of the two days is a slip."""
+    """The act's first day in force is before its adoption date."""
 
     status = 422
 
 
 class WrongUnit(Refused, ValueError):
-    """A line names no settlement, several, or one that was named before."""
+    """A line of the settlement list names no settlement, several settlements, or a duplicate."""
 
     status = 422
     param_names = ("line",)
@@ -160,7 +163,7 @@ class ClosesBeforeItOpens(Refused):
 
 
 class CallOver(Refused):
-    """The call would be over already."""
+    """The call's closing time is in the past."""
 
     status = 422
     field = "/closes"
@@ -175,7 +178,7 @@ class UnknownCall(Refused):
 
 
 class CallsOverlap(Refused):
-    """Another call is open then."""
+    """The call overlaps another call for applications."""
 
     status = 422
     field = "/opens"

@@ -1,7 +1,10 @@
-"""A region's own act, written from one that there is. Who provides the service, its numbers, dates, zone and places are its own;
-all else is kept, and marked wherever it has to be compared with the region's text."""
+"""Write a region's own act as an adapted copy of an existing act.
 
-# ruff: noqa: ARG002 (PyYAML asks its dumper more than this one looks at)
+The provider, act numbers, dates, time zone and settlements are replaced. Everything else is copied and marked for
+comparison with the region's legal text.
+"""
+
+# ruff: noqa: ARG002 (PyYAML passes its dumper arguments that this one does not use)
 
 import json
 import re
@@ -28,19 +31,20 @@ from shared.texts import strict_yaml
 from shared.texts.languages import LANGUAGES
 from shared.texts.sentences import message_in_language, translate
 
-# Characters of a line, and of what is written on one, in braces.
 MAX_LINE_LENGTH = 130
 MAX_INLINE_LENGTH = 115
+"""YAML mappings and lists shorter than this many characters are written on one line."""
+
 UNMARKED_ACT_KEYS = ("code", "number", "adopted", "registered", "in_force", "zone", "calendar", "unnamed_part")
 UNMARKED_PROCEDURE_KEYS = ("code", "provider", "demonstration")
-"""What needn't be compared: it was asked, or is the house's."""
+"""Keys that need no comparison with the legal text, because they come from the request or are built in."""
 REGISTER_OUTCOME_PREFIX = "register."
 TOP_LEVEL_KEY_PATTERN = re.compile(r"(\w+):")
 ACTION_LINE_PREFIX = "  - code: "
 
 
 class _Dumper(yaml.SafeDumper):
-    """As people write these files: on one line what is short, lists indented, nothing by reference."""
+    """A YAML dumper that imitates handwritten files: short values inline, lists indented, no aliases."""
 
     def represent_mapping(self, tag: str, mapping: Any, flow_style: bool | None = None) -> yaml.MappingNode:
         return super().represent_mapping(tag, mapping, _is_short(mapping))
@@ -60,7 +64,10 @@ def _is_short(value: Any) -> bool:
 
 
 def write_regional_copy(source: Path, procedure: str, command: TakeOver, target: Path) -> None:
-    """`source`: the folder of the act that has this procedure. Raises NotFound, InvalidRegulation."""
+    """Write the region's act files into a folder. `source` is the folder of the act that has this procedure.
+
+    Raise NotFound or InvalidRegulation.
+    """
     procedures_by_code = {
         parsed.code: (path, parsed) for path in procedure_files(source) for parsed in [read_file(path, Procedure)]
     }
@@ -91,8 +98,11 @@ def write_regional_copy(source: Path, procedure: str, command: TakeOver, target:
 
 
 def _regional_code(code: str, copied: Procedure, command: TakeOver) -> str:
-    """Roles are held by the codes of offices and settlements, so another provider's begin with its own: else two districts would
-    have one akimat, which decides the cases of both."""
+    """Return an office or settlement code with the new provider's code as its prefix.
+
+    Roles are granted by these codes. Without the prefix, two districts would share one akimat, which would decide the
+    cases of both.
+    """
     source_provider = copied.provider.code
     return (
         code
@@ -108,7 +118,7 @@ def _load_yaml(path: Path) -> Any:
 def _adapt_act(
     act: dict[str, Any], copied: Sequence[Procedure], command: TakeOver, offices: Mapping[str, str]
 ) -> dict[str, Any]:
-    """`offices`: the new codes of the single ones."""
+    """Return the act's data with the region's details. `offices` maps the codes of region-wide offices to new codes."""
     title = translate("Act no. {number}, {day}", number=command.number, day=command.adopted)
     new_codes = {code: offices.get(code, code) for code in act.get("offices", {})} | {
         copied[0].provider.code: command.provider
@@ -140,7 +150,7 @@ def _adapt_act(
 
 
 def _replace_office_codes(offices: Mapping[str, str], data: Any, key: str = "") -> Any:
-    """A procedure's data with the new codes of offices: where one acts, and where a way depends on its having registered."""
+    """Return a procedure's data with new office codes, both for actors and in conditions on the registering office."""
     if isinstance(data, dict):
         return {name: _replace_office_codes(offices, value, name) for name, value in data.items()}
     if isinstance(data, list):
@@ -153,7 +163,10 @@ def _replace_office_codes(offices: Mapping[str, str], data: Any, key: str = "") 
 
 
 def _adapt_procedure(procedure: dict[str, Any], calendar_name: str, command: TakeOver) -> dict[str, Any]:
-    """Calls are announced by and by, and the region's own figures entered."""
+    """Return a procedure's data for the new provider, without announced calls and with the region's own figures.
+
+    The operator announces calls and enters those figures later.
+    """
     procedure["provider"] |= {
         "code": command.provider,
         "title": command.name.model_dump(),
@@ -176,7 +189,10 @@ def _iter_days(since: date) -> Iterator[date]:
 
 
 def _write_marked_yaml(path: Path, data: Mapping[str, Any], unmarked_keys: Collection[str]) -> None:
-    """`own`: what isn't marked. Of actions each is marked by itself."""
+    """Write a YAML file and mark each top-level key for review, except `unmarked_keys`.
+
+    Each action is marked separately.
+    """
     path.parent.mkdir(parents=True, exist_ok=True)
     text = yaml.dump(dict(data), Dumper=_Dumper, allow_unicode=True, sort_keys=False, width=MAX_LINE_LENGTH)
     section, lines = "", list[str]()

@@ -1,4 +1,4 @@
-"""What is said about one place in an act's files: that it is wrong, or still to be decided."""
+"""A remark on one location in an act's files: an error or an open question."""
 
 from pydantic import BaseModel, ConfigDict
 
@@ -9,7 +9,10 @@ from shared.texts.sentences import TranslatedMessage
 
 
 class Remark(BaseModel):
-    """`line`: none where it is about the file as a whole; `says`: in each language."""
+    """An error or open question in an act's file.
+
+    `line` is None for the whole file. `says` is the text in each language.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -19,7 +22,10 @@ class Remark(BaseModel):
 
     @property
     def as_refusal(self) -> Refused:
-        """Its place stands in the sentence, for people, and in the pointer, for programs."""
+        """The remark as a refusal.
+
+        The location is in the message, for people, and in the JSON pointer, for programs.
+        """
         message, pointer = TranslatedMessage(**self.says), f"/file/{self.file.replace('~', '~0').replace('/', '~1')}"
         if self.line is None:
             return InFile(file=self.file, what=message).for_field(pointer)

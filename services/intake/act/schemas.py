@@ -1,4 +1,4 @@
-"""What is read of acts."""
+"""Response schemas for acts."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date
@@ -19,7 +19,7 @@ from shared.web.problem import FieldProblem
 
 
 class ActChecked(BaseModel):
-    """An act that can run."""
+    """The result of validating an act that has no errors."""
 
     act: str = Field(examples=["example-2031"])
     procedures: list[str] = Field(examples=[["support"]])
@@ -31,7 +31,7 @@ class ActAccepted(Accepted, ActChecked):
 
 
 class FigureShown(BaseModel):
-    """A sum by which an act counts, as it is today."""
+    """A statutory figure that an act uses, such as the monthly calculation index, with today's amount."""
 
     code: str = Field(examples=["mci"])
     title: Names
@@ -66,7 +66,7 @@ def build_act_response(
     undecided: Sequence[Remark] | None,
     language: Language,
 ) -> ActShown:
-    """`undecided`: None for an act that came in no archive."""
+    """Build the response for an act. `undecided` is None if the act was not published from an archive."""
     return ActShown(
         code=act.code,
         title=act.title,

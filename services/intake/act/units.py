@@ -1,4 +1,7 @@
-"""The settlements of a region as its operator lists them: a line each, «Ақсуат / Аксуат / Aksuat» or one name for all."""
+"""Parse an operator's list of a region's settlements.
+
+Each line has three names, as in «Ақсуат / Аксуат / Aksuat», or one name for all languages.
+"""
 
 import re
 
@@ -12,12 +15,15 @@ TO_LATIN = str.maketrans(
 )
 
 NAME_SEPARATOR_PATTERN = re.compile(r"(?<!\b\w)/|/(?!\w\b)")
-"""A slash between two names; that of an abbreviation, «с/о Қарауыл», is none."""
+"""Matches a slash between two names, but not the slash in an abbreviation such as «с/о Қарауыл»."""
 LIST_SEPARATOR_PATTERN = re.compile("[,;]")
 
 
 def parse_settlements(text: str) -> dict[str, Names]:
-    """By a code made of the first name, so that next year's act finds the same officials there. Raises WrongUnit."""
+    """Return the settlements' names by code. Raise WrongUnit for an invalid line.
+
+    The code is derived from the first name, so that officials keep their roles under next year's act.
+    """
     settlements = dict[str, Names]()
     for line_number, line in enumerate(text.splitlines(), 1):
         if not line.strip():

@@ -1,4 +1,4 @@
-"""What can be done with an application here, and with a procedure: its commands, with what there is to choose."""
+"""The intake commands available for an application or a procedure, with their choices and form schemas."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any
@@ -28,9 +28,8 @@ EXAMPLE_REPRESENTATIVE = {
     "representative": {"name": "–", "number": "010101000001", "power_of_attorney": POWER_OF_ATTORNEY},
     "documents": [{"code": POWER_OF_ATTORNEY, "sheets": 1}],
 }
-"""Somebody else than the applicant; the number is nobody's."""
+"""An example request body with a representative who is not the applicant. The IIN belongs to no real person."""
 HOUSEHOLD_SCHEMA = {"type": "array", "format": "people", "items": {"type": "object"}}
-"""How it is asked who lives with the applicant."""
 
 
 def list_available_commands(case: Case, caller: Caller, language: Language) -> Iterator[Offer]:
@@ -91,7 +90,7 @@ def list_available_commands(case: Case, caller: Caller, language: Language) -> I
 
 
 def _document_submission_commands(case: Case, caller: Caller, language: Language) -> Iterator[Offer]:
-    """What they are asked to hand in: documents put right, or what the procedure wants on the way."""
+    """Yield the commands for submitting corrected documents, or documents that a later step requires."""
     path_params, preset = {"application": case.application}, forbid_backdating_for_applicant(caller)
 
     def form_options(codes: Iterable[str]) -> dict[str, Any]:
@@ -166,7 +165,7 @@ def build_register_command(edition: Edition, caller: Caller, now: str, language:
 def _settlement_and_counter_choices(
     edition: Edition, caller: Caller, language: Language
 ) -> tuple[dict[str, str], dict[str, str]]:
-    """Settlements to choose from, and counters where the caller acts at several."""
+    """Return the settlements that the caller can choose from, and the counters if the caller works at several."""
 
     def is_clerk_at(counter: str, unit: str | None = None) -> bool:
         return any(
@@ -184,13 +183,15 @@ def _settlement_and_counter_choices(
 
 
 def settlement_titles(edition: Edition, language: Language) -> dict[str, str]:
-    """By name; none where it doesn't matter in which the applicant lives."""
+    """Return the settlements' names by code, or nothing if the applicant's settlement is irrelevant to the
+    procedure.
+    """
     units = edition.act.units if has_settlement_offices(edition) else {}
     return {code: getattr(title, language) for code, title in units.items()}
 
 
 def build_project_schema(edition: Edition, language: Language) -> dict[str, Any]:
-    """The procedure's form, with the words that the act has for it."""
+    """Return the JSON Schema of the procedure's form, with the act's titles and hints."""
     form, words = edition.procedure.form.project, get_display_names(edition).fields
     properties = {
         name: {
@@ -206,7 +207,7 @@ def build_project_schema(edition: Edition, language: Language) -> dict[str, Any]
 def build_documents_schema(
     edition: Edition, language: Language, codes: Iterable[str], required: Iterable[str], case: Case | None = None
 ) -> dict[str, Any]:
-    """Documents by name, each as a scan or a count of sheets. `upload`: where a scan is sent first."""
+    """Return the form schema for these documents, each a scan or a number of sheets. `upload` is the URL for scans."""
     words = get_display_names(edition).documents
     options = [{"const": code, **_title_and_hint(words[code], language), "needed": code in required} for code in codes]
     upload = f"{PREFIX}/applications/{case.subject}/documents" if case else f"{PREFIX}/documents"

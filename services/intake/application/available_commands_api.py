@@ -1,4 +1,4 @@
-"""What can be done now, over REST."""
+"""The REST route that lists the commands available to the caller for an application."""
 
 from uuid import UUID
 

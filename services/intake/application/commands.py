@@ -1,4 +1,4 @@
-"""What may be asked of an application at the counter: the commands, as they come over REST."""
+"""Request bodies of the commands on an application."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -19,7 +19,7 @@ Phone = Annotated[
 ]
 ScanDigest = Annotated[Digest, Field(examples=["9f86d081884c7d659a2feaa0c55ad015" * 2])]
 CodeInput = Annotated[str, Field(max_length=64, pattern=r"^[a-z0-9-]+$")]
-"""Whether there is such a code is for the procedure's data to say."""
+"""A code from a request. Only its syntax is checked here; the procedure defines which codes exist."""
 FormField = Annotated[str, BeforeValidator(strip_invisible), Field(max_length=2000, pattern=STORABLE_TEXT_PATTERN)]
 """A field of the procedure's form, which may be left empty."""
 Reasons = Annotated[
@@ -44,7 +44,7 @@ class ApplicantGiven(Command):
 
 
 class RepresentativeGiven(Command):
-    """Who acts for the applicant; `power_of_attorney`: the code of its document in the package."""
+    """The applicant's representative. `power_of_attorney` is the code of that document in the package."""
 
     name: Name
     number: IinOrBin
@@ -58,7 +58,7 @@ class RepresentativeGiven(Command):
 
 
 class RelativeGiven(Command):
-    """Somebody who lives with the applicant."""
+    """A member of the applicant's household."""
 
     number: IinOrBin
     name: Name
@@ -71,8 +71,10 @@ DIGEST_OR_SHEETS_SCHEMA: list[JsonValue] = [
 
 
 class DocumentGiven(Command):
-    """A document: the digest of a scan uploaded before, or a count of paper sheets. `compared`: with the original, which was
-    given back."""
+    """A submitted document: either the digest of an uploaded scan or a number of paper sheets.
+
+    `compared` means that the clerk compared it with the original and returned the original.
+    """
 
     model_config = ConfigDict(json_schema_extra={"oneOf": DIGEST_OR_SHEETS_SCHEMA})
 
@@ -89,8 +91,11 @@ class DocumentGiven(Command):
 
 
 class RegisterApplication(Command):
-    """Receive a paper package and register it. `receipt`: when the package was handed in; `unit`: the applicant's settlement,
-    where each has an office of its own; `counter`: which of the procedure's counters takes it, for whoever acts at several."""
+    """Register an application that was submitted on paper.
+
+    `receipt` is when the package was submitted. `unit` is the applicant's settlement, if each settlement has its own
+    office. `counter` selects the counter, if the clerk works at several.
+    """
 
     procedure: str = Field(max_length=130, examples=["karaganda-2019/new-business-ideas"])
     receipt: Instant = Field(examples=["2019-11-25T10:05:00+06:00"])
@@ -112,7 +117,7 @@ class RegisterApplication(Command):
 
 
 class CorrectRegistration(Command):
-    """Put a clerk's slip right: only what is given is changed. `reason` names no person."""
+    """Correct data-entry errors in a registration. Only the given fields change. `reason` must not name any person."""
 
     reason: Annotated[Text, Field(max_length=300, examples=["misspelt at the counter"])]
     name: Name | None = None
@@ -124,7 +129,7 @@ class CorrectRegistration(Command):
     at: EffectiveTime = None
 
     def changed_fields(self) -> Iterator[tuple[str, str]]:
-        """Field and new value of everything but the project."""
+        """Yield the name and new value of each given field, except the project's fields."""
         for name in ("name", "phone", "email", "language"):
             if (value := getattr(self, name)) is not None:
                 yield f"applicant.{name}", value
@@ -133,7 +138,7 @@ class CorrectRegistration(Command):
 
 
 class NameRepresentative(Command):
-    """Whom a new power of attorney names, with its document; nobody where it was revoked."""
+    """Name the representative in a new power of attorney and attach that document. Omit both if it was revoked."""
 
     representative: RepresentativeGiven | None = None
     documents: tuple[DocumentGiven, ...] = Field((), max_length=1)
@@ -145,7 +150,7 @@ class NameExecutor(Command):
 
 
 class AskForCorrections(Command):
-    """Ask the applicant to put documents right; `reasons` are told to the applicant. Terms stand still meanwhile."""
+    """Ask the applicant to correct documents. `reasons` is sent to the applicant. Time limits are paused meanwhile."""
 
     documents: tuple[CodeInput, ...] = Field(min_length=1, max_length=100, examples=[["business-plan"]])
     reasons: Reasons
@@ -153,22 +158,27 @@ class AskForCorrections(Command):
 
 
 class CorrectPackage(Command):
-    """The applicant's answer: each document that was asked for, anew. `at`: when it came to the counter; from the cabinet
-    it is always now."""
+    """Submit a new version of each document for which corrections were requested.
+
+    `at` is when they reached the counter. In the cabinet it is always the current time.
+    """
 
     documents: tuple[DocumentGiven, ...] = Field(min_length=1, max_length=100)
     at: EffectiveTime = None
 
 
 class BringDocuments(Command):
-    """What the procedure asks of the applicant now. `at`: when it came to the counter; from the cabinet it is always now."""
+    """Submit the documents that the procedure's current step requires from the applicant.
+
+    `at` is when they reached the counter. In the cabinet it is always the current time.
+    """
 
     documents: tuple[DocumentGiven, ...] = Field(min_length=1, max_length=100)
     at: EffectiveTime = None
 
 
 class RecordMissed(Command):
-    """Nothing came while the applicant's term ran."""
+    """Record that the applicant submitted no documents before the deadline."""
 
 
 class Admit(Command):
@@ -176,7 +186,10 @@ class Admit(Command):
 
 
 class Refuse(Command):
-    """`ground`: a code of the procedure's data. `reasons` are told to the applicant."""
+    """Refuse the application.
+
+    `ground` is the code of one of the procedure's refusal grounds. `reasons` is sent to the applicant.
+    """
 
     ground: CodeInput = Field(examples=["incomplete-package"])
     reasons: Reasons
@@ -185,13 +198,19 @@ class Refuse(Command):
 
 
 class SendMaterials(Command):
-    """`scans`: digests of scans, uploaded before, of the documents that came on paper alone."""
+    """Send the materials to the national institute.
+
+    `scans` maps each paper-only document to the digest of its uploaded scan.
+    """
 
     scans: dict[CodeInput, ScanDigest] = Field(default_factory=dict, max_length=100)
     at: EffectiveTime = None
 
 
 class AskToWithdraw(Command):
-    """`at`: when the applicant asked at the counter; from the cabinet it is always now."""
+    """Ask to withdraw the application.
+
+    `at` is when the applicant asked at the counter; in the cabinet it is always now.
+    """
 
     at: EffectiveTime = None

@@ -1,4 +1,6 @@
-"""Corrections asked of the applicant: asked by an official, answered in the cabinet or at the counter."""
+"""Command handlers for corrections: an official requests them, and the applicant answers in the cabinet or at the
+counter.
+"""
 
 from collections.abc import Collection
 from uuid import UUID
@@ -29,7 +31,10 @@ from shared.web.commands import ActorContext
 async def ask_for_corrections(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, command: AskForCorrections
 ) -> str:
-    """Raises NotProvidedFor, AskedTooOften, UnknownDocuments, and what the step refuses with."""
+    """Ask the applicant to correct documents.
+
+    Raise NotProvidedFor, AskedTooOften, UnknownDocuments, or a refusal because the step is not open.
+    """
     case, caller = await load_current_case(work, acting, application_id), acting.caller
     at, rules = command.at or work.now, _require_correction_rules(case)
     caller.require_provider_role(rules.role, provider=case.registered.provider)
@@ -45,7 +50,10 @@ async def ask_for_corrections(
 
 
 async def correct_package(work: UnitOfWork, acting: ActorContext, application_id: UUID, command: CorrectPackage) -> str:
-    """Raises NothingAsked, AnswerTooLate, and what a package refuses with."""
+    """Accept the applicant's corrected documents.
+
+    Raise NothingAsked, AnswerTooLate, or a refusal about the documents.
+    """
     case, caller = await load_current_case(work, acting, application_id), acting.caller
     channel, at = authorize_applicant_request(work, caller, case, command.at)
     require_running_case(case, at, work.now)
@@ -65,7 +73,10 @@ async def correct_package(work: UnitOfWork, acting: ActorContext, application_id
 async def validate_submitted_documents(
     work: UnitOfWork, case: Case, required_codes: Collection[str], submitted: Collection[DocumentGiven]
 ) -> tuple[DocumentFiled, ...]:
-    """The documents that were asked for, with what is kept of their scans. Raises what a package refuses with."""
+    """Check the submitted documents against the required codes and return them with their scans' metadata.
+
+    Raise a refusal if a document is unknown, missing or not uploaded.
+    """
     stored_scans = await documents.find_stored_documents(
         work.store.pool, case.person, [d.digest for d in submitted if d.digest]
     )

@@ -1,4 +1,4 @@
-"""At which counter an application is registered, where a procedure has several."""
+"""Choose the counter at which an application is registered, for procedures that have several."""
 
 from collections.abc import Iterator
 
@@ -12,13 +12,13 @@ from shared.refusal import Refused
 
 
 def check_settlement(unit: str | None, edition: Edition) -> Iterator[Refused]:
-    """Whose offices act, where each settlement has its own."""
+    """Yield UnitMissing if each settlement has its own office and the application names no known settlement."""
     if has_settlement_offices(edition) and unit not in edition.act.units:
         yield UnitMissing(units=list(edition.act.units.values()))
 
 
 def has_settlement_offices(edition: Edition) -> bool:
-    """Whether somebody acts in the procedure whom each settlement has of its own."""
+    """Return whether any step of the procedure is done by an office that exists separately in each settlement."""
     office_codes = {
         o
         for _, s in edition.procedure.steps.values()
@@ -28,13 +28,16 @@ def has_settlement_offices(edition: Edition) -> bool:
 
 
 def list_counters(edition: Edition) -> tuple[str, ...]:
-    """Where an application can be registered: offices of the act, or the provider."""
+    """Return the codes of the offices that can register an application, or the provider if the step lists none."""
     step = next(step for _, step in edition.procedure.steps.values() if step.kind == "register")
     return step.office if isinstance(step.office, tuple) else (PROVIDER,)
 
 
 def list_grant_scopes(edition: Edition, office: str, unit: str | None = None) -> list[str]:
-    """For whom roles are held at this office of the act, or at the provider; in every settlement, unless there is this one."""
+    """Return the codes for which roles are granted at this office of the act, or at the provider.
+
+    The result covers every settlement, unless `unit` names one.
+    """
     if office == PROVIDER:
         return [edition.procedure.provider.code]
     act = edition.act
@@ -42,7 +45,7 @@ def list_grant_scopes(edition: Edition, office: str, unit: str | None = None) ->
 
 
 def find_caller_counter(caller: Caller, edition: Edition, role: Role, command: RegisterApplication) -> str:
-    """Where the caller registers it: at the provider, or at an office. Empty where they can't."""
+    """Return the provider or office at which the caller may register the application, or an empty string."""
     counters = [code for code in list_counters(edition) if command.counter in (None, code)]
     scopes = (scope for code in counters for scope in list_grant_scopes(edition, code, command.unit))
     return next((scope for scope in scopes if caller.has_role(role, provider=scope)), "")

@@ -1,4 +1,4 @@
-"""What intake has on paper: the application from home, and the receipt for a package."""
+"""Build intake's printable documents: the online application and the receipt for a package."""
 
 from dataclasses import replace
 from datetime import datetime
@@ -25,7 +25,10 @@ from shared.procedure.display_names import form_field_title, get_display_names, 
 
 
 def build_receipt(case: Case, clerk: str | None, code: ReceiptCode | None, specimen: bool) -> PdfDocument:
-    """`code`: opens the cabinet once; None when there is nothing left for it to open. From home no clerk registers."""
+    """Build the receipt document. An online application's receipt names no clerk.
+
+    `code` is the one-time code that opens the cabinet, or None if there is no code to print.
+    """
     registered, register = case.registered, case.get_current_step("register")
     at_the_counter = registered.channel == PAPER_CHANNEL
     values = {
@@ -46,7 +49,10 @@ def build_receipt(case: Case, clerk: str | None, code: ReceiptCode | None, speci
 
 
 def build_application_form(case: Case, specimen: bool) -> PdfDocument:
-    """What the applicant signs at home, before it has a number. Drawn again for the same case it is the same to the byte."""
+    """Build the application form that the applicant signs online, before it has a number.
+
+    Rendering it again for the same case gives identical bytes.
+    """
     registered, titles = case.registered, get_display_names(case.edition).documents
     answers = ProjectFiled.model_validate(registered.project).as_form()
     if registered.household:
@@ -77,7 +83,7 @@ def build_application_form(case: Case, specimen: bool) -> PdfDocument:
 
 
 def build_signed_application_form(case: Case, signed_application: SignedApplication, specimen: bool) -> PdfDocument:
-    """The same once it is filed, with the signature."""
+    """Build the application form of a filed online application, with the applicant's signature."""
     document, at = build_application_form(case, specimen), case.registered.moments["receipt"]
     name, role = applicant_values(case)["name"], bilingual(participant_title(case.edition, Role.APPLICANT))
     values = {**document.values, "signed": [build_signature_line(case, name, role, at)]}
@@ -97,7 +103,7 @@ def _document_row(case: Case, document: Document) -> dict[str, Any]:
 
 
 def _deadline_rows(case: Case) -> list[dict[str, Any]]:
-    """When the registration was due, and when the whole service is."""
+    """Return the receipt's rows for the registration deadline and the deadline of the whole service."""
     registered, total = case.registered, case.procedure.total
     deadlines: list[tuple[Any, datetime | None, str | None]] = []
     if registered.step:

@@ -1,4 +1,4 @@
-"""Papers of applications over HTTP: which there are, each to print, and whether one that somebody was handed is genuine."""
+"""HTTP routes to list and print an application's documents, and to check that a PDF was issued here."""
 
 from uuid import UUID
 
@@ -61,7 +61,7 @@ async def show_key(request: Request) -> PaperKey:
     dependencies=[Depends(allow_anyone), Depends(no_key_needed)],
 )
 async def check_paper(request: Request, file: UploadFile) -> PaperChecked:
-    """For whoever was handed one; nothing of it is kept."""
+    """Verify an uploaded PDF. No login is needed and nothing is stored."""
     return verify_document(await file.read(), get_installation_secret(request))
 
 
@@ -92,7 +92,9 @@ async def download_application(request: Request, application: UUID, caller: Case
 
 @router.get("/{application}/receipt/paper", name="receipt_paper", summary="The receipt to print", **PDF_ROUTE_OPTIONS)
 async def download_receipt(request: Request, application: UUID, caller: CaseReader) -> Response:
-    """With the code for the cabinet at the counter alone."""
+    """Return the receipt as a PDF. It includes the one-time code for the cabinet only if the caller works at the
+    counter.
+    """
     case = await load_case_for_reader(request, application, caller)
     document = await _load_receipt(
         request, case, await find_receipt_code(request, case) if is_counter_clerk(caller, case) else None
@@ -114,7 +116,7 @@ async def download_refusal(request: Request, application: UUID, caller: CaseRead
 
 
 async def _load_application_form(request: Request, case: Case) -> PdfDocument:
-    """Raises NotFound for one that was filed at the counter."""
+    """Return the signed application form. Raise NotFound if the application was filed at the counter."""
     work = await get_node(request).begin_work()
     signed_application = (await work.load(Application, Application.create_id(case.application))).signed
     if signed_application is None:
@@ -129,7 +131,7 @@ async def _load_receipt(request: Request, case: Case, code: ReceiptCode | None) 
 
 
 async def _load_refusal(request: Request, case: Case) -> PdfDocument:
-    """Raises NotFound."""
+    """Return the refusal document. Raise NotFound if the application was not refused."""
     if (refused := case.get_latest_event(ApplicationRefused)) is None:
         raise NotFound
     work = await get_node(request).begin_work()
@@ -145,7 +147,7 @@ async def _application_by_code(request: Request, work: UnitOfWork, _: int | None
 
 
 async def _receipt_by_code(request: Request, work: UnitOfWork, _: int | None, application: str) -> PdfDocument:
-    """Without what opens the cabinet."""
+    """Return the receipt without the one-time code that opens the cabinet."""
     return await _load_receipt(request, await load_case_anonymously(request, work, application), None)
 
 

@@ -1,9 +1,10 @@
-"""An application at the counter: registered, corrected, assigned, checked, sent on, asked to be withdrawn.
+"""The application aggregate: registration, corrections, assignment, check, forwarding and withdrawal requests.
 
-Whether a step is open, for whom and from when is the case's knowledge; here are the rules of the application itself.
+The case decides whether a step is open, to whom and since when. This module holds only the rules of the application
+itself.
 """
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (events carry more data than the aggregate needs to keep)
 
 from datetime import datetime
 from typing import Literal
@@ -21,7 +22,7 @@ RequestChannel = Literal["cabinet", "chancellery"]
 
 
 class SignedApplication(BaseModel):
-    """What the applicant signed at home, and the digest of the paper that it names."""
+    """The text that the applicant signed online, and the digest of the PDF that this text refers to."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -30,7 +31,7 @@ class SignedApplication(BaseModel):
 
 
 class Application(Aggregate):
-    """One application in intake's hands (000 §5.1-5.2)."""
+    """An application while the intake service handles it, from registration to the check of documents."""
 
     class Registered(Aggregate.Created):
         application: UUID
@@ -52,7 +53,7 @@ class Application(Aggregate):
         until: datetime
 
     class PackageCorrected(Aggregate.Event):
-        """`request`: the public fact that asked."""
+        """The applicant submitted corrected documents. `request` is the id of the event that requested them."""
 
         request: UUID
         documents: tuple[DocumentFiled, ...]
@@ -60,7 +61,10 @@ class Application(Aggregate):
         at: datetime
 
     class LaterDocumentsRecorded(Aggregate.Event):
-        """`outcome`: done, or missed."""
+        """The applicant submitted documents for a later step, or missed the deadline.
+
+        `outcome` is "done" or "missed".
+        """
 
         step: str
         outcome: str
@@ -68,7 +72,7 @@ class Application(Aggregate):
         at: datetime
 
     class RepresentativeNamed(Aggregate.Event):
-        """Nobody, where the power of attorney was revoked."""
+        """A representative was named. `representative` is None if the power of attorney was revoked."""
 
         representative: RepresentativeFiled | None
         documents: tuple[DocumentFiled, ...]
@@ -91,7 +95,10 @@ class Application(Aggregate):
         code: Personal | None = None
 
     class MaterialsForwarded(Aggregate.Event):
-        """`digests`: of everything sent; none in old facts, where it was every scan of the package."""
+        """The materials were sent to the national institute.
+
+        `digests` lists everything sent. It is None in old events, which means every scan of the package.
+        """
 
         step: str
         at: datetime
@@ -118,7 +125,10 @@ class Application(Aggregate):
     # -- rules
 
     def correct(self, field: str, new_value: str, reason: str, at: datetime) -> None:
-        """Put a clerk's slip right; the old value stays in the facts. Raises NothingToCorrect."""
+        """Correct a data-entry error.
+
+        The old value stays in the events. Raise NothingToCorrect for an unknown field.
+        """
         if field not in self.fields:
             raise NothingToCorrect
         old_value = self.fields[field]
@@ -126,17 +136,20 @@ class Application(Aggregate):
             self._corrected(field, self._as_personal(old_value), self._as_personal(new_value), reason, at)
 
     def ask_for_corrections(self, documents: tuple[str, ...], reasons: str, at: datetime, until: datetime) -> None:
-        """Ask the applicant to put these documents right until then."""
+        """Ask the applicant to correct these documents by the deadline `until`."""
         self._corrections_requested(documents, self._as_personal(reasons), at, until)
 
     def correct_package(
         self, request: UUID, documents: tuple[DocumentFiled, ...], through: RequestChannel, at: datetime
     ) -> None:
-        """The applicant's answer to a request."""
+        """Record the corrected documents that the applicant submitted in answer to a request."""
         self._package_corrected(request, documents, through, at)
 
     def record_later_documents(self, step: str, documents: tuple[DocumentFiled, ...], at: datetime) -> None:
-        """What the procedure asks of the applicant; nothing, where the term went by without it."""
+        """Record the documents that a later step requires.
+
+        No documents means that the applicant missed the deadline.
+        """
         self._later_documents_recorded(step, "done" if documents else "missed", documents, at)
 
     def name_representative(
@@ -145,16 +158,16 @@ class Application(Aggregate):
         self._representative_named(representative, documents, at)
 
     def name_executor(self, executor: UUID, at: datetime, *, step_is_open: bool = False) -> None:
-        """Name the executor, or another one. `opened`: a resolution is awaited, which may well name the same person."""
+        """Assign or reassign the executor. While the assignment step is open, naming the same executor also counts."""
         if step_is_open or executor != self.executor:
             self._executor_named(executor, at)
 
     def admit(self, step: str, at: datetime, people: int | None) -> None:
-        """`people`: for how many, where it is for a list."""
+        """Admit the application. `people` is the number of people, if the application is for a list."""
         self._admitted(step, at, people)
 
     def refuse(self, step: str, ground: str, reasons: str, at: datetime, code: Personal) -> None:
-        """`code`: by which the refusal is found on paper."""
+        """Refuse the application. `code` is the verification code printed on the refusal document."""
         self._refused(step, ground, self._as_personal(reasons), at, code)
 
     def send(self, step: str, digests: tuple[str, ...], at: datetime) -> None:
@@ -162,14 +175,14 @@ class Application(Aggregate):
         self._materials_forwarded(step, at, digests)
 
     def ask_to_withdraw(self, through: RequestChannel, at: datetime, *, already_pending: bool) -> None:
-        """`waiting`: an earlier request has no answer yet, so that asking again adds nothing."""
+        """Record a withdrawal request, unless an earlier request is still unanswered."""
         if not already_pending:
             self._withdrawal_asked(through, at)
 
     def _as_personal(self, text: str) -> Personal:
         return Personal(person=self.person, text=text)
 
-    # -- facts
+    # -- events
 
     @event(Corrected)
     def _corrected(self, field: str, was: Personal, now: Personal, reason: str, at: datetime) -> None:

@@ -1,4 +1,4 @@
-"""Who lives with the applicant, and the mark by which the same person is known again in another application."""
+"""The applicant's household, and the pseudonymous marks that identify the same person across applications."""
 
 from collections.abc import Iterator, Sequence
 from uuid import UUID
@@ -14,14 +14,14 @@ from shared.refusal import Refused
 
 
 def needs_household(procedure: Procedure) -> bool:
-    """Whether it matters who lives with the applicant: their incomes, or what they were given."""
+    """Return whether the procedure considers the household's income or the benefits it has received."""
     return bool(procedure.means or (procedure.gives and any(benefit.family for benefit in procedure.gives.what)))
 
 
 def check_household(
     relatives: Sequence[RelativeGiven], applicant_number: str, procedure: Procedure
 ) -> Iterator[Refused]:
-    """What isn't asked isn't kept, and no organisation lives there, nor anybody twice. `applicant`: their number."""
+    """Yield refusals for a household that the procedure does not need, or that has a BIN or the same person twice."""
     if relatives and not needs_household(procedure):
         yield HouseholdNotAsked()
     seen = {applicant_number}
@@ -36,7 +36,10 @@ def check_household(
 def with_household(
     draft: Registration, secret: bytes, command: RegisterApplication, procedure: Procedure
 ) -> Registration:
-    """Under the applicant's key: they are mentioned, and have no account."""
+    """Return the registration with its household members and marks.
+
+    Members have no account, so their data is encrypted with the applicant's key.
+    """
     if procedure.gives is None:
         return draft
     person, mark = draft.applicant.person, compute_person_pseudonym(secret, command.applicant.number)

@@ -1,4 +1,6 @@
-"""What the applicant brings on the way, because the procedure asks for it: a receipt for a fee, a later certificate."""
+"""Command handlers for documents that a procedure requires after registration, such as a fee receipt or a
+certificate.
+"""
 
 from uuid import UUID
 
@@ -22,7 +24,10 @@ from shared.web.commands import ActorContext
 async def submit_documents(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, command: BringDocuments
 ) -> str:
-    """In the cabinet, or at the counter. Raises NoSuchStep, AlreadyDone, StepNotOpenYet, and what a package refuses with."""
+    """Accept the required documents, in the cabinet or at the counter.
+
+    Raise NoSuchStep, AlreadyDone, StepNotOpenYet, or a refusal about the documents.
+    """
     case = await load_current_case(work, acting, application_id)
     _, at = authorize_applicant_request(work, acting.caller, case, command.at)
     step = case.get_current_step(APPLICANT_STEP_KIND)
@@ -34,7 +39,10 @@ async def submit_documents(
 
 
 async def record_missed(work: UnitOfWork, acting: ActorContext, application_id: UUID, _: RecordMissed) -> str:
-    """By an official of the provider, once the applicant's term is over. Raises StillTheirTurn."""
+    """Record that the applicant missed the deadline. An official of the provider does this.
+
+    Raise StillTheirTurn if the deadline has not passed.
+    """
     case, caller = await load_current_case(work, acting, application_id), acting.caller
     role = build_event_actor(caller, *OFFICIAL_ROLES, provider=case.registered.provider).role
     step = case.get_current_step(APPLICANT_STEP_KIND)

@@ -1,4 +1,4 @@
-"""What a list is for: one of the things that the procedure gives, on its day."""
+"""The benefit that an application for a list of people requests, and the commemorative day on which it is given."""
 
 from collections.abc import Iterator
 from datetime import date, datetime, time
@@ -17,13 +17,15 @@ def check_benefit_choice(command: RegisterApplication, procedure: Procedure) -> 
 
 
 def find_benefit(code: str | None, procedure: Procedure) -> What | None:
-    """None where the application is for one alone."""
+    """Return the benefit with this code, or None if the procedure does not take lists of people."""
     return procedure.gives.find_benefit(code) if procedure.people and procedure.gives else None
 
 
 def benefit_day_start(benefit: What, receipt: datetime, calendar: Calendar) -> datetime:
-    """When the day of that name begins, where those concerned live: this year's, for which a list may come late, unless next
-    year's is nearer."""
+    """Return the local midnight at which the benefit's commemorative day begins.
+
+    This is the day in the year of receipt, since a list may arrive late, unless next year's is nearer.
+    """
     month, day = map(int, (benefit.day or "01-01").split("-"))
     received = calendar.local_date(receipt)
     nearest = min(

@@ -1,9 +1,10 @@
-"""A package: the same documents of the same applicant for the same procedure, lying in one open application at most.
+"""The package aggregate, which stops the same documents from being filed in two open applications.
 
-The rule spans applications, so it is a stream of its own: whoever appends first at a version has the package.
+A package is one applicant's set of documents for one procedure. The rule spans applications, so each package has its
+own stream. The first application to append at a version holds the package.
 """
 
-# ruff: noqa: ARG002 (the event names what the aggregate then holds)
+# ruff: noqa: ARG002 (the event needs an argument that the aggregate does not keep)
 
 from collections.abc import Iterable
 from uuid import UUID
@@ -19,14 +20,17 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 def package_digest(
     secret: bytes, number: str, procedure: str, documents: Iterable[DocumentGiven], benefit_code: str | None = None
 ) -> str:
-    """What stands for applicant (IIN or BIN), procedure and the set of documents; paper counts by code and sheets. `what`: a
-    list is for; an organisation has as many as there are categories."""
+    """Return a keyed digest of the applicant's IIN or BIN, the procedure and the set of documents.
+
+    A paper document counts by its code and number of sheets. `benefit_code` is set for a list of people, because an
+    organisation files one list per category.
+    """
     contents = {d.digest or f"{d.code}:{d.sheets}" for d in documents}
     return keyed_digest(secret, "package", number, procedure, *sorted(contents), *filter(None, [benefit_code]))
 
 
 class Package(Aggregate):
-    """Who has the package: the application that took it last."""
+    """A set of documents filed for a procedure, and the application that used it most recently."""
 
     class Taken(Aggregate.Created):
         package: str
@@ -46,13 +50,13 @@ class Package(Aggregate):
         self.application, self.number = application, number
 
     def require_free(self, *, ended: bool) -> None:
-        """`ended`: whether the case that took it last has ended. Raises SamePackage."""
+        """Raise SamePackage unless the case that last used the package has ended."""
         if not ended:
             raise SamePackage(number=self.number)
 
     @event(TakenAgain)
     def take(self, application: UUID, number: str) -> None:
-        """Take the package for another application; ask before whether it is free."""
+        """Assign the package to another application. Call `require_free` first."""
         self.application, self.number = application, number
 
 

@@ -1,4 +1,4 @@
-"""What an application's private facts mean in public."""
+"""Translate an application's domain events into integration events."""
 
 from collections.abc import Iterable
 
@@ -95,7 +95,7 @@ def build_representative_named(event: Application.RepresentativeNamed) -> Repres
 
 
 def build_registered(registration: Registration, case: Case) -> AnyRegistered:
-    """The registration with its deadline and the total due instant."""
+    """Build the registration's integration event, with the completed step and the deadline of the whole service."""
     total = calculate_total_deadline(case, registration.moments["receipt"])
     step = case.get_current_step("register")
     taken_by = (registration.received_by or PROVIDER).partition("/")[0]
@@ -112,7 +112,9 @@ def build_registered(registration: Registration, case: Case) -> AnyRegistered:
 
 
 def to_public_registration(registration: Registration) -> AnyRegistered:
-    """In the first form, which more readers know, wherever that can say it."""
+    """Convert a registration to its integration event, in the original schema if the data fits, since more consumers
+    know it.
+    """
     fits_original_schema = registration.applicant.kind != "citizen" and registration.project.amount is not None
     return (ApplicationRegistered if fits_original_schema else AnyRegistered).model_validate(
         registration, from_attributes=True
@@ -120,7 +122,7 @@ def to_public_registration(registration: Registration) -> AnyRegistered:
 
 
 def build_executor_assigned(event: Application.ExecutorNamed, case: Case) -> ExecutorAssigned:
-    """The first naming completes the step; a later one unmakes nothing."""
+    """Build `ExecutorAssigned`. The first assignment completes the step; a reassignment leaves the step as it is."""
     step = case.get_current_step("assign").code
     opened = case.progress.get_open_step(step)
     completed_step = case.build_step_done(step, at=event.at) if opened else None

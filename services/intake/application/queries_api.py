@@ -1,4 +1,4 @@
-"""Reading applications over REST. An opening of a person's data by somebody else is recorded first."""
+"""REST routes for reading applications. Access to another person's data is first written to the access log."""
 
 from operator import itemgetter
 from typing import Annotated
@@ -94,7 +94,7 @@ async def list_application_events(
 
 
 async def build_scan_response(request: Request, person: UUID, digest: str) -> Response:
-    """What this person's document holds. Raises NotFound."""
+    """Return a response with the decrypted content of a person's scan. Raise NotFound if there is no such scan."""
     node = get_node(request)
     stored = await documents.load_document(node.store.pool, await node.vault.load_keys([person]), person, digest)
     headers = {"Cache-Control": "private, no-store", "X-Content-Type-Options": "nosniff"}
@@ -102,7 +102,7 @@ async def build_scan_response(request: Request, person: UUID, digest: str) -> Re
 
 
 def case_scan_digests(case: Case) -> set[str]:
-    """What was handed in, at first and as corrected, and scanned for the materials."""
+    """Return the digests of all scans in a case: the original ones, later ones, and those made for the materials."""
     sent = case.get_latest_event(MaterialsSent)
     scanned = sent.digests if sent else ()
     corrected = [d for f in case.events.values() if isinstance(f.body, EVENTS_WITH_DOCUMENTS) for d in f.body.documents]
@@ -110,7 +110,7 @@ def case_scan_digests(case: Case) -> set[str]:
 
 
 def is_counter_clerk(caller: Caller, case: Case) -> bool:
-    """Whether the caller works at the counter where it was registered, or at the provider's."""
+    """Return whether the caller works at the counter that registered the application, or at the provider's counter."""
     register = case.get_current_step("register")
     return any(
         caller.has_role(register.role, provider=p) for p in (case.get_step_office(register), case.registered.provider)
@@ -118,7 +118,10 @@ def is_counter_clerk(caller: Caller, case: Case) -> bool:
 
 
 async def _load_case_for_clerk(request: Request, application: UUID, caller: Caller) -> Case:
-    """The case, for whoever registers such applications. Raises NotYourProvider."""
+    """Load the case for a clerk who registers such applications, and log the access.
+
+    Raise NotYourProvider otherwise.
+    """
     case = await read_case(request, application)
     if not is_counter_clerk(caller, case):
         raise NotYourProvider(role=case.get_current_step("register").role)
@@ -127,14 +130,17 @@ async def _load_case_for_clerk(request: Request, application: UUID, caller: Call
 
 
 async def find_last_actor(request: Request, application: UUID, event: type[CaseFact]) -> UUID | None:
-    """The account by which this was done last; None: the system."""
+    """Return the account that caused the latest event of this type, or None if the system did."""
     rows = [r for r in await get_node(request).store.read_subjects([str(application)]) if r.type == event.name()]
     account = from_json(max(rows, key=lambda r: r.version).meta).get("account")
     return UUID(account) if account else None
 
 
 async def find_receipt_code(request: Request, case: Case) -> ReceiptCode | None:
-    """The one that was given at the counter last; else the first one, until it was used."""
+    """Return the one-time code to print on the receipt, or None.
+
+    This is the latest valid code issued at the counter, or else the application's original code if it is unused.
+    """
     work, secret, valid_codes = await get_node(request).begin_work(), get_installation_secret(request), []
     representative, applicant = get_representative(case), case.registered.applicant.account
     for holder in (applicant, representative.account if representative and representative.until else None):
@@ -153,7 +159,10 @@ async def find_receipt_code(request: Request, case: Case) -> ReceiptCode | None:
 
 
 async def load_case_for_reader(request: Request, application: UUID, caller: Caller) -> Case:
-    """The case, for one who may see it; noted unless it is their own."""
+    """Load the case if the caller may see it.
+
+    Log the access unless the caller is the applicant or their representative.
+    """
     case = await read_case(request, application)
     now = await get_node(request).clock.now()
     await require_read_access(get_node(request).store, case, caller, now)

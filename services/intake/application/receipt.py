@@ -1,4 +1,4 @@
-"""The receipt of a package, rendered again each time it is asked for."""
+"""The receipt for a submitted package. It is built from the case on each request."""
 
 from typing import NamedTuple
 from uuid import UUID
@@ -16,14 +16,19 @@ from shared.texts.texts import display_name
 
 
 class ReceiptCode(NamedTuple):
-    """`holder`: by name, whose account it opens; None: the applicant's first one."""
+    """A one-time code printed on a receipt.
+
+    `holder` names the account's owner, or is None for the applicant's original code.
+    """
 
     code: str
     holder: str | None = None
 
 
 class Receipt(BaseModel):
-    """What the applicant takes home: what was received, by whom, when, due when, and the code for the cabinet."""
+    """The applicant's receipt: the documents received, the clerk, the times, the deadlines and the code for the
+    cabinet.
+    """
 
     id: UUID
     number: str = Field(examples=["KRG/2019/000001"])

@@ -1,4 +1,4 @@
-"""Why an application can't be registered, corrected, checked or withdrawn."""
+"""Errors raised when an application cannot be registered, corrected, checked or withdrawn."""
 
 from collections.abc import Collection
 
@@ -14,21 +14,21 @@ class ApplicantNotEligible(Refused):
 
 
 class ChannelNotOffered(Refused):
-    """The procedure doesn't take applications this way."""
+    """The procedure does not accept applications through this channel."""
 
     status = 422
     param_names = ("channel", "offered")
 
 
 class ConsentNeeded(Refused):
-    """Without consent to the processing of personal data nothing is taken."""
+    """An application is accepted only with consent to the processing of personal data."""
 
     status = 422
     field = "/consent"
 
 
 class FormNotMet(Refused):
-    """The project doesn't fit the procedure's form; `wrong` says where and how."""
+    """The project does not fit the procedure's form. `wrong` lists each field and the rule it violates."""
 
     status = 422
 
@@ -38,7 +38,7 @@ class FormNotMet(Refused):
 
 
 class UnknownDocuments(Refused):
-    """The procedure knows no such documents."""
+    """The package contains documents that the procedure does not define."""
 
     status = 422
     field = "/documents"
@@ -62,13 +62,16 @@ class DocumentsNotUploaded(Refused):
 
 
 class ScanOrSheets(Refused, ValueError):
-    """A document is given as a scan or as so many sheets; a ValueError too, so that its place is told."""
+    """A document needs either a scan or a number of sheets, but not both.
+
+    This is also a ValueError, so that validation reports it on the field.
+    """
 
     status = 422
 
 
 class OriginalsNotCompared(Refused):
-    """Each document is compared with its original, which is given back; of these nobody says so."""
+    """The clerk must compare each document with its original, but these documents are not marked as compared."""
 
     status = 422
     field = "/documents"
@@ -76,7 +79,7 @@ class OriginalsNotCompared(Refused):
 
 
 class UnitMissing(Refused):
-    """Each settlement has an office of its own, so the application names its one."""
+    """The application must name a settlement, because each settlement has its own office."""
 
     status = 422
     field = "/unit"
@@ -84,14 +87,14 @@ class UnitMissing(Refused):
 
 
 class WhatMissing(Refused):
-    """The application is for a list, and doesn't say what those on it are to be given."""
+    """The application is for a list of people but does not name the benefit they should receive."""
 
     status = 422
     field = "/what"
 
 
 class HouseholdNotAsked(Refused):
-    """Who lives with the applicant doesn't matter in this procedure, so it isn't kept."""
+    """The procedure does not consider the applicant's household, so household data is not accepted."""
 
     status = 422
     field = "/household"
@@ -112,27 +115,27 @@ class NamedTwice(Refused):
 
 
 class PowerOfAttorneyMissing(Refused):
-    """A representative acts by a power of attorney, which is a document of the package."""
+    """The application names a representative, but the package has no power of attorney."""
 
     status = 422
     field = "/documents"
 
 
 class SamePackage(Refused):
-    """The same package lies in an application that is still open."""
+    """The same package of documents was filed in an application that is still open."""
 
     param_names = ("number",)
 
 
 class RepresentsThemselves(Refused):
-    """Nobody needs a power of attorney to act for themselves."""
+    """The applicant cannot be their own representative."""
 
     status = 422
     field = "/representative/number"
 
 
 class PowerOfAttorneyEnded(Refused):
-    """Its last day was before today."""
+    """The power of attorney has expired."""
 
     status = 422
     field = "/representative/until"
@@ -140,7 +143,7 @@ class PowerOfAttorneyEnded(Refused):
 
 
 class NobodyNamed(Refused):
-    """Nobody acts for the applicant, and nobody is named."""
+    """The request removes the representative, but the applicant has none."""
 
     status = 422
     field = "/representative"
@@ -153,7 +156,7 @@ class NothingToCorrect(Refused):
 
 
 class DocumentsWithoutScan(Refused):
-    """Documents came on paper alone, so that nobody could show later what was examined; a scan of each is needed."""
+    """These documents exist only on paper. Each needs a scan, to prove later what was examined."""
 
     status = 422
     field = "/scans"
@@ -169,30 +172,30 @@ class NoCallOpen(Refused):
 
 
 class AskedTooOften(Refused):
-    """Corrections may be asked of the applicant so many times only."""
+    """Corrections were already requested as many times as the procedure allows."""
 
     param_names = ("times",)
 
 
 class NothingAsked(Refused):
-    """No request for corrections waits for an answer."""
+    """There is no open request for corrections."""
 
 
 class StillTheirTurn(Refused):
-    """The applicant's term to bring something isn't over."""
+    """The applicant's deadline for submitting the documents has not passed yet."""
 
     is_temporary = True
     param_names = ("until",)
 
 
 class AnswerTooLate(Refused):
-    """The applicant's term for the corrections is over."""
+    """The applicant's deadline for the corrections has passed."""
 
     param_names = ("until",)
 
 
 class NoSuchDay(Refused):
-    """What somebody applies for can't have happened on that day."""
+    """The date of the occurrence that the application is based on is invalid, or later than the receipt."""
 
     status = 422
     field = "/project/happened_on"

@@ -1,4 +1,4 @@
-"""Registering a package: the edition in force, the checks, the package's one taker, the number, the account."""
+"""Register an application: find the edition, validate, reject duplicate packages, assign a number, open the account."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -37,7 +37,7 @@ from shared.web.commands import ActorContext
 async def register_application(
     work: UnitOfWork, acting: ActorContext, secret: bytes, command: RegisterApplication
 ) -> str:
-    """At the counter. Returns the application's id."""
+    """Register an application at the counter and return its id."""
     case, draft = await prepare_registration(work, secret, command, acting.caller)
     return await complete_registration(work, secret, command, case, draft)
 
@@ -50,7 +50,10 @@ async def complete_registration(
     draft: Registration,
     signed: SignedApplication | None = None,
 ) -> str:
-    """What was considered gets its number. Everything that may refuse comes before a number, a key or an account is made."""
+    """Give a prepared registration its number, save it and return the application's id.
+
+    All checks that can refuse run before a number, an encryption key or an account is created.
+    """
     package_key = _compute_package_key(secret, command)
     package_aggregate = await _load_reusable_package(work, package_key)
     day = draft.happened_at.astimezone(case.calendar.zone).date()
@@ -59,7 +62,7 @@ async def complete_registration(
     registration = draft.model_copy(update={"number": number, "documents": filed_documents})
     case.registered = to_public_registration(registration)
     account = await accounts.get_or_open(work, secret, command.applicant.number, case.person)
-    if not account.offices:  # a clerk doesn't rename an official who applies
+    if not account.offices:  # a clerk must not rename an official who is also an applicant
         account.set_name(draft.applicant.name, command.applicant.language)
     account.record_application(case.application)
     if package_aggregate:
@@ -78,7 +81,9 @@ async def complete_registration(
 
 
 def _with_rendered_form(package: Iterable[DocumentFiled], form_digest: str) -> tuple[DocumentFiled, ...]:
-    """With the application as it was drawn from what was filled in."""
+    """Return the package with the application-form document replaced by the PDF rendered from the applicant's
+    answers.
+    """
     form = DocumentFiled(code=APPLICATION_FORM, digest=form_digest, media_type="application/pdf")
     return tuple(form if document.code == APPLICATION_FORM else document for document in package)
 
@@ -91,9 +96,11 @@ async def prepare_registration(
     application: UUID | None = None,
     signed_edition: PublishedEdition | None = None,
 ) -> tuple[Case, Registration]:
-    """The case and its registration, but for the number, when the procedure and its data allow them. `caller`: None where the
-    system registers what came over the portal; `application`: its id, where that is chosen already; `under`: its edition,
-    where it was signed before."""
+    """Validate an application against its procedure, and return the case and a registration without a number.
+
+    `caller` is None when the system registers an online application. `application` is the id, if it is already chosen.
+    `signed_edition` is the edition under which the applicant signed.
+    """
     at = command.at or work.now
     published = signed_edition or await editions.load_edition_in_force(work.store, command.procedure, at)
     procedure = published.edition.procedure
@@ -135,7 +142,10 @@ def _compute_package_key(secret: bytes, command: RegisterApplication) -> str:
 
 
 async def _load_reusable_package(work: UnitOfWork, package_key: str) -> Package | None:
-    """Who took the package last, if anybody did and has come to an end. Raises SamePackage."""
+    """Return the package if an ended case used it, or None if it is new.
+
+    Raise SamePackage if that case is still open.
+    """
     aggregate = await work.find(Package, Package.create_id(package_key))
     if aggregate:
         earlier = await load_case(work, aggregate.application)
@@ -144,6 +154,6 @@ async def _load_reusable_package(work: UnitOfWork, package_key: str) -> Package 
 
 
 def _provisional_case(work: UnitOfWork, application: UUID, draft: AnyRegistered, published: PublishedEdition) -> Case:
-    """The case when only the receipt is known, before its registration is a fact."""
+    """Build a temporary case from the draft registration, before the registration event exists."""
     receipt = CaseEvent(UUID(int=0), work.service.name, 0, draft.name(), draft)
     return Case(work.service.name, str(application), [receipt], draft, published)

@@ -1,6 +1,7 @@
-"""What was registered, as the application's own facts hold it: a form of its own, so that the public one may change.
+"""The registration as the application's domain events store it.
 
-Values of the public form are read too: their fields have the same names.
+It is separate from the integration event's schema, so that schema can change. These models can also be built from the
+integration event, whose fields have the same names.
 """
 
 from datetime import date
@@ -14,13 +15,18 @@ from shared.contracts.personal import Personal
 from shared.texts.languages import Language
 
 COMMON_PROJECT_FIELDS = ("title", "kind_of_activity", "amount")
-"""What the forms of most procedures ask of a project; the rest is the one procedure's own."""
+"""The project fields that most procedures' forms have. Other fields are specific to one procedure."""
 
 APPLICATION_FORM = "application-form"
-"""The document of a package that nobody brings from home: what is filled in and signed there is drawn as this."""
+"""The document code of the application form.
+
+For an online application it is rendered from the answers, not uploaded.
+"""
 
 
 class Filed(BaseModel):
+    """The base class of the immutable models that a registration is stored in."""
+
     model_config = ConfigDict(frozen=True, extra="ignore", from_attributes=True)
 
 
@@ -52,7 +58,10 @@ class RepresentativeFiled(Filed):
 
 
 class ProjectFiled(Filed):
-    """`amount`: tenge, two decimals. `other`: what else the procedure's form asks."""
+    """The stored answers to the procedure's form.
+
+    `amount` is in tenge with two decimals. `other` holds all other fields.
+    """
 
     title: str
     kind_of_activity: str | None = None
@@ -60,13 +69,13 @@ class ProjectFiled(Filed):
     other: dict[str, str] = {}
 
     def as_form(self) -> dict[str, str]:
-        """As the procedure's form has it: a flat object of texts."""
+        """Return the project as a flat dictionary of strings, in the shape of the procedure's form."""
         named = {name: getattr(self, name) for name in COMMON_PROJECT_FIELDS}
         return {name: text for name, text in named.items() if text is not None} | self.other
 
 
 class DocumentFiled(Filed):
-    """A scan by its digest, or a count of paper sheets."""
+    """A filed document: either a scan, identified by its digest, or a number of paper sheets."""
 
     code: str
     digest: str | None = None
@@ -77,14 +86,17 @@ class DocumentFiled(Filed):
 
 
 class CorrectableFields(Filed):
-    """The part of a registration that can be put right."""
+    """The parts of a registration that a clerk can correct."""
 
     applicant: ApplicantFiled
     representative: RepresentativeFiled | None = None
     project: ProjectFiled
 
     def as_flat_fields(self) -> dict[str, str]:
-        """As text; empty where the person was erased."""
+        """Return each correctable value as text, keyed by its dotted field name.
+
+        An erased person's values are empty.
+        """
         applicant, representative = self.applicant, self.representative
         fields = {
             "applicant.name": applicant.name.text,
@@ -98,7 +110,10 @@ class CorrectableFields(Filed):
 
 
 class Registration(CorrectableFields):
-    """`step`, `ends` and the total term are said by the public fact alone: here they are empty, and stored so."""
+    """The data of a registered application, as stored in its domain event.
+
+    `step`, `ends` and the total deadline are always empty here. Only the integration event fills them in.
+    """
 
     happened_at: Instant
     step: None = None

@@ -1,4 +1,7 @@
-"""Whoever acts for the applicant by a power of attorney: they get an account of their own, and act until its last day."""
+"""Representatives, who act for an applicant under a power of attorney.
+
+A representative gets their own account and can act until the power of attorney expires.
+"""
 
 from datetime import date
 from uuid import UUID
@@ -27,7 +30,10 @@ from shared.web.commands import ActorContext
 async def name_representative(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, secret: bytes, command: NameRepresentative
 ) -> str:
-    """Recorded at the counter, for whoever acts from now on. Raises PowerOfAttorneyMissing."""
+    """Record at the counter who represents the applicant from now on.
+
+    Raise PowerOfAttorneyMissing without that document.
+    """
     case = await load_current_case(work, acting, application_id)
     provider, applicant = case.registered.provider, case.registered.applicant.account
     acting.caller.require_provider_role(Role.CHANCELLERY, provider=provider)
@@ -57,7 +63,7 @@ async def name_representative(
 def validate_representative(
     representative: RepresentativeGiven | None, applicant_number: str | None, day: date
 ) -> None:
-    """Raises RepresentsThemselves, PowerOfAttorneyEnded."""
+    """Raise RepresentsThemselves if the representative is the applicant, or PowerOfAttorneyEnded if it has expired."""
     if representative and representative.number == applicant_number:
         raise RepresentsThemselves
     if representative and representative.until and representative.until < day:
@@ -67,7 +73,10 @@ def validate_representative(
 async def resolve_representative_account(
     work: UnitOfWork, secret: bytes, representative: RepresentativeGiven
 ) -> UUID | None:
-    """Theirs, or the one that they are going to have; none for somebody who acts at the counter alone and has none."""
+    """Return the representative's existing or future account id.
+
+    Return None for a representative who acts only at the counter and has no account.
+    """
     if representative.until:
         return await accounts.resolve_person_id(work, secret, representative.number)
     existing = await accounts.find_by_number(work, secret, representative.number)
@@ -77,7 +86,7 @@ async def resolve_representative_account(
 async def link_representative_account(
     work: UnitOfWork, secret: bytes, application: UUID, representative: RepresentativeGiven, filed: RepresentativeFiled
 ) -> None:
-    """Open their account, where they act here."""
+    """Open the representative's account and link it to the application, if the power of attorney has an end date."""
     if representative.until:
         account = await accounts.get_or_open(work, secret, representative.number, filed.account)
         if not account.offices:

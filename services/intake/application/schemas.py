@@ -1,4 +1,4 @@
-"""An application as those see it who work on it or filed it: folded from its facts, corrections taken in."""
+"""Response schemas for an application, built from its events with all corrections applied."""
 
 from collections.abc import Iterable
 from datetime import date, datetime
@@ -22,11 +22,11 @@ from shared.texts.languages import Language
 from shared.web.codes import RoleCode, RunningOrEndCode
 
 PersonalText = str | None
-"""A personal value; none when the person was erased."""
+"""A personal value. It is None if the person was erased."""
 
 
 class Deadline(BaseModel):
-    """Until when and why, in the caller's language."""
+    """A deadline and the explanation of how it was calculated, in the caller's language."""
 
     action: str
     paragraph: str | None
@@ -75,7 +75,7 @@ class DocumentShown(Document):
 
 
 class ApplicationShown(BaseModel):
-    """One application. `state`: running, or how it ended. `version` is what If-Match takes."""
+    """An application. `state` is "running" or the outcome of the case. `version` is the value to send in If-Match."""
 
     id: UUID
     number: str = Field(examples=["KRG/2019/000001"])
@@ -100,18 +100,18 @@ class ApplicationShown(BaseModel):
 
 
 def case_version(case: Case) -> int:
-    """Grows with every fact that intake learns about the application."""
+    """Return the case's version: the number of events that intake has about the application."""
     return len(case.events)
 
 
 def list_corrections(case: Case) -> list[RegistrationCorrected]:
-    """Every correction, oldest first."""
+    """Return all corrections of the registration, oldest first."""
     events = sorted(case.events.values(), key=lambda f: f.version)
     return [f.body for f in events if isinstance(f.body, RegistrationCorrected)]
 
 
 def current_field_values(case: Case) -> dict[str, str]:
-    """What of the registration can be put right, as it stands after all corrections."""
+    """Return the registration's correctable fields with all corrections applied."""
     return CorrectableFields.model_validate(case.registered).as_flat_fields() | {
         field: text or "" for field, text in case.corrected_fields.items()
     }
@@ -148,7 +148,7 @@ def build_application_response(case: Case, language: Language) -> ApplicationSho
 
 
 def render_deadline_reasons(case: Case, because: Iterable[Because], language: Language) -> list[str]:
-    """An explanation in words, with instants in the act's zone."""
+    """Return the explanation of a deadline as sentences, with times in the act's time zone."""
     return [reason.render(language, case.calendar.zone) for reason in decode_deadline_reasons(because)]
 
 

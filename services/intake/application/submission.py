@@ -1,4 +1,4 @@
-"""Whether what was handed in fits the procedure, before anything is written."""
+"""Validate a submitted application against its procedure and build its registration. Nothing is written here."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
@@ -42,7 +42,7 @@ PORTAL_CHANNEL: Channel = "portal"
 
 
 def validate_submission(command: RegisterApplication, edition: Edition, channel: Channel) -> None:
-    """Refuses what the procedure's data don't allow, all of it at once."""
+    """Raise one refusal that lists every way in which the application violates the procedure's rules."""
     raise_together(_iter_violations(command, edition, channel))
 
 
@@ -72,7 +72,7 @@ def _iter_violations(command: RegisterApplication, edition: Edition, channel: Ch
 
 
 def check_unknown_documents(codes: Iterable[str], edition: Edition) -> Iterator[UnknownDocuments]:
-    """Whether the package has documents that the procedure doesn't know."""
+    """Yield UnknownDocuments if the package has a document code that the procedure does not define."""
     known_codes = [d.code for d in edition.procedure.documents]
     if set(codes) - set(known_codes):
         yield UnknownDocuments(known=document_titles(known_codes, edition))
@@ -81,7 +81,7 @@ def check_unknown_documents(codes: Iterable[str], edition: Edition) -> Iterator[
 def check_scans_uploaded(
     digest_by_code: Mapping[str, str], stored_scans: Mapping[str, StoredDocument], edition: Edition
 ) -> Iterator[DocumentsNotUploaded]:
-    """Whether scans are named, by the documents' codes, that nobody sent."""
+    """Yield DocumentsNotUploaded if a document refers to a scan that was never uploaded."""
     if absent := [code for code, digest in digest_by_code.items() if digest not in stored_scans]:
         yield DocumentsNotUploaded(codes=document_titles(absent, edition))
 
@@ -89,13 +89,13 @@ def check_scans_uploaded(
 def check_missing_documents(
     required_codes: Iterable[str], submitted_codes: Iterable[str], edition: Edition
 ) -> Iterator[MissingDocuments]:
-    """Whether documents that are asked for lack in the package."""
+    """Yield MissingDocuments if the package lacks any of the required documents."""
     if absent := [code for code in required_codes if code not in submitted_codes]:
         yield MissingDocuments(codes=document_titles(absent, edition))
 
 
 def document_titles(codes: Iterable[str], edition: Edition) -> list[Names]:
-    """What people call these documents."""
+    """Return the titles of these documents, in all languages."""
     titles = get_display_names(edition).documents
     return [titles[code].title for code in codes]
 
@@ -109,8 +109,10 @@ def build_registration(
     represented_by: UUID | None,
     channel: Channel,
 ) -> Registration:
-    """The registration but for its number; `represented_by`: the representative's account.
-    Raises DocumentsNotUploaded, NoCallOpen."""
+    """Build the registration without its number. `represented_by` is the representative's account.
+
+    Raise DocumentsNotUploaded or NoCallOpen.
+    """
     edition, procedure, moments = published.edition, published.edition.procedure, {"receipt": command.receipt}
     if call := find_open_call(published, command.receipt):
         moments["call-close"] = local_time_to_instant(call.closes, edition.act.zone)
@@ -136,7 +138,7 @@ def build_registration(
 def build_filed_documents(
     submitted: Iterable[DocumentGiven], stored_scans: dict[str, StoredDocument], edition: Edition
 ) -> tuple[DocumentFiled, ...]:
-    """The documents with what the store knows of their scans. Raises DocumentsNotUploaded."""
+    """Return the documents with the stored metadata of their scans. Raise DocumentsNotUploaded if a scan is missing."""
     raise_together(check_scans_uploaded({d.code: d.digest for d in submitted if d.digest}, stored_scans, edition))
     return tuple(_build_document(d, stored_scans) for d in submitted)
 
@@ -144,8 +146,10 @@ def build_filed_documents(
 def collect_material_digests(
     package: Iterable[Document], scans: Mapping[str, str], stored_scans: Mapping[str, StoredDocument], edition: Edition
 ) -> tuple[str, ...]:
-    """The digest of each document of the package, in its order. Raises UnknownDocuments, DocumentsNotUploaded,
-    DocumentsWithoutScan."""
+    """Return the digest of each document of the package, in order.
+
+    Raise UnknownDocuments, DocumentsNotUploaded or DocumentsWithoutScan.
+    """
     digests = {d.code: d.digest or scans.get(d.code) for d in package}
     if scans.keys() - digests.keys():
         raise UnknownDocuments(known=document_titles(digests, edition))
@@ -156,9 +160,9 @@ def collect_material_digests(
 
 
 def find_open_call(published: PublishedEdition, receipt: datetime) -> Call | None:
-    """The call in which the application was filed; none where the procedure takes applications at any time.
+    """Return the call that was open at the time of receipt, or None if the procedure accepts applications at any time.
 
-    Raises NoCallOpen, with the next one's dates.
+    Raise NoCallOpen, with the dates of the next call, if no call was open.
     """
     calls, zone = published.edition.procedure.calls, published.edition.act.zone
     if calls is None:
@@ -194,7 +198,11 @@ def _build_applicant(submitted: ApplicantGiven, person: UUID) -> ApplicantFiled:
 
 
 def build_representative(submitted: RepresentativeGiven, person: UUID, account: UUID | None) -> RepresentativeFiled:
-    """Sealed under their own key where they have an account to act with, else under the applicant's (`person`)."""
+    """Build the stored representative.
+
+    Their data is encrypted with their own key if they can act online, and otherwise with the key of the applicant
+    (`person`).
+    """
     key_owner = account if account and submitted.until else person
     return RepresentativeFiled(
         name=Personal(person=key_owner, text=submitted.name),

@@ -1,7 +1,7 @@
-"""Scans come one by one, before the command that names them by digest.
+"""Store scans. Each is uploaded separately, before the command that refers to it by digest.
 
-Before a registration the applicant's number comes with each: whoever isn't known by it yet gets an account without a name,
-whose key the scan is sealed under. Once there is an application, that says whose they are.
+Before registration, each upload carries the applicant's IIN or BIN. An unknown number gets an account without a name,
+whose key encrypts the scan. After registration, the application identifies the owner.
 """
 
 from uuid import UUID
@@ -19,8 +19,10 @@ from shared.web.commands import ActorContext
 async def store_scan_by_number(
     work: UnitOfWork, acting: ActorContext, secret: bytes, number: str, content: bytes
 ) -> str:
-    """Keep a scan for the holder of this IIN or BIN; returns its digest. Raises UnknownAccount for an applicant who gives
-    another number than their own."""
+    """Store a scan for the holder of this IIN or BIN and return its digest.
+
+    Raise UnknownAccount if an applicant gives a number that is not their own.
+    """
     is_official = any(acting.caller.has_role(role) for role in OFFICIAL_ROLES)
     if not is_official and await accounts.resolve_person_id(work, secret, number) != acting.account:
         raise UnknownAccount
@@ -31,14 +33,18 @@ async def store_scan_by_number(
 
 
 async def store_scan_for_application(work: UnitOfWork, acting: ActorContext, application: UUID, content: bytes) -> str:
-    """Keep a scan for the applicant; returns its digest."""
+    """Store a scan for the application's applicant and return its digest."""
     case = await load_case(work, application)
     await require_read_access(work.store, case, acting.caller, work.now)
     return await store_scan(work, case.person, content)
 
 
 async def store_scan(work: UnitOfWork, person: UUID, content: bytes) -> str:
-    """Its digest. The same bytes may be left of a draft, and mustn't be deleted with that before a command names them."""
+    """Store a person's scan and return its digest.
+
+    The same file may also belong to a draft. It is exempted from draft cleanup, so that it survives until a command
+    refers to it.
+    """
     await work.load_person_keys([person])
     digest = (await documents.store_document(work.store.pool, work.keys, person, content)).digest
     await draft_store.untrack_scan(work.store.pool, person, digest)

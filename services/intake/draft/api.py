@@ -1,4 +1,4 @@
-"""Drafts over REST: begun, filled in part by part on any device, filed; and each one's scans and paper."""
+"""REST routes to create a draft application, fill it in section by section, upload scans, preview it and file it."""
 
 from typing import Annotated
 from uuid import UUID
@@ -110,7 +110,11 @@ async def download_draft_application(request: Request, draft: UUID, caller: Appl
 
 @router.post("/{draft}/filing", name="file", summary="Sign the application and file it")
 async def sign_and_file(request: Request, draft: UUID, by: ByApplicant, command: commands.FileApplication) -> Accepted:
-    """Its number is given at once. While the certification authority is silent it counts as handed in, and `after` is empty."""
+    """Sign and file the application. It gets its number immediately.
+
+    If the certification authority does not respond, the application counts as submitted and is registered later.
+    `after` is then empty.
+    """
     at = await get_node(request).clock.now()
     try:
         return await by.execute(filing.file_application, draft, command, at, by.document_press)

@@ -1,4 +1,4 @@
-"""What can be done with a draft, and that one can be begun."""
+"""The commands available for starting and editing a draft application."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -26,14 +26,20 @@ from shared.web.available_commands.offer import Offer
 
 
 def list_start_commands(edition: Edition) -> Iterator[Offer]:
-    """For the applicant; and for the clerk, what lets somebody without an EDS do so. That is tried with nobody's account."""
+    """Yield the commands that start an online application.
+
+    The applicant starts a draft. The clerk issues a code to an applicant who has no digital signature; that dry run
+    touches no real account.
+    """
     if PORTAL_CHANNEL in edition.procedure.channels:
         yield Offer("begin-application", api.begin, {}, {"procedure": edition.code})
         yield Offer("give-first-code", give_first_code, {}, example={"identity_seen": False})
 
 
 def list_available_commands(draft: Draft, language: Language) -> Iterator[Offer]:
-    """Part by part, each as it was filled in; then what files it."""
+    """Yield a command for each section of the draft, prefilled with its answers, then the commands to file or discard
+    it.
+    """
     path_params, content, edition = {"draft": draft.id}, draft.content, draft.edition
     yield _applicant_details_command(draft, language)
     project = _with_defaults(build_project_schema(edition, language), content.project)
@@ -104,7 +110,7 @@ def _applicant_details_command(draft: Draft, language: Language) -> Offer:
 
 
 def _documents_command(draft: Draft, language: Language) -> Offer:
-    """Those that are there already needn't be given again."""
+    """Build the command that attaches documents. Documents already attached need not be sent again."""
     edition, attached = draft.edition, draft.content.documents
     codes = [document.code for document in documents_to_upload(edition.procedure)]
     missing = draft.content.missing_parts(edition.procedure).get("documents", [])
@@ -131,7 +137,7 @@ def _documents_command(draft: Draft, language: Language) -> Offer:
 
 
 def _with_defaults(schema: Mapping[str, Any], entered: Any) -> dict[str, Any]:
-    """With what was filled in before as defaults."""
+    """Return the schema with previously entered values as its defaults."""
     if "properties" in schema:
         defaults = entered or {}
         return {

@@ -1,4 +1,4 @@
-"""What can be done with a draft now, over REST."""
+"""The REST route that lists the commands available for a draft."""
 
 from uuid import UUID
 

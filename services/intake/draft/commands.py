@@ -1,5 +1,8 @@
-"""What may be asked of a draft: begun, filled in part by part, filed. `digest`: of what stood there when that began, so that one
-device doesn't overwrite another."""
+"""Request bodies of the commands that start, fill in and file a draft application.
+
+`digest` is the digest of the content that the client last read. It stops one device from overwriting another device's
+changes.
+"""
 
 from typing import Annotated, Literal
 
@@ -21,20 +24,20 @@ ExpectedDigest = Digest | None
 
 
 class BeginApplication(Command):
-    """One for each procedure: whoever has begun already goes on."""
+    """Start a draft application. An applicant has one draft per procedure, so an existing draft is resumed."""
 
     procedure: str = Field(max_length=130, examples=["karaganda-2019/new-business-ideas"])
 
 
 class ScanGiven(Command):
-    """By the digest that its upload was answered with."""
+    """A scan attached to a draft, identified by the digest that its upload returned."""
 
     code: CodeInput = Field(examples=["business-plan"])
     digest: ScanDigest
 
 
 class GiveOwnData(Command):
-    """Who applies; their number is that of the account."""
+    """Set the applicant's details in a draft. The IIN or BIN comes from the account."""
 
     digest: ExpectedDigest = None
     kind: Literal["citizen", "entrepreneur", "legal-entity"]
@@ -54,21 +57,24 @@ class GiveProject(Command):
 
 
 class GiveDocuments(Command):
-    """Those given take the place of earlier ones with the same code; `removed`: by their codes."""
+    """Attach or remove documents.
+
+    A document replaces an earlier one with the same code. `removed` lists codes to remove.
+    """
 
     documents: tuple[ScanGiven, ...] = Field((), max_length=100)
     removed: Annotated[tuple[CodeInput, ...], Field(max_length=100)] = ()
 
 
 class GiveRepresentative(Command):
-    """Nobody, where it is left out."""
+    """Set the draft's representative. Omit `representative` to remove them."""
 
     digest: ExpectedDigest = None
     representative: RepresentativeGiven | None = None
 
 
 class FileApplication(Command):
-    """`digest`: of the whole draft, as it was read."""
+    """Sign and file a draft. `digest` is the digest of the whole draft as the client last read it."""
 
     digest: Digest
     consent: bool = Field(description="To the processing of personal data")
@@ -76,4 +82,4 @@ class FileApplication(Command):
 
 
 class DiscardDraft(Command):
-    """What was filled in is deleted."""
+    """Delete a draft and everything entered in it."""

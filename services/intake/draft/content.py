@@ -1,4 +1,4 @@
-"""What stands in a draft, part by part, and the registration that it would make."""
+"""The content of a draft application, and its conversion to a registration command."""
 
 from datetime import datetime
 from typing import Any
@@ -19,8 +19,11 @@ def documents_to_upload(procedure: Procedure) -> list[Document]:
 
 
 class PendingSubmission(BaseModel):
-    """Signed at this legal instant, which is its receipt once the authority says that the certificate stands. The `edition`'s
-    digest and the `paper` are those that were signed, whatever is published meanwhile; older drafts have neither."""
+    """A signed application that waits for the certification authority to confirm the certificate.
+
+    `at` is the legal time of signing, which becomes the time of receipt. `edition` (a digest) and `paper` (the PDF) are
+    the ones that were signed, whatever is published later. Older drafts have neither.
+    """
 
     model_config = ConfigDict(ser_json_bytes="base64", val_json_bytes="base64")
 
@@ -31,7 +34,10 @@ class PendingSubmission(BaseModel):
 
 
 class DraftContent(BaseModel):
-    """Each part as it was given; `documents`: digests of scans by code. `refused`: why it came back after it was handed in."""
+    """The sections of a draft, as the applicant entered them.
+
+    `documents` maps document codes to scan digests. `refused` is the reason why a submitted draft was returned.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -43,12 +49,15 @@ class DraftContent(BaseModel):
     refused: dict[Language, RenderedProblem] | None = None
 
     def digest(self, part: str | None = None) -> str:
-        """Of one part, or of all that is filed."""
+        """Return the digest of one section, or of all the content that will be filed."""
         data = self.model_dump(mode="json", exclude={"handed_in", "refused"})
         return digest_of(canonical({"said": data[part] if part else data}))
 
     def without_obsolete_documents(self, procedure: Procedure) -> "DraftContent":
-        """Without documents that a later edition asks for no more. What was signed stays as it is."""
+        """Return the content without documents that this edition of the procedure no longer asks for.
+
+        A signed draft is returned unchanged.
+        """
         if self.handed_in:
             return self
         accepted_codes = {document.code for document in documents_to_upload(procedure)}
@@ -56,18 +65,18 @@ class DraftContent(BaseModel):
         return self.model_copy(update={"documents": documents})
 
     def missing_parts(self, procedure: Procedure) -> dict[str, list[str]]:
-        """By part; of the documents by their codes."""
+        """Return the incomplete sections. The entry for `documents` lists the codes of the missing documents."""
         required = [document.code for document in documents_to_upload(procedure) if document.required]
         if self.representative:
             required.append(self.representative["power_of_attorney"])
         absent = [code for code in required if code not in self.documents]
         if not (absent or self.documents) and len(documents_to_upload(procedure)) == len(procedure.documents):
-            absent = [document.code for document in procedure.documents]  # any of them: no package is empty
+            absent = [document.code for document in procedure.documents]  # any one will do: a package cannot be empty
         empty: dict[str, list[str]] = {name: [] for name in ("applicant", "project") if getattr(self, name) is None}
         return empty | ({"documents": absent} if absent else {})
 
     def as_command(self, procedure: Procedure, code: str, number: str, at: datetime) -> RegisterApplication:
-        """Raises DraftIncomplete."""
+        """Convert the content to a registration command. Raise DraftIncomplete if a required section is missing."""
         if self.applicant is None or self.project is None or self.missing_parts(procedure):
             raise DraftIncomplete
         documents = [{"code": code, "digest": digest} for code, digest in self.documents.items()]

@@ -1,7 +1,7 @@
-"""Filing from home: what was filled in is signed by the applicant, and registered by the system at that very instant.
+"""Online filing: the applicant signs a draft, and the system registers it at the same instant.
 
-While the authority that vouches for the certificate is silent the application counts as handed in: it is tried on, and its
-receipt stays the instant at which it was signed.
+If the certification authority does not respond, the application counts as submitted and registration is retried. Its
+time of receipt remains the time of signing.
 """
 
 import asyncio
@@ -36,14 +36,17 @@ from shared.web.commands import ActorContext
 
 RETRY_INTERVAL_SECONDS = 20
 MIN_TRANSIENT_STATUS = 500
-"""From this status on a refusal says nothing about the application."""
+"""A refusal with this HTTP status or a higher one is a transient error, not a verdict on the application."""
 
 
 async def file_application(
     work: UnitOfWork, acting: ActorContext, draft: UUID, command: FileApplication, at: datetime, press: DocumentIssuer
 ) -> str:
-    """`at`: when it came, however long deciding takes. Raises DraftHandedIn, DraftChanged, DraftIncomplete, whatever a
-    registration at the counter is refused with, and what is wrong with the signature."""
+    """Verify the signature and register the draft. `at` is when the request arrived, however long processing takes.
+
+    Raise DraftHandedIn, DraftChanged, DraftIncomplete, any refusal of a registration at the counter, or a signature
+    refusal.
+    """
     existing = await work.find(Application, Application.create_id(draft))
     if existing and existing.person == acting.account:
         return str(draft)
@@ -54,8 +57,10 @@ async def file_application(
 async def submit_pending(
     work: UnitOfWork, acting: ActorContext, draft: UUID, command: FileApplication, at: datetime, press: DocumentIssuer
 ) -> str:
-    """What the authority was silent about: signed at this legal instant. Sent twice, the first one counts. Raises
-    DraftChanged."""
+    """Store a signed draft as submitted at `at`, because the certification authority did not respond.
+
+    If it is sent twice, the first submission counts. Raise DraftChanged if the draft changed since it was read.
+    """
     if (await load_own_draft(work, acting.account, draft)).content.handed_in:
         return str(draft)
     current_draft = await load_editable_draft(work, acting, draft, expected_digest=command.digest)
@@ -68,8 +73,7 @@ async def submit_pending(
 
 
 async def run_filing_loop(node: Node, secret: bytes, notary: SignatureVerifier) -> None:
-    """A loop of the service, which registers what was handed in once the authority answers, and forgets old drafts
-    with their scans."""
+    """Run the background loop that retries pending submissions and deletes expired drafts and their scans."""
     press = DocumentIssuer(CommandSigner(notary, secret), isinstance(node.clock, DemonstrationClock))
     while True:
         await retry_pending_submissions(node, press)
@@ -79,12 +83,12 @@ async def run_filing_loop(node: Node, secret: bytes, notary: SignatureVerifier) 
 
 
 async def retry_pending_submissions(node: Node, press: DocumentIssuer) -> None:
-    """Every application that is handed in, once more; what is refused now comes back to the applicant, with the reason."""
+    """Try again to register each submitted draft. Return refused drafts to their applicants, with the reason."""
     for draft, account in await draft_store.list_submitted(node.store.pool):
         try:
             await node.execute(partial(_retry_submission, draft=draft, account=account, press=press), SYSTEM_ACTOR)
         except Refused as refused:
-            with suppress(NotFound):  # another worker filed it, or its holder was erased
+            with suppress(NotFound):  # another worker filed it, or its owner was erased
                 await node.execute(
                     partial(_return_to_applicant, draft=draft, account=account, refused=refused), SYSTEM_ACTOR
                 )
@@ -99,7 +103,7 @@ async def _retry_submission(work: UnitOfWork, draft: UUID, account: UUID, press:
 
 
 async def _return_to_applicant(work: UnitOfWork, draft: UUID, account: UUID, refused: Refused) -> str:
-    """Unless it may still be answered otherwise."""
+    """Return a submitted draft to the applicant with the refusal, unless the error is transient and retries remain."""
     current_draft = await load_own_draft(work, account, draft)
     pending = current_draft.content.handed_in
     if pending and (refused.status < MIN_TRANSIENT_STATUS or work.now > pending.at + MAX_OCSP_WAIT):
@@ -109,7 +113,7 @@ async def _return_to_applicant(work: UnitOfWork, draft: UUID, account: UUID, ref
 
 
 async def preview_application_form(work: UnitOfWork, secret: bytes, draft: Draft, specimen: bool) -> PdfDocument:
-    """As it would be signed now. Raises DraftIncomplete, and what a registration is refused with."""
+    """Return the application form as it would be signed now. Raise DraftIncomplete or a registration refusal."""
     command = draft.as_command(work.now)
     case, _ = await prepare_registration(work, secret, command, None, draft.id)
     return replace(

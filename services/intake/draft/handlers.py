@@ -1,4 +1,4 @@
-"""What is done with a draft until it is filed: begun, filled in part by part, discarded."""
+"""Command handlers that start, fill in and discard a draft application."""
 
 from datetime import datetime
 from typing import Any, NamedTuple
@@ -32,7 +32,11 @@ from shared.web.commands import ActorContext
 
 
 class Draft(NamedTuple):
-    """`published`: in force now, or when it was handed in. `saved`: system time of the last change."""
+    """A draft application with its owner's account and its edition.
+
+    `published` is the edition in force now, or the one signed if the draft was submitted. `saved` is the system time of
+    the last change.
+    """
 
     id: UUID
     account: Account
@@ -45,12 +49,18 @@ class Draft(NamedTuple):
         return self.published.edition
 
     def as_command(self, at: datetime) -> RegisterApplication:
-        """What would be registered, received at this instant. Raises DraftIncomplete."""
+        """Return the registration command for this draft, as received at `at`.
+
+        Raise DraftIncomplete if parts are missing.
+        """
         return self.content.as_command(self.edition.procedure, self.edition.code, self.account.number.text or "", at)
 
 
 async def start_draft(work: UnitOfWork, acting: ActorContext, command: BeginApplication) -> str:
-    """Its id becomes the application's. Raises UnknownProcedure, NotInForce, ChannelNotOffered."""
+    """Create or resume a draft and return its id, which will become the application's id.
+
+    Raise UnknownProcedure, NotInForce or ChannelNotOffered.
+    """
     account = await accounts.load_by_id(work, acting.account)
     procedure = (await load_edition_in_force(work.store, command.procedure, work.now)).edition.procedure
     if submission.PORTAL_CHANNEL not in procedure.channels:
@@ -61,7 +71,10 @@ async def start_draft(work: UnitOfWork, acting: ActorContext, command: BeginAppl
 
 
 async def load_own_draft(work: UnitOfWork, account: UUID, draft: UUID) -> Draft:
-    """Raises NotFound, also once it was filed."""
+    """Load one of the account's drafts.
+
+    Raise NotFound if it does not exist, belongs to another account or was filed.
+    """
     owner = await accounts.load_by_id(work, account)
     await work.load_person_keys([account])
     stored = await draft_store.find(work.store.pool, work.keys, draft)
@@ -71,7 +84,7 @@ async def load_own_draft(work: UnitOfWork, account: UUID, draft: UUID) -> Draft:
 
 
 async def list_own_drafts(work: UnitOfWork, account: UUID) -> list[Draft]:
-    """The last changed first."""
+    """Return the account's drafts, most recently changed first."""
     await work.load_person_keys([account])
     stored_drafts = await draft_store.list_for_account(work.store.pool, work.keys, account)
     return [
@@ -82,7 +95,10 @@ async def list_own_drafts(work: UnitOfWork, account: UUID) -> list[Draft]:
 
 
 async def _build_draft(work: UnitOfWork, owner: Account, stored: draft_store.StoredDraft, content: bytes) -> Draft:
-    """A draft can be read and discarded after its act has ended, too."""
+    """Combine a stored draft with its edition.
+
+    This works after the act has ended too, so the draft can still be discarded.
+    """
     editions, parsed = await load_editions(work.store, stored.procedure), DraftContent.model_validate_json(content)
     signed = [candidate for candidate in editions if parsed.handed_in and candidate.digest == parsed.handed_in.edition]
     published, _ = select_current_edition(signed or editions, work.now)
@@ -103,14 +119,14 @@ async def set_applicant_details(work: UnitOfWork, acting: ActorContext, draft: U
 
 
 async def set_project(work: UnitOfWork, acting: ActorContext, draft: UUID, command: GiveProject) -> str:
-    """Raises FormNotMet."""
+    """Save the answers to the procedure's form. Raise FormNotMet if they do not fit the form."""
     current = await load_editable_draft(work, acting, draft, "project", command.digest)
     raise_together(check_form(current.edition.procedure, command.project))
     return await save_draft(work, current, project=command.project)
 
 
 async def update_documents(work: UnitOfWork, acting: ActorContext, draft: UUID, command: GiveDocuments) -> str:
-    """Raises UnknownDocuments, DocumentsNotUploaded."""
+    """Attach and remove the draft's documents. Raise UnknownDocuments or DocumentsNotUploaded."""
     current = await load_editable_draft(work, acting, draft)
     attached = {document.code: document.digest for document in command.documents}
     raise_together(submission.check_unknown_documents([*attached, *command.removed], current.edition))
@@ -121,7 +137,7 @@ async def update_documents(work: UnitOfWork, acting: ActorContext, draft: UUID, 
 
 
 async def set_representative(work: UnitOfWork, acting: ActorContext, draft: UUID, command: GiveRepresentative) -> str:
-    """Raises RepresentsThemselves, PowerOfAttorneyEnded."""
+    """Set or remove the draft's representative. Raise RepresentsThemselves or PowerOfAttorneyEnded."""
     current = await load_editable_draft(work, acting, draft, "representative", command.digest)
     validate_representative(
         command.representative, current.account.number.text, current.edition.provider_calendar.local_date(work.now)
@@ -131,7 +147,7 @@ async def set_representative(work: UnitOfWork, acting: ActorContext, draft: UUID
 
 
 async def store_draft_scan(work: UnitOfWork, acting: ActorContext, draft: UUID, content: bytes) -> str:
-    """Returns its digest."""
+    """Store a scan uploaded for a draft and return its digest."""
     await load_editable_draft(work, acting, draft)
     digest = await store_scan(work, acting.account, content)
     await draft_store.track_scan(work.store.pool, acting.account, digest)
@@ -147,7 +163,11 @@ async def discard(work: UnitOfWork, acting: ActorContext, draft: UUID, _: Discar
 async def load_editable_draft(
     work: UnitOfWork, acting: ActorContext, draft: UUID, part: str | None = None, expected_digest: str | None = None
 ) -> Draft:
-    """`seen`: the digest of this part, or of all, that the caller decided on. Raises DraftHandedIn, DraftChanged."""
+    """Load a draft for editing. Raise DraftHandedIn if it was already submitted.
+
+    Raise DraftChanged if `expected_digest` differs from the digest of the section `part`, or of the whole draft if no
+    section is named.
+    """
     current = await load_own_draft(work, acting.account, draft)
     if current.content.handed_in:
         raise DraftHandedIn
@@ -157,7 +177,7 @@ async def load_editable_draft(
 
 
 async def save_draft(work: UnitOfWork, draft: Draft, **parts: Any) -> str:
-    """With these parts changed. Whatever it came back for is over with that."""
+    """Save the draft with these sections replaced, and clear the reason of any earlier refusal."""
     content = draft.content.model_copy(update={"refused": None, **parts})
     text, is_pending = content.model_dump_json().encode(), content.handed_in is not None
     await draft_store.save(

@@ -1,15 +1,15 @@
-"""Why a draft can't be filled in or filed."""
+"""Errors raised when a draft application cannot be edited or filed."""
 
 from shared.refusal import Refused
 
 
 class DraftChanged(Refused):
-    """It was changed on another device since it was read."""
+    """The draft was changed on another device since the client read it."""
 
 
 class DraftIncomplete(Refused):
-    """Parts that are asked for are still empty."""
+    """Required sections of the draft are still empty."""
 
 
 class DraftHandedIn(Refused):
-    """It is signed and waits for the certification authority: nothing in it can be changed."""
+    """The draft is signed and waits for the certification authority, so it cannot be changed."""

@@ -1,5 +1,8 @@
-"""A scan that came for a draft is deleted once no draft has it and no application names it: it was replaced or taken out, or its
-draft was discarded or forgotten. Each is looked at once a day, so a form that is being sent loses none."""
+"""Delete scans that were uploaded for a draft but are no longer used by any draft or application.
+
+This happens when a scan is replaced or removed, or its draft is discarded or expires. Each scan is checked once a day,
+so a form that is still being submitted loses none.
+"""
 
 from datetime import timedelta
 from uuid import UUID
@@ -15,12 +18,12 @@ CLAIM_DUE_SCANS_SQL = """update draft_scans set seen = now() where (account, dig
 SCAN_IS_REFERENCED_SQL = "select exists(select from events where subject = any($1::text[]) and strpos(data, $2) > 0)"
 DELETE_SCAN_SQL = """with noted as (delete from draft_scans where account = $1 and digest = $2 and seen = $3 returning account, digest)
   delete from documents where (person, digest) in (select * from noted)"""
-"""Unless it came again while it was looked at."""
+"""Deletes a scan, unless it was uploaded again during the check."""
 
 
 async def delete_orphaned_scans(node: Node) -> None:
     for account, digest, checked_at in await node.store.pool.fetch(CLAIM_DUE_SCANS_SQL, SCAN_CHECK_INTERVAL):
-        # Drafts first, and read apart: one that is filed meanwhile is then found among the applications.
+        # Check drafts first, in a separate read: a draft that is filed meanwhile is then found among the applications.
         if await _is_in_a_draft(await node.begin_work(), account, digest):
             continue
         if await _is_filed(await node.begin_work(), account, digest):
@@ -30,13 +33,19 @@ async def delete_orphaned_scans(node: Node) -> None:
 
 
 async def _is_in_a_draft(work: UnitOfWork, account: UUID, digest: str) -> bool:
-    """As it is kept, not as it is shown: what today's edition doesn't ask for, tomorrow's may again."""
+    """Return whether any of the account's stored drafts contains the scan.
+
+    This checks the raw content, because a document that today's edition omits may be required again by a later edition.
+    """
     await work.load_person_keys([account])
     stored_drafts = await draft_store.list_for_account(work.store.pool, work.keys, account)
     return any(draft.content is None or digest.encode() in draft.content for draft in stored_drafts)
 
 
 async def _is_filed(work: UnitOfWork, account: UUID, digest: str) -> bool:
-    """With any of their applications: the same bytes are kept once, also where they came again at the counter."""
+    """Return whether any of the account's applications uses the scan.
+
+    Identical files are stored once, even if the same file was also uploaded at the counter.
+    """
     applications = (await accounts.load_by_current_or_former_id(work, account)).applications
     return bool(await work.store.pool.fetchval(SCAN_IS_REFERENCED_SQL, [*map(str, applications)], digest))

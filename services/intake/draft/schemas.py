@@ -1,4 +1,4 @@
-"""A draft as its holder reads it: what each part says, and what is still asked for."""
+"""Response schemas for a draft application: the answers in each section, and what is still missing."""
 
 from collections.abc import Iterable
 from typing import Any, Literal
@@ -25,11 +25,13 @@ COMMAND_BY_SECTION = {
     "documents": "give-documents",
     "representative": "give-draft-representative",
 }
-"""Each with what fills it in."""
 
 
 class DraftLine(BaseModel):
-    """One of somebody's drafts. `handed_in`: signed at this legal instant, it waits for the authority."""
+    """A draft in the list of an applicant's drafts.
+
+    `handed_in` is the legal time of signing, if the draft waits for the certification authority.
+    """
 
     id: UUID
     procedure: str = Field(examples=["karaganda-2019/new-business-ideas"])
@@ -40,7 +42,7 @@ class DraftLine(BaseModel):
 
 
 class ScanShown(BaseModel):
-    """A document of the package; `digest`: of its scan, once there is one."""
+    """A document that the procedure asks for. `digest` identifies its scan, once one is attached."""
 
     code: str
     title: str
@@ -50,7 +52,7 @@ class ScanShown(BaseModel):
 
 
 class PartShown(BaseModel):
-    """`command`: fills it in. `if-any`: it may stay empty."""
+    """A section of a draft. `command` is the command that fills it in. The state `if-any` means that it is optional."""
 
     command: str = Field(examples=["give-project"])
     title: str = Field(examples=["Project"])
@@ -59,7 +61,7 @@ class PartShown(BaseModel):
 
 
 class DraftShown(DraftLine):
-    """`digest`: of all that would be filed."""
+    """A draft application in full. `digest` is the digest of all the content that would be filed."""
 
     digest: str
     parts: list[PartShown]
@@ -86,7 +88,7 @@ def build_draft_summary(draft: Draft, language: Language) -> DraftLine:
 def build_draft_response(
     draft: Draft, scans: dict[str, StoredDocument], call: tuple[Call | None, Call | None], language: Language
 ) -> DraftShown:
-    """`scans`: those that are there, by digest; `call`: the one that is open, and the next."""
+    """Build the full response for a draft. `scans` is keyed by digest. `call` is the open call and the next call."""
     content, edition = draft.content, draft.edition
     missing, zone = content.missing_parts(edition.procedure), edition.act.zone
     open_call, next_call = call

@@ -1,4 +1,4 @@
-"""Calendars in intake's own log: each time that their data change, what is used from then on and why."""
+"""Publish working-day calendars as events, with the changes and their sources, whenever their data changes."""
 
 from typing import Any
 
@@ -11,8 +11,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 async def publish_calendar(work: UnitOfWork, name: str) -> str:
-    """Say by which data this calendar counts; what was said last changes nothing. Every service works its open due
-    instants out anew when it starts with other data."""
+    """Publish the calendar's current rules, unless they equal the last published release.
+
+    Each service recalculates its open deadlines when it starts with different calendar data.
+    """
     rows = sorted(await work.load_events(name), key=lambda row: row.version)
     history = [work.parse_event(CalendarPublished, row) for row in rows]
     last, current = (history[-1] if history else None), get_rules(name)
@@ -31,12 +33,14 @@ async def publish_calendar(work: UnitOfWork, name: str) -> str:
 
 
 def _newly_confirmed_years(current: CalendarRules, previous: dict[str, Any]) -> dict[str, str]:
-    """The years confirmed since, further or by something else, and by what."""
+    """Return the source of each year whose confirmation is new, extended or from another source since the last
+    release.
+    """
     before = {year: (entry["until"], entry["source"]) for year, entry in previous.get("confirmed", {}).items()}
     return {str(y): s.source for y, s in current.confirmed.items() if before.get(str(y)) != (str(s.until), s.source)}
 
 
 def _newly_corrected_days(current: CalendarRules, previous: dict[str, Any]) -> dict[str, str]:
-    """The days corrected since, and by what."""
+    """Return the source of each day that was corrected since the last release."""
     before = [(c["day"], c["working"]) for c in previous.get("corrections", [])]
     return {str(c.day): c.source for c in current.corrections if (str(c.day), c.working) not in before}

@@ -1,4 +1,4 @@
-"""Editions in intake's own log: published once each, and the one that a registration on some day falls under."""
+"""Publish editions of procedures, and select the edition that applies to a registration on a given day."""
 
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
@@ -17,7 +17,7 @@ EDITION_DIGESTS_SQL = """select subject from events where type = 'EditionPublish
 
 
 async def publish_edition(work: UnitOfWork, published: PublishedEdition) -> str:
-    """Make this edition known to every service; one that is known already changes nothing. Returns its digest."""
+    """Publish an edition to all services, unless it is already published. Return its digest."""
     if not await work.load_events(published.digest):
         event = EditionPublished(happened_at=work.now, procedure=published.edition.code, edition=published.text)
         work.record(published.digest, event)
@@ -25,22 +25,24 @@ async def publish_edition(work: UnitOfWork, published: PublishedEdition) -> str:
 
 
 async def publish_as_latest(work: UnitOfWork, published: PublishedEdition) -> None:
-    """From now on it is the one published last, also where it was so before and was replaced."""
+    """Publish an edition as the latest one, even if it was published before and then replaced."""
     await work.prepare_to_record(published.digest)
     event = EditionPublished(happened_at=work.now, procedure=published.edition.code, edition=published.text)
     work.record(published.digest, event)
 
 
 async def load_editions(store: EventStore, procedure: str) -> list[PublishedEdition]:
-    """Every edition of `act/procedure`, in the order of publication."""
+    """Return all editions of `act/procedure`, in order of publication."""
     digests = [row["subject"] for row in await store.pool.fetch(EDITION_DIGESTS_SQL, procedure)]
     by_digest = await loading.load_editions(store, set(digests))
     return [by_digest[digest] for digest in digests]
 
 
 async def load_edition_in_force(store: EventStore, procedure: str, at: datetime) -> PublishedEdition:
-    """The edition for a registration at that instant: of those in force on its day in the act's zone, the last
-    published. Raises UnknownProcedure, NotInForce."""
+    """Return the last published edition that is in force at this instant, judged by the day in the act's time zone.
+
+    Raise UnknownProcedure or NotInForce.
+    """
     editions = await load_editions(store, procedure)
     if not editions:
         raise UnknownProcedure
@@ -58,7 +60,7 @@ async def load_edition_in_force(store: EventStore, procedure: str, at: datetime)
 async def list_current_editions(
     store: EventStore, now: datetime, on: date | None = None
 ) -> list[tuple[PublishedEdition, date]]:
-    """In the order of their codes, each as `current` has it."""
+    """Return the result of `select_current_edition` for every procedure, sorted by procedure code."""
     by_code: dict[str, list[PublishedEdition]] = {}
     for published in await loading.load_published_editions(store):
         by_code.setdefault(published.edition.code, []).append(published)
@@ -68,7 +70,10 @@ async def list_current_editions(
 def select_current_edition(
     editions: list[PublishedEdition], now: datetime, on: date | None = None
 ) -> tuple[PublishedEdition, date]:
-    """Of one procedure, the edition in force on that day (today, if left out), else the last published; and the day."""
+    """Return the edition in force on a day, or else the last published edition, together with that day.
+
+    The day defaults to today.
+    """
     day = on or local_day(editions[-1], now)
     return next(
         (p for p in reversed(_exclude_ended(editions, day)) if p.edition.act.in_force.includes(day)), editions[-1]
@@ -76,7 +81,10 @@ def select_current_edition(
 
 
 def _exclude_ended(editions: list[PublishedEdition], day: date) -> list[PublishedEdition]:
-    """An act is published without an end, which comes with a later edition: the earlier ones don't outlive that."""
+    """Return the editions that no later edition has ended by this day.
+
+    An act is first published without an end date. A later edition adds the date, which also ends the earlier editions.
+    """
     acts = [published.edition.act for published in editions]
     return [
         p
@@ -86,17 +94,20 @@ def _exclude_ended(editions: list[PublishedEdition], day: date) -> list[Publishe
 
 
 def _has_ended_earlier_edition(later: Act, earlier: Act, day: date) -> bool:
-    """An amendment for a while ends only itself; a repeal all that began before it."""
+    """Return whether the later edition's end date has ended the earlier edition by this day.
+
+    A temporary amendment ends only itself. A repeal ends every edition that began before it.
+    """
     since, until = earlier.in_force.since, later.in_force.until
     return until is not None and since < until <= day and (bool(later.repealed_by) or since == later.in_force.since)
 
 
 def local_day(published: PublishedEdition, at: datetime) -> date:
-    """The day that it was then where the act is in force."""
+    """Return the date of this instant in the act's time zone."""
     return at.astimezone(ZoneInfo(published.edition.act.zone)).date()
 
 
 def _format_validity_period(published: PublishedEdition) -> str:
-    """The days on which it is in force, the last one open where it isn't known."""
+    """Format the edition's first and last day in force as `first/last`. The last day is empty if it is unknown."""
     interval = published.edition.act.in_force
     return f"{interval.since}/{interval.until - timedelta(days=1) if interval.until else ''}"

@@ -1,4 +1,4 @@
-"""Why a procedure can't be used."""
+"""Errors raised when a procedure is unknown or not in force."""
 
 from shared.refusal import Refused
 
@@ -11,7 +11,7 @@ class UnknownProcedure(Refused):
 
 
 class NotInForce(Refused):
-    """The act isn't in force on that day; `since` and `until` say when some edition of it was."""
+    """The act is not in force on that day. `in_force` lists the periods in which its editions are in force."""
 
     status = 422
     field = "/procedure"

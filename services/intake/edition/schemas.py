@@ -1,4 +1,4 @@
-"""What is read of procedures."""
+"""Response schemas for procedures."""
 
 from datetime import date, datetime
 from typing import Any, Literal
@@ -23,7 +23,7 @@ EXAMPLE_TOTAL_TIME_LIMIT = {"kk": "29 жұмыс күні", "ru": "29 рабоч
 
 
 class CallShown(BaseModel):
-    """When applications are taken."""
+    """A call for applications: the period in which applications are accepted."""
 
     code: str
     opens: datetime
@@ -47,14 +47,17 @@ class ProcedureLine(BaseModel):
 
 
 class Paper(Word):
-    """A document that the application needs, as people call it; `required`: not only from those who have it."""
+    """A document that an application may need, with its everyday name.
+
+    `required` means that every applicant must submit it.
+    """
 
     code: str
     required: bool
 
 
 class Ahead(BaseModel):
-    """What is done with an application, in the order of the act."""
+    """One action of the procedure, with its actor and time limit. Actions are listed in the order of the act."""
 
     title: Names
     who: Names
@@ -63,7 +66,7 @@ class Ahead(BaseModel):
 
 
 class ProcedureShown(ProcedureLine):
-    """A procedure with its act, as it runs; `procedure.contradictions` are those of the text."""
+    """A procedure in full, with its act. `procedure.contradictions` lists the contradictions in the legal text."""
 
     documents: list[Paper]
     fields: dict[str, Word] = Field(description="What the form asks of the project, as far as the act has words for it")

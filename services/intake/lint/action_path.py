@@ -1,4 +1,4 @@
-"""The way of a case through its actions, and how long it is by their terms."""
+"""Calculate how long a case takes on its path through a procedure's actions, from their time limits."""
 
 from dataclasses import dataclass, field
 
@@ -7,8 +7,10 @@ from shared.procedure.format import Action, Moment, Procedure
 
 @dataclass(frozen=True)
 class ActionPath:
-    """From a moment on, each action's term run from its own moment; calls close at once. `terms`: what each action counts,
-    in one scale; those that aren't in it take no time."""
+    """The actions that follow a starting moment, each timed from its own start. Calls for applications take no time.
+
+    `durations` gives each action's time limit in one common unit. An action that is not in it takes no time.
+    """
 
     procedure: Procedure
     since: Moment
@@ -16,24 +18,24 @@ class ActionPath:
     _ends: dict[str, int | None] = field(default_factory=dict)
 
     def sequential_duration(self) -> int:
-        """All actions on the way one after another."""
+        """Return the total duration if all actions on the path run one after another."""
         return sum(
             count for code, count in self.durations.items() if self._end_offset(self._find_action(code)) is not None
         )
 
     def critical_path_duration(self) -> int:
-        """To the end of the last, those side by side at once."""
+        """Return the duration until the last action ends, if parallel actions run at the same time."""
         return max((self._end_offset(self._find_action(code)) or 0 for code in self.durations), default=0)
 
     def with_duration(self, code: str, count: int) -> "ActionPath":
-        """The same way, if this action counted so much."""
+        """Return the same path with a different duration for one action."""
         return ActionPath(self.procedure, self.since, self.durations | {code: count})
 
     def _find_action(self, code: str) -> Action:
         return next(a for a in self.procedure.actions if a.code == code)
 
     def _end_offset(self, action: Action) -> int | None:
-        """None where the action doesn't come after the moment that the way begins with."""
+        """Return the time from the path's start to the action's end, or None if the action is not on the path."""
         if action.code not in self._ends:
             self._ends[action.code] = 0  # a moment within the action itself adds nothing
             start = self._start_offset(action)
@@ -57,7 +59,9 @@ def _step_of_moment(moment: Moment | None) -> str | None:
 
 
 def _preceding_steps(action: Action) -> list[str]:
-    """The steps that the action begins after: that of its moment, or where it has none all that its steps wait for."""
+    """Return the steps after which an action begins: the step of its starting moment, or else all that its steps wait
+    for.
+    """
     if action.runs_from and action.runs_from.moment != "ready":
         step = _step_of_moment(action.runs_from)
         return [step] if step else []

@@ -1,4 +1,4 @@
-"""Calls that cost a term its first day."""
+"""A lint check for calls for applications that close after working hours, which delays the start of time limits."""
 
 from collections.abc import Iterator
 
@@ -9,7 +9,10 @@ from shared.texts.sentences import translate
 
 
 def find_calls_closing_after_hours(text: ProcedureText) -> Iterator[Fault]:
-    """Each call that closes on a working day when work has ended: for terms it closes on the next one."""
+    """Yield a fault for each call that closes after the end of a working day.
+
+    For time limits, such a call counts as closing on the next working day.
+    """
     calls, calendar = text.procedure.calls, text.edition.provider_calendar
     for i, call in enumerate(calls.announced if calls else ()):
         spans = calendar.working_time(call.closes.date())

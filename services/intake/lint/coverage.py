@@ -1,4 +1,4 @@
-"""Which facts of the data stand at which sub-item of the text, both ways, and what is missing."""
+"""Cross-check the entries of a procedure's YAML data against the numbered sub-items of the act's text."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -11,7 +11,7 @@ from services.intake.lint.finding import ProcedureText
 
 @dataclass(frozen=True, slots=True)
 class SubItemCoverage:
-    """One sub-item of the text with the facts that point at it."""
+    """A sub-item of the act's text, with the paths of the data entries that cite it."""
 
     procedure: str
     about: str
@@ -20,7 +20,7 @@ class SubItemCoverage:
 
 
 def list_sub_item_coverage(text: ProcedureText) -> list[SubItemCoverage]:
-    """Each sub-item that the act counts for this procedure."""
+    """Return each sub-item that the act lists for this procedure, with the data entries that cite it."""
     citations = list_citations(text)
     return [
         SubItemCoverage(text.code, section.about, item, tuple(f for f, p in citations if p == item))
@@ -31,12 +31,12 @@ def list_sub_item_coverage(text: ProcedureText) -> list[SubItemCoverage]:
 
 
 def find_invalid_citations(text: ProcedureText) -> list[tuple[str, str]]:
-    """Facts with a paragraph that the act doesn't have."""
+    """Return the data entries that cite a paragraph which the act does not have."""
     return [(entry, paragraph) for entry, paragraph in list_citations(text) if not _paragraph_exists(text, paragraph)]
 
 
 def list_citations(text: ProcedureText) -> list[tuple[str, str]]:
-    """Every fact of the procedure that names its paragraph, with it."""
+    """Return the path and the cited paragraph of every data entry of the procedure that cites one."""
     participants = text.procedure.participants
     numbered = [
         (f"participants.{participant}", f"{participants.paragraph}.{n}")

@@ -1,4 +1,4 @@
-"""How long terms are, so that those of one scale can be compared and added."""
+"""Convert time limits to a common unit, so that they can be compared and added."""
 
 from typing import NamedTuple
 
@@ -12,7 +12,7 @@ BASE_UNITS: dict[Unit, tuple[Unit, int]] = {
     "days": ("days", 1),
     "months": ("months", 1),
 }
-"""In which unit each is counted, and how many of it one makes. How many days a month has, or hours a day, no term says."""
+"""The base unit and conversion factor of each unit. Months, days and hours cannot be converted into each other."""
 
 
 class Duration(NamedTuple):
@@ -26,16 +26,16 @@ def to_duration(term: Term) -> Duration:
 
 
 def time_limits_differ(term: Term | None, other: Term | None) -> bool:
-    """Whether these are two terms: an hour is sixty minutes, and none is another than any."""
+    """Return whether two time limits differ. One hour equals sixty minutes, and no limit differs from any limit."""
     return (term and to_duration(term)) != (other and to_duration(other))
 
 
 def duration_in_unit(scale: Unit, term: Term | None) -> int:
-    """What the term counts in this scale; nothing, if it is of another."""
+    """Return the time limit's length in this base unit, or 0 if it has another base unit."""
     duration = to_duration(term) if term else None
     return duration.number if duration and duration.scale == scale else 0
 
 
 def format_for_key(term: Term | None) -> str:
-    """The term within a finding's key: `3-working-days`."""
+    """Format a time limit for use in a finding's key, for example `3-working-days`."""
     return describe_time_limit(term).replace(" ", "-")

@@ -1,4 +1,4 @@
-"""What a rule found in the text of an act, as its data tell it."""
+"""The input and output types of lint rules: a procedure's text, and a contradiction found in it."""
 
 from dataclasses import dataclass, field
 from typing import Any
@@ -9,8 +9,11 @@ from shared.procedure.format import Action, Contradiction, Procedure
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """Where the text contradicts itself. `says`: the finding in words; `paragraphs`: where it is to be read; `numbers`:
-    those that were compared, so that others are another finding."""
+    """A contradiction that a lint rule found in an act's text.
+
+    `message` describes it and `paragraphs` says where it is. `numbers` holds the compared values, so that different
+    values make a different finding.
+    """
 
     procedure: str
     rule: str
@@ -21,7 +24,7 @@ class Finding:
 
     @property
     def key(self) -> str:
-        """What a contradiction names in `shows`."""
+        """The identifier by which a declared contradiction refers to this finding in its `shows` list."""
         return f"{self.rule}:{self.subject}{f'={self.numbers}' if self.numbers else ''}"
 
     def to_dict(self, declared: Contradiction | None) -> dict[str, Any]:
@@ -37,7 +40,7 @@ class Finding:
 
 @dataclass(frozen=True)
 class ProcedureText:
-    """One procedure of an act among its sisters, as the rules read it."""
+    """The input of a lint rule: a procedure, its act, and the act's other procedures."""
 
     act: Act
     procedure: Procedure

@@ -1,4 +1,4 @@
-"""What is still to be decided about an act that runs as it is, each with its file and line."""
+"""Collect the open questions about a valid act, each with its file and line."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -18,21 +18,23 @@ from shared.procedure.wording import WORDING_FILE
 from shared.texts.sentences import translate
 
 YamlPath = tuple[str | int, ...]
-"""In a file, by its keys."""
+"""A location in a YAML file, as a sequence of keys and indexes."""
 COPIED_MARKER = "# taken over"
-"""Written behind whatever came from another act and wasn't compared with this one's text. A comment: no edition changes when
-it goes."""
+"""Marks a line that was copied from another act and not yet compared with this act's text.
+
+It is a YAML comment, so deleting it does not change the edition.
+"""
 MARKED_LINE_PATTERN = re.compile(rf"\s*(?:- )?(?:code: )?(?P<what>[^\s:]+).*\s{COPIED_MARKER}\s*")
 DEFAULT_PATH_BY_RULE: dict[str, YamlPath] = {
     "unlisted-actor": ("participants",),
     "parties-without-signature": ("result",),
     "sum": ("total",),
 }
-"""Of findings that are about no action and no step; others are about the actions as a whole."""
+"""Where to report findings that concern no single action or step. Findings of other rules are reported at `actions`."""
 
 
 def collect_open_questions(folder: Path, texts: Sequence[ProcedureText]) -> Iterator[FileFault]:
-    """`texts`: of the act in this folder, in the order of its files."""
+    """Yield all open questions about the act in a folder. `texts` are its procedures, in the order of their files."""
     yield from find_copied_lines(folder)
     for path, text in zip(procedure_files(folder), texts, strict=True):
         undeclared = (
@@ -46,7 +48,7 @@ def collect_open_questions(folder: Path, texts: Sequence[ProcedureText]) -> Iter
 
 
 def find_copied_lines(folder: Path) -> Iterator[FileFault]:
-    """What came from another act and is marked so."""
+    """Yield a note for each line that is still marked as copied from another act."""
     for path in (folder / "act.yaml", *procedure_files(folder), *folder.glob(WORDING_FILE)):
         for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
             if match := MARKED_LINE_PATTERN.fullmatch(line):
@@ -63,7 +65,7 @@ def _invalid_citation_faults(text: ProcedureText) -> Iterator[Fault]:
 
 
 def _locate_finding(procedure: Procedure, finding: Finding) -> YamlPath:
-    """Of the action or step that it is about."""
+    """Return the YAML path of the action or step that a finding concerns."""
     name = finding.subject.partition(":")[0]
     actions = [("actions", i) for i, action in enumerate(procedure.actions) if action.code == name]
     steps = [loc for loc, _, step in procedure.located_steps if name in (step.code, step.kind)]
@@ -72,7 +74,7 @@ def _locate_finding(procedure: Procedure, finding: Finding) -> YamlPath:
 
 
 def _resolve_path(value: Any, names: Sequence[str]) -> YamlPath:
-    """The place of what is named by fields and by codes of entries, as far as there is one."""
+    """Convert a path of field names and entry codes to a YAML path, as far as it exists."""
     if not names:
         return ()
     name, *rest = names

@@ -1,4 +1,4 @@
-"""Terms and moments in words."""
+"""Describe time limits and their starting moments in words, for lint messages."""
 
 from shared.calendar.term import Term
 from shared.procedure.display_names import format_time_limit
@@ -7,12 +7,12 @@ from shared.texts.sentences import TranslatedMessage, translate
 
 
 def describe_time_limit(term: Term | None) -> TranslatedMessage:
-    """`3 working days`, `1 hour`."""
+    """Return a time limit in words, for example "3 working days" or "1 hour"."""
     return TranslatedMessage(**format_time_limit(term).by_language) if term else translate("no term")
 
 
 def describe_moment(moment: Moment | None) -> TranslatedMessage:
-    """`receipt`, `the first check`."""
+    """Return a starting moment in words, for example "receipt" or "the first check"."""
     if moment is None:
         return translate("no moment")
     if moment.moment:

@@ -1,4 +1,4 @@
-"""Findings beside the contradictions that the data declare."""
+"""The lint report: the findings of all rules, matched against the contradictions that the data declares."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -18,8 +18,10 @@ from shared.procedure.path_checks import check_paths
 
 @dataclass(frozen=True)
 class LintReport:
-    """What was found in one procedure or evaluation (`kind`), and the contradictions that its data declare. `by_reading`:
-    declared, and found by no rule; `not_compared`: what no rule could compare, and why."""
+    """The findings in one procedure or evaluation, and the contradictions that its data declares.
+
+    `not_compared` explains what no rule could compare, and why.
+    """
 
     kind: Literal["procedure", "evaluation"]
     code: str
@@ -28,7 +30,7 @@ class LintReport:
     not_compared: tuple[str, ...] = ()
 
     def find_declaration(self, finding: Finding) -> Contradiction | None:
-        """The contradiction in the data that explains the finding."""
+        """Return the declared contradiction that explains this finding, or None."""
         return next((c for c in self.contradictions if finding.key in c.shows), None)
 
     @property
@@ -57,7 +59,7 @@ def lint_procedure(text: ProcedureText) -> LintReport:
 
 
 def load_procedure_texts(folder: Path) -> list[ProcedureText]:
-    """The procedures of the act in this folder. Raises InvalidRegulation."""
+    """Load and validate the procedures of the act in this folder. Raise InvalidRegulation if they have errors."""
     editions = [p.edition for p in load_act(folder)]
     if faults := [*_find_lint_only_faults(folder, editions), *check_act_documents(folder, editions)]:
         raise InvalidRegulation(faults)
@@ -68,7 +70,9 @@ def load_procedure_texts(folder: Path) -> list[ProcedureText]:
 
 
 def _find_lint_only_faults(folder: Path, editions: list[Edition]) -> Iterator[FileFault]:
-    """Where act and procedures don't agree in what nothing runs by, and ways that go wrong: neither hinders a start."""
+    """Yield errors that do not block startup: descriptive data on which act and procedures disagree, and faulty case
+    paths.
+    """
     procedures = [e.procedure for e in editions]
     for edition in editions[:1]:
         yield from (locate_fault(folder / "act.yaml", fault) for fault in check_sections(edition.act, procedures))

@@ -1,5 +1,6 @@
-"""What the text says of an action in several places: its terms, who carries it, from when it runs; and whether each place
-lists all of them.
+"""Lint rules that compare the places where an act's text describes the same action.
+
+They compare time limits, actors and starting moments, and check that each list of actions is complete.
 """
 
 from collections.abc import Iterator
@@ -15,7 +16,10 @@ from shared.texts.sentences import translate
 
 
 def find_conflicting_time_limits(text: ProcedureText) -> Iterator[Finding]:
-    """One action, two terms, printed in two places or in the second alone; the same for its term by an outcome."""
+    """Yield a finding for each action whose time limit differs between places, or appears only in a later place.
+
+    Time limits that apply to a single outcome are compared in the same way.
+    """
     for action in text.procedure.actions:
         stated_limits = [(action.term, action.paragraph), *((p.term, p.paragraph) for p in action.also if p.term)]
         yield from _compare_time_limits(text, action.code, stated_limits)
@@ -45,7 +49,7 @@ def _time_limit_for_outcome(outcome: After, mention: Action | Place) -> Term | N
 
 
 def find_conflicting_actors(text: ProcedureText) -> Iterator[Finding]:
-    """One action, two who carry it."""
+    """Yield a finding for each action that the text assigns to two different actors."""
     for action in text.procedure.actions:
         for place in action.also:
             if place.actor and place.actor != action.actor:
@@ -56,7 +60,7 @@ def find_conflicting_actors(text: ProcedureText) -> Iterator[Finding]:
 
 
 def find_conflicting_start_moments(text: ProcedureText) -> Iterator[Finding]:
-    """One action, whose term runs from two moments."""
+    """Yield a finding for each action whose time limit runs from two different moments."""
     for action in text.procedure.actions:
         for place in action.also:
             if place.runs_from and place.runs_from != action.runs_from:
@@ -69,8 +73,11 @@ def find_conflicting_start_moments(text: ProcedureText) -> Iterator[Finding]:
 
 
 def find_incomplete_action_lists(text: ProcedureText) -> Iterator[Finding]:
-    """A list of the actions, or of their results, that has fewer than another: as the act counts its sub-items, or as the
-    data point at them. Lists without an action in common are parts of one."""
+    """Yield a finding for each list of actions or results that is shorter than another.
+
+    A list's length is the number of its sub-items in the act, or of the actions that cite it. Lists with no action in
+    common are treated as parts of one list.
+    """
     described, main_sections = (
         _actions_by_section(text),
         {_section_of(a.paragraph) for a in text.procedure.actions if a.paragraph},
@@ -95,7 +102,7 @@ def find_incomplete_action_lists(text: ProcedureText) -> Iterator[Finding]:
 
 
 def _actions_by_section(text: ProcedureText) -> dict[str, set[str]]:
-    """By section, the actions that it describes or gives the result of."""
+    """Return, for each section of the act, the actions that it describes or gives the result of."""
     by_section: dict[str, set[str]] = {}
     for action in text.procedure.actions:
         places = [mention.paragraph for mention in action.descriptions] + (

@@ -1,6 +1,6 @@
-"""The rules by which contradictions of a text are found; none knows any procedure.
+"""Lint rules that find contradictions in an act's text. No rule is specific to any procedure.
 
-Why: docs/decisions/0013-detect-contradictions-with-lint-rules.md
+Rationale: docs/decisions/0013-detect-contradictions-with-lint-rules.md
 """
 
 from collections.abc import Callable, Iterator
@@ -22,7 +22,7 @@ Rule = Callable[[ProcedureText], Iterator[Finding]]
 
 
 def find_self_starting_actions(text: ProcedureText) -> Iterator[Finding]:
-    """A result that is said to start its own action."""
+    """Yield a finding for each action that the text says is started by its own result."""
     for action in text.procedure.actions:
         if action.result and action.code in action.result.started_actions:
             message = translate("the result of {action} is said to start {action} itself", action=action.code)
@@ -30,7 +30,7 @@ def find_self_starting_actions(text: ProcedureText) -> Iterator[Finding]:
 
 
 def find_actions_without_trigger(text: ProcedureText) -> Iterator[Finding]:
-    """An action of the text that no result starts, where the text says of others what starts them."""
+    """Yield a finding for each action that no result starts, if the text names a trigger for other actions."""
     results = [(a, a.result) for a in text.procedure.actions if a.result]
     started = {code for action, result in results for code in result.started_actions if code != action.code}
     for action in text.procedure.actions[1:] if started else ():
@@ -41,7 +41,9 @@ def find_actions_without_trigger(text: ProcedureText) -> Iterator[Finding]:
 
 
 def find_trigger_and_start_mismatches(text: ProcedureText) -> Iterator[Finding]:
-    """Started by some actions' results, but timed from a later moment of another."""
+    """Yield a finding for each action that one action's result starts, but whose time limit runs from another
+    action.
+    """
     for started in text.procedure.actions:
         grounds = [a for a in text.procedure.actions if a.result and started.code in a.result.started_actions]
         moment = started.runs_from
@@ -54,7 +56,7 @@ def find_trigger_and_start_mismatches(text: ProcedureText) -> Iterator[Finding]:
 
 
 def find_unreachable_start_moments(text: ProcedureText) -> Iterator[Finding]:
-    """A term that counts from something which no action of the text makes."""
+    """Yield a finding for each time limit that runs from a step which no action in the text performs."""
     presumed = [s.code for _, s in text.procedure.steps.values() if s.assumed and not s.automatic]
     moments = [a.runs_from.latest for a in text.procedure.actions if a.runs_from and a.runs_from.latest]
     for step in dict.fromkeys(m for m in moments if m in presumed):
@@ -65,7 +67,7 @@ def find_unreachable_start_moments(text: ProcedureText) -> Iterator[Finding]:
 
 
 def find_endings_without_action(text: ProcedureText) -> Iterator[Finding]:
-    """An end that the text promises, reached by a step that none of its actions has."""
+    """Yield a finding for each outcome that the text promises but that none of its actions leads to."""
     for end in text.procedure.ends:
         for after in end.after:
             action, step = text.procedure.steps[after.step]
@@ -76,7 +78,7 @@ def find_endings_without_action(text: ProcedureText) -> Iterator[Finding]:
 
 
 def find_unlisted_actors(text: ProcedureText) -> Iterator[Finding]:
-    """Whoever acts and isn't among the participants that the text lists."""
+    """Yield a finding for each actor who is missing from the text's list of participants."""
     participants = text.procedure.participants
     for actor, location in _first_action_by_actor(text).items() if participants else ():
         if participants and actor not in participants.listed:
@@ -86,8 +88,11 @@ def find_unlisted_actors(text: ProcedureText) -> Iterator[Finding]:
 
 
 def _first_action_by_actor(text: ProcedureText) -> dict[str, str]:
-    """Who acts by the text, with the action: actors, those whom a place of its own names, parties, and whoever a sister
-    procedure lists and who has a step here."""
+    """Map each actor in the text to the first action they take part in.
+
+    Actors include contract parties, roles of steps with their own paragraph, and roles that a sibling procedure lists
+    and that have a step here.
+    """
     by_actor: dict[str, str] = {}
     for action in text.procedure.actions:
         parties = [p for s in action.steps for p in s.parts if p not in ("provider", APPLICANT)]
@@ -103,7 +108,7 @@ def _roles_listed_by_siblings(text: ProcedureText, action: Action) -> list[str]:
 
 
 def find_untimed_outcomes(text: ProcedureText) -> Iterator[Finding]:
-    """A term for one outcome only: the other has none."""
+    """Yield a finding for each action that has a time limit for one outcome only."""
     for action in text.procedure.actions:
         if action.term_for:
             template = "the term of {action} holds for {outcome} only; any other outcome has none"
@@ -112,7 +117,7 @@ def find_untimed_outcomes(text: ProcedureText) -> Iterator[Finding]:
 
 
 def find_total_and_call_mismatches(text: ProcedureText) -> Iterator[Finding]:
-    """The total runs from handing in, an action from the close of the call."""
+    """Yield a finding if the total time limit runs from receipt while an action runs from the close of the call."""
     total = text.procedure.total
     for action in text.procedure.actions:
         if (
@@ -127,7 +132,7 @@ def find_total_and_call_mismatches(text: ProcedureText) -> Iterator[Finding]:
 
 
 def find_unsigned_contract(text: ProcedureText) -> Iterator[Finding]:
-    """The result is a contract that no action has its parties sign."""
+    """Yield a finding if the procedure's result is a contract but no action has the parties sign it."""
     procedure = text.procedure
     if procedure.result == "contract" and not any(s.kind == "sign-contract" for _, s in procedure.steps.values()):
         message = translate("the result is a contract, but no action has its parties sign it")
@@ -136,7 +141,9 @@ def find_unsigned_contract(text: ProcedureText) -> Iterator[Finding]:
 
 
 def find_unsigned_result(text: ProcedureText) -> Iterator[Finding]:
-    """A result issued without the head's signature, which another procedure of the act has."""
+    """Yield a finding if the result is issued without the head's signature, although a sibling procedure requires
+    it.
+    """
     kinds = {s.kind for _, s in text.procedure.steps.values()}
     signing = [s for s in text.siblings if any(step.kind == "sign-result" for _, step in s.steps.values())]
     if "issue" in kinds and "sign-result" not in kinds and signing:
@@ -148,7 +155,7 @@ def find_unsigned_result(text: ProcedureText) -> Iterator[Finding]:
 
 
 def find_missing_portal_branches(text: ProcedureText) -> Iterator[Finding]:
-    """A condition on the portal with an answer that leads nowhere."""
+    """Yield a finding for each yes/no condition in the portal flow that has no branch for one of its answers."""
     for step in text.procedure.portal:
         branches = {str(w) for s in text.procedure.portal for w in s.after}
         missing = [a for a in ("yes", "no") if f"{step.code}.{a}" not in branches]
@@ -158,7 +165,20 @@ def find_missing_portal_branches(text: ProcedureText) -> Iterator[Finding]:
 
 
 RULES: tuple[Rule, ...] = (
-    find_conflicting_time_limits, find_conflicting_actors, find_conflicting_start_moments, find_incomplete_action_lists, find_total_mismatches, find_self_starting_actions, find_actions_without_trigger, find_trigger_and_start_mismatches, find_unreachable_start_moments,
-    find_endings_without_action, find_unlisted_actors, find_untimed_outcomes, find_total_and_call_mismatches, find_unsigned_contract, find_unsigned_result,
+    find_conflicting_time_limits,
+    find_conflicting_actors,
+    find_conflicting_start_moments,
+    find_incomplete_action_lists,
+    find_total_mismatches,
+    find_self_starting_actions,
+    find_actions_without_trigger,
+    find_trigger_and_start_mismatches,
+    find_unreachable_start_moments,
+    find_endings_without_action,
+    find_unlisted_actors,
+    find_untimed_outcomes,
+    find_total_and_call_mismatches,
+    find_unsigned_contract,
+    find_unsigned_result,
     find_missing_portal_branches,
-)  # fmt: skip
+)

@@ -1,4 +1,8 @@
-"""Do the actions add up to the stated total: all of them, on the path, with a refusal's own term, under each printed term?"""
+"""The lint rule that checks whether the actions' time limits add up to the stated total.
+
+It tries the sum of all actions, the critical path, the sum with a refusal's own limit, and each alternative limit in
+the text.
+"""
 
 from collections.abc import Iterator
 
@@ -14,7 +18,7 @@ from shared.texts.sentences import TranslatedMessage, translate
 
 
 def find_total_mismatches(text: ProcedureText) -> Iterator[Finding]:
-    """Each way of adding up that doesn't give the stated total; or that no total is stated."""
+    """Yield a finding if any way of adding the time limits differs from the stated total, or if no total is stated."""
     procedure = text.procedure
     if procedure.total is None:
         sum_in_words = _describe_sum(procedure)
@@ -43,7 +47,7 @@ def find_total_mismatches(text: ProcedureText) -> Iterator[Finding]:
 
 
 def explain_uncompared_total(text: ProcedureText) -> Iterator[TranslatedMessage]:
-    """That the stated total is compared with nothing, and why."""
+    """Yield an explanation if the stated total cannot be compared with the actions because their units differ."""
     total = text.procedure.total
     if total and not _is_comparable(text.procedure, total):
         template = "the total, {total}: the actions count otherwise, {sum}"
@@ -51,8 +55,11 @@ def explain_uncompared_total(text: ProcedureText) -> Iterator[TranslatedMessage]
 
 
 def compute_totals(procedure: Procedure, total: Total) -> dict[TranslatedMessage, int]:
-    """What each way of adding up gives. What an outcome alone is timed for runs beside the main path; so does what isn't on
-    the path, where the path is as long as stated."""
+    """Return the total that each way of adding the time limits gives.
+
+    An action timed for only one outcome runs in parallel to the main path. So do actions off the critical path, if that
+    path matches the stated total.
+    """
     scale, stated = to_duration(total.term)
     path = ActionPath(
         procedure,
@@ -76,7 +83,9 @@ def compute_totals(procedure: Procedure, total: Total) -> dict[TranslatedMessage
 
 
 def _alternative_time_limits(procedure: Procedure) -> Iterator[tuple[str, Action, Term]]:
-    """Terms that an action has elsewhere in the text, or by an outcome after which the case goes on."""
+    """Yield the other time limits that actions have elsewhere in the text, or for outcomes after which the case
+    continues.
+    """
     for action in procedure.actions:
         if not action.term_for:
             yield from (
@@ -93,23 +102,26 @@ def _case_continues_after(procedure: Procedure, other: OtherTerm) -> bool:
 
 
 def _is_comparable(procedure: Procedure, total: Total) -> bool:
-    """Hours beside days count for nothing, but no term says how many days a month has, or hours a day."""
+    """Return whether the actions use the same base unit as the total. Minutes and hours next to days count as zero."""
     scale = to_duration(total.term).scale
     return {to_duration(a.term).scale for a in _actions_counted_in_total(procedure) if a.term} <= {scale, "minutes"}
 
 
 def _actions_counted_in_total(procedure: Procedure) -> list[Action]:
-    """While the applicant has to bring something no total runs."""
+    """Return the actions that count towards the total.
+
+    Time spent waiting for the applicant's documents does not count.
+    """
     return [action for action in procedure.actions if all(step.kind != APPLICANT_STEP_KIND for step in action.steps)]
 
 
 def _describe_sum(procedure: Procedure) -> list[TranslatedMessage]:
-    """All actions added up, unit by unit."""
+    """Return the sum of all actions' time limits in words, one phrase per unit."""
     terms = [a.term for a in _actions_counted_in_total(procedure) if a.term and a.term_for is None]
     units = {unit: sum(t.count for t in terms if t.unit == unit) for unit in reversed(UNITS)}
     return [describe_time_limit(Term(**{unit: count})) for unit, count in units.items() if count]
 
 
 def _action_sections(procedure: Procedure) -> list[str]:
-    """The paragraphs that list the actions."""
+    """Return the paragraphs of the act that list the actions."""
     return sorted({(a.paragraph or "").rpartition(".")[0] for a in procedure.actions} - {""})

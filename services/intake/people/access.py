@@ -1,4 +1,8 @@
-"""Who reads a list of people: whoever proposed it, officials of its provider and of offices whose turn has come, the auditor."""
+"""Access rules for an application's list of people.
+
+It can be read by the proposer, by officials of the provider and of offices that the case has reached, and by the
+auditor.
+"""
 
 from datetime import datetime
 from typing import Annotated
@@ -17,7 +21,10 @@ ListReader = Annotated[Caller, Depends(allow(*OFFICIAL_ROLES, Role.APPLICANT, Ro
 
 
 def require_list_access(case: Case, caller: Caller, now: datetime) -> None:
-    """Raises NotYourProvider for an official, UnknownApplication for anybody else."""
+    """Check that the caller may read the list.
+
+    Otherwise raise NotYourProvider for an official, or UnknownApplication.
+    """
     if (
         caller.has_role(Role.AUDITOR)
         or is_involved_official(case, caller)

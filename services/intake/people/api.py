@@ -1,4 +1,4 @@
-"""The list of an application over HTTP: its table sent, people struck from it, the empty table to fill in."""
+"""HTTP routes for an application's list of people: upload it, read it, strike people from it, and get the template."""
 
 import asyncio
 from typing import Annotated
@@ -37,7 +37,7 @@ from shared.web.table_uploads import build_cell_errors_response
 MAX_TABLE_MEGABYTES = 60
 UPLOAD_LIMITS_MEGABYTES = {f"{PREFIX}/applications/[^/]+/people": MAX_TABLE_MEGABYTES}
 UPLOAD_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
-"""Lists at once in a process; each takes a processor for seconds, and room for its file."""
+"""Limits concurrent list uploads per process. Each takes seconds of CPU time and space for its file."""
 UnitIndex = Annotated[int | None, Query(ge=1, description="Its place among the list's `units`")]
 PageNumber = Annotated[int, Query(ge=1)]
 
@@ -53,7 +53,10 @@ router = APIRouter(prefix=PREFIX + "/applications/{application}", tags=["people"
 async def propose(
     application: UUID, request: Request, by: ByOfficial, table: Annotated[UploadFile, File()]
 ) -> Accepted:
-    """All of it, or a list of what is wrong in it. The same file again changes nothing, and goes on with what broke off."""
+    """Import the whole table, or import nothing and return the list of errors.
+
+    Sending the same file again is safe and resumes an interrupted import.
+    """
     if by.optional_key is None:
         return await by.execute(handlers.probe_table_upload, application)
     try:
@@ -126,7 +129,10 @@ async def print_letters(
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
 async def download_list_template(application: UUID, caller: OfficialCaller, lang: Language | None = None) -> Response:
-    """The same for all lists; headings in any of the three languages are understood."""
+    """Return the XLSX template, which is the same for all lists.
+
+    Uploads may use headings in any of the three languages.
+    """
     workbook = await asyncio.to_thread(build_people_template, lang or caller.language)
     name = f"attachment; filename=people-{application}.xlsx"
     return Response(workbook, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": name})
@@ -135,7 +141,7 @@ async def download_list_template(application: UUID, caller: OfficialCaller, lang
 async def _load_list_for_reader(
     request: Request, application: UUID, caller: Caller
 ) -> tuple[UnitOfWork, Case, ListState]:
-    """Raises NotYourProvider."""
+    """Load the case and its list, and log the access. Raise NotYourProvider if the caller may not read it."""
     work = await begin_read_work(request, caller)
     case = await load_case(work, application)
     require_list_access(case, caller, work.now)

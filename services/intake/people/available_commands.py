@@ -1,4 +1,4 @@
-"""What can be done with the list of an application while it is checked."""
+"""The commands available for an application's list of people while the application is being checked."""
 
 from collections.abc import Iterator
 
@@ -11,7 +11,7 @@ from shared.web import table_uploads
 from shared.web.available_commands.offer import Offer
 
 EXAMPLE_IIN = "900101300017"
-"""A number that can be issued and is nobody's."""
+"""A valid IIN that belongs to no real person."""
 
 
 def list_people_commands(case: Case, language: Language) -> Iterator[Offer]:

@@ -1,4 +1,4 @@
-"""A table of people, checked as a whole before anybody in it is taken."""
+"""Validate a whole table of people before any of them is imported."""
 
 import gzip
 from collections import Counter
@@ -13,14 +13,18 @@ from shared.tables.check import CheckedTable, ProgressCallback, ignore_progress
 from shared.tables.people import people_table
 
 MAX_UNITS = 100
-"""With more the column holds something else than a district's units."""
+"""A column with more distinct values than this is assumed not to hold a district's settlements."""
 
 
 def check_people_table(
     file: Path, today: date, output_path: Path, progress: ProgressCallback = ignore_progress
 ) -> CheckedTable:
-    """Check an XLSX or CSV file of people; when nothing is wrong they are kept in `into`, for `people`: unit by unit, as
-    its `counts` say, so that each one's letters are printed together."""
+    """Validate an XLSX or CSV file of people. If it is valid, write the people to `output_path` for
+    `read_checked_people`.
+
+    They are sorted by settlement, matching the returned `counts`, so that each settlement's letters are printed
+    together.
+    """
     parser = PersonRowParser(today)
     checked = tables.check_table(file, people_table(), parser.parse_row, output_path, progress)
     if checked.problems:
@@ -41,10 +45,10 @@ def check_people_table(
 
 
 def find_repeated_positions(checked_path: Path) -> tuple[int, ...]:
-    """The places, from 0 on, of those who stood in the file more than once."""
+    """Return the zero-based positions of the people who appeared in the file more than once."""
     return tuple(position for position, person in enumerate(read_checked_people(checked_path)) if person.repeated)
 
 
 def read_checked_people(checked_path: Path) -> Iterator[Person]:
-    """Those whom `check` kept, one at a time."""
+    """Yield the people that `check_people_table` wrote to this file."""
     return tables.read_checked_rows(checked_path, Person)

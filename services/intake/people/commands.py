@@ -1,4 +1,4 @@
-"""What commands on a list of people bring, beside its table."""
+"""The request body of the command that strikes a person from a list."""
 
 from pydantic import Field
 
@@ -7,7 +7,7 @@ from shared.web.commands import Command
 
 
 class StrikePerson(Command):
-    """`ground`: a code of the procedure's data, by which this person gets nothing."""
+    """Strike a person from the list. `ground` is the code of the procedure's reason for giving them nothing."""
 
     number: IinOrBin
     ground: str = Field(max_length=64, examples=["death"])

@@ -1,4 +1,4 @@
-"""Letters to the people on one page of a list: a page each, since a list has no e-mail addresses."""
+"""Printed letters to the people on one page of a list, one sheet each, because a list has no email addresses."""
 
 from services.intake.people.domain import ListEntry
 from shared.case.benefit_texts import describe_benefit
@@ -17,7 +17,10 @@ from shared.procedure.display_names import get_display_names, participant_title
 def build_letters(
     case: Case, act_templates: ActDocumentSettings, people: list[ListEntry], granted: PeopleGranted, specimen: bool
 ) -> PdfDocument:
-    """`own`: papers of the act; `people`: whom to write to. The pages go to different people, so no code leads to all of them."""
+    """Build one document with a letter to each of these people.
+
+    Its pages go to different people, so it has no verification code that would reveal all of them.
+    """
     at, provider = granted.happened_at, find_requisites(case.edition, "provider", act_templates.requisites)
     values = {
         "number": granted.number,

@@ -1,6 +1,6 @@
-"""The list of an application that is for many people: which file it came in, who stands in each part, who was struck."""
+"""Aggregates for an application that lists many people: its source file, its parts, and the people struck from it."""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (events carry more data than the aggregate needs to keep)
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -14,11 +14,14 @@ from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 PEOPLE_PER_PART = 100
-"""People in a fact: with every column filled they take about half of what one may."""
+"""The number of people stored in one event. With every column filled, they use about half of the event size limit."""
 
 
 class ListEntry(BaseModel):
-    """Somebody on the list, sealed under their own key; `mark` as in registrations."""
+    """A person on a list, encrypted with their own key.
+
+    `mark` is the pseudonymous identifier also used in registrations.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -32,11 +35,18 @@ class ListEntry(BaseModel):
 
 
 class PeopleList(Aggregate):
-    """One for each application; its parts are streams of their own, so that none grows large."""
+    """An application's list of people.
+
+    The people are stored in separate `ListPart` streams, so that no stream grows large.
+    """
 
     class Proposed(Aggregate.Created):
-        """`file`: the digest of the table; `parts`: into how many the people are divided; `units`: how many of them live
-        in each, in their order, where the table says; `repeated`: the places of those whose further rows were struck."""
+        """A table of people was accepted for import.
+
+        `file` is the table's digest and `parts` is the number of parts. `units` counts the people of each settlement in
+        list order, if the table names settlements. `repeated` holds the positions of people whose duplicate rows were
+        dropped.
+        """
 
         application: UUID
         file: str
@@ -48,7 +58,7 @@ class PeopleList(Aggregate):
         at: datetime
 
     class Struck(Aggregate.Event):
-        """`ground`: of the procedure's data."""
+        """A person was struck from the list. `ground` is the code of a reason defined by the procedure."""
 
         person: UUID
         part: int
@@ -77,7 +87,7 @@ class PeopleList(Aggregate):
         self.struck: dict[UUID, tuple[int, str]] = {}
 
     def require_same_file(self, file: str) -> None:
-        """The same file goes on with what broke off. Raises AnotherList."""
+        """Raise AnotherList unless this is the list's own file. Sending the same file resumes an interrupted import."""
         if file != self.file:
             raise AnotherList
 
@@ -86,7 +96,7 @@ class PeopleList(Aggregate):
         return self.people - len(self.struck)
 
     def strike(self, person: UUID, part: int, ground: str, by: UUID, at: datetime) -> None:
-        """Raises StruckAlready."""
+        """Strike a person from the list. Raise StruckAlready if they were struck before."""
         if person in self.struck:
             raise StruckAlready
         self._struck(person, part, ground, by, at)
@@ -97,7 +107,7 @@ class PeopleList(Aggregate):
 
 
 class ListPart(Aggregate):
-    """So many people of a list, as they stand in the table."""
+    """One part of a list: up to `PEOPLE_PER_PART` consecutive people."""
 
     class Imported(Aggregate.Created):
         application: UUID

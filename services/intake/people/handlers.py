@@ -1,4 +1,4 @@
-"""Commands on the list of an application: proposed, taken part by part, people struck from it."""
+"""Command handlers that create an application's list of people, import it part by part, and strike people from it."""
 
 from collections.abc import Sequence
 from uuid import UUID
@@ -30,7 +30,10 @@ async def propose_list(
     units: tuple[int, ...],
     repeated: tuple[int, ...],
 ) -> str:
-    """While the application is checked. The same file again changes nothing. Raises AnotherList."""
+    """Create the list while the application is being checked.
+
+    The same file again changes nothing. Raise AnotherList for a different file.
+    """
     await _load_case_in_check(work, acting, application)
     if people_list := await work.find(PeopleList, PeopleList.create_id(application)):
         people_list.require_same_file(file)
@@ -44,8 +47,10 @@ async def propose_list(
 
 
 async def probe_table_upload(work: UnitOfWork, acting: ActorContext, application: UUID) -> str:
-    """Only tried, since nobody knows yet what is in the table: one is awaited while the list lacks its last part. Raises
-    AnotherList."""
+    """Stand in for a table upload in a dry run, where the table's content is unknown.
+
+    An upload is possible until the list has its last part. After that, raise AnotherList.
+    """
     await _load_case_in_check(work, acting, application)
     people_list = await work.find(PeopleList, PeopleList.create_id(application))
     last = people_list.parts if people_list else 1
@@ -58,7 +63,10 @@ async def probe_table_upload(work: UnitOfWork, acting: ActorContext, application
 async def import_part(
     work: UnitOfWork, acting: ActorContext, secret: bytes, application: UUID, part: int, people: Sequence[Person]
 ) -> str:
-    """Each of them gets an account, whose key seals what is said about them: so each can be erased alone."""
+    """Import one part of the list.
+
+    Each person gets an account with its own key, so that each can be erased separately.
+    """
     await _load_case_in_check(work, acting, application)
     if await work.find(ListPart, ListPart.create_id(application, part)) is None:
         accounts = await get_or_open_many(work, secret, [person.number for person in people])
@@ -74,7 +82,7 @@ async def import_part(
 async def strike(
     work: UnitOfWork, acting: ActorContext, secret: bytes, application: UUID, command: StrikePerson
 ) -> str:
-    """Raises NobodyProposed, NotOnTheList, UnknownGround, StruckAlready."""
+    """Strike a person from the list. Raise NobodyProposed, NotOnTheList, UnknownGround or StruckAlready."""
     case = await _load_case_in_check(work, acting, application)
     gives = case.procedure.gives
     if command.ground not in [reason.code for reason in (gives.stops if gives else ())]:
@@ -91,7 +99,7 @@ async def strike(
 
 
 async def load_people_list(work: UnitOfWork, application: UUID) -> PeopleList:
-    """Raises NobodyProposed."""
+    """Load the application's list of people. Raise NobodyProposed if it has none."""
     people_list = await work.find(PeopleList, PeopleList.create_id(application))
     if people_list is None:
         raise NobodyProposed
@@ -99,8 +107,10 @@ async def load_people_list(work: UnitOfWork, application: UUID) -> PeopleList:
 
 
 async def count_people(work: UnitOfWork, case: Case) -> int | None:
-    """People on the list, without those who were struck; None where the application is for one alone. Raises NobodyProposed,
-    ListIncomplete."""
+    """Return the number of people on the list who were not struck, or None if the procedure has no list.
+
+    Raise NobodyProposed or ListIncomplete.
+    """
     if case.procedure.people is None:
         return None
     people_list = await load_people_list(work, case.application)
@@ -110,7 +120,10 @@ async def count_people(work: UnitOfWork, case: Case) -> int | None:
 
 
 async def _load_case_in_check(work: UnitOfWork, acting: ActorContext, application: UUID) -> Case:
-    """By any official of the provider, whoever has it at hand. Raises NoSuchStep, NotYourProvider, StepNotOpenYet."""
+    """Load the case and require that its check step is open. Any official of the provider may act.
+
+    Raise NoSuchStep, NotYourProvider or StepNotOpenYet.
+    """
     await work.prefetch([str(application)], [PeopleList.create_id(application)])
     case = await load_case(work, application)
     if case.procedure.people is None:

@@ -1,4 +1,4 @@
-"""What a list of people means to others: the case says how many, each part who they are."""
+"""Translate list events into integration events: the number of people on the case, and the people on each part."""
 
 from collections.abc import Iterable
 

@@ -1,4 +1,4 @@
-"""A page of a list: of all of it, of one unit, or of those who get nothing."""
+"""Read a list of people page by page: all of them, one settlement, or those who get no benefit."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -15,7 +15,9 @@ PAGE_SIZE = 50
 
 
 class Exclusion(NamedTuple):
-    """On a `ground` of the procedure's data, or since they have it by the list whose number is `elsewhere`."""
+    """Why a listed person gets no benefit: a `ground` of the procedure, or `elsewhere`, the number of a list that
+    already gave it.
+    """
 
     part: int
     ground: str | None = None
@@ -24,7 +26,10 @@ class Exclusion(NamedTuple):
 
 @dataclass(frozen=True)
 class ListState:
-    """`granted`: by part, as far as the list is given."""
+    """A list of people with its grants, exclusions and settlements.
+
+    `granted` has an entry for each part granted so far.
+    """
 
     people_list: PeopleList
     granted: dict[int, PeopleGranted]
@@ -32,12 +37,15 @@ class ListState:
     units: list[tuple[str, int]]
 
     def letter_recipients(self, people: list[ListEntry]) -> list[ListEntry]:
-        """Who is given something and wasn't erased; nobody until that is known of the whole list."""
+        """Return the people who get the benefit and were not erased. Return none until the whole list is decided."""
         all_decided = len(self.granted) == self.people_list.parts
         return [entry for entry in people if all_decided and entry.person not in self.exclusions and entry.name.text]
 
     def positions(self, unit: int | None) -> range:
-        """Of the people of a unit, by its place from 1 on, or of all. Raises NotFound."""
+        """Return the positions of the people in one settlement, numbered from 1, or in the whole list.
+
+        Raise NotFound if there is no such settlement.
+        """
         counts = self.people_list.units
         if unit and unit > len(counts):
             raise NotFound
@@ -61,7 +69,10 @@ async def load_list_state(work: UnitOfWork, people_list: PeopleList) -> ListStat
 
 
 async def _load_settlements(work: UnitOfWork, people_list: PeopleList) -> list[tuple[str, int]]:
-    """Each as its first people call it: that is part of their address, and goes when they are erased."""
+    """Return each settlement's name and number of people.
+
+    The name is read from its first people, because it is part of their address and disappears when they are erased.
+    """
     settlements, offset = [], 0
     for count in people_list.units:
         part = await work.find(ListPart, ListPart.create_id(people_list.application, offset // PEOPLE_PER_PART + 1))
@@ -72,7 +83,7 @@ async def _load_settlements(work: UnitOfWork, people_list: PeopleList) -> list[t
 
 
 async def load_page(work: UnitOfWork, state: ListState, all_positions: Sequence[int], page: int) -> list[ListEntry]:
-    """Of those at these places. Raises NotFound."""
+    """Return one page of the people at these positions. Raise NotFound if the page is empty."""
     positions = all_positions[(page - 1) * PAGE_SIZE : page * PAGE_SIZE]
     if not positions:
         raise NotFound

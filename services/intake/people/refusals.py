@@ -1,25 +1,25 @@
-"""Why a table of people can't be taken, beside what may be wrong with any table."""
+"""Errors specific to lists of people. Errors common to all tables are in `shared.tables.refusals`."""
 
 from shared.refusal import Refused
 from shared.tables.refusals import Unimportable
 
 
 class NoIinInRow(Unimportable):
-    """The row lacks somebody's IIN, or is about nobody: a subtitle, a total, a signature."""
+    """The row has no IIN. It may not describe a person at all, but be a subtitle, a total or a signature."""
 
 
 class NoDayOfBirth(Unimportable):
-    """The IIN begins with no day on which anybody can have been born: it is mistyped, or a BIN."""
+    """The IIN does not begin with a possible date of birth. It is mistyped, or it is a BIN."""
 
 
 class ListedTwice(Unimportable):
-    """The same IIN stands in an earlier row too, with another name or account."""
+    """An earlier row has the same IIN with a different name or bank account."""
 
     param_names = ("earlier",)
 
 
 class WrongList(Refused):
-    """People of the table can't be taken; each is listed with its cell, and nobody was taken."""
+    """The table has errors, so no one was imported. Each error is listed with its cell."""
 
     status = 422
     field = "/table"
@@ -27,7 +27,7 @@ class WrongList(Refused):
 
 
 class NobodyProposed(Refused):
-    """The application is for the people on a list, and there is none yet."""
+    """The application needs a list of people, but none has been uploaded yet."""
 
 
 class AnotherList(Refused):
@@ -35,7 +35,7 @@ class AnotherList(Refused):
 
 
 class ListIncomplete(Refused):
-    """The list broke off while it was taken: it is gone on with by sending the same file again."""
+    """The import of the list was interrupted. Send the same file again to resume it."""
 
     is_temporary = True
 

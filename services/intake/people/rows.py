@@ -1,4 +1,4 @@
-"""One row of a table of people: whom it proposes."""
+"""Parse the rows of an uploaded table into people."""
 
 from datetime import date
 from typing import Any
@@ -13,8 +13,11 @@ from shared.tables.rows import Row
 
 
 class Person(RegulationModel):
-    """Somebody who is proposed. `address` and `account` (an IBAN) may be empty, and so may `unit`: the rural district or
-    else the settlement, where it has a column of its own. `repeated`: later rows named them again, and were struck."""
+    """A person read from a table row.
+
+    `address`, `account` (an IBAN) and `unit` may be empty. `unit` is the rural district, or else the settlement, if it
+    has its own column. `repeated` means that later rows named the same person and were dropped.
+    """
 
     number: Iin
     name: str = Field(min_length=1, max_length=200)
@@ -28,7 +31,7 @@ _PERSON_ADAPTER = TypeAdapter(Person)
 
 
 class PersonRowParser:
-    """The people of a file's rows, each of whom is there once and was born by `today`."""
+    """Parses the rows of one file into people. Each person must appear once and must be born by `today`."""
 
     def __init__(self, today: date) -> None:
         self.today = today
@@ -37,10 +40,10 @@ class PersonRowParser:
         self.repeated = set[str]()
 
     def parse_row(self, row: Row) -> Person | None:
-        """None for a row that is about nobody, that repeats an earlier one, or in which something is wrong."""
+        """Return the row's person, or None if the row describes no person, repeats an earlier row or has errors."""
         if not is_person_row(row):
             return None
-        if "iin" not in row.cells:  # what else is wrong there can't be told: it may be a signature
+        if "iin" not in row.cells:  # report no other errors: the row may be a signature line
             row.add_error("iin", refusals.NoIinInRow())
             return None
         values = row.read_values(self.columns)
@@ -65,7 +68,11 @@ class PersonRowParser:
             row.add_error("iin", refusals.NoDayOfBirth())
 
     def _is_first_occurrence(self, person: dict[str, str], row: Row) -> bool:
-        """Where two rows differ in name or account, nobody can tell who is to be paid, or where to."""
+        """Return whether this is the first row with this IIN.
+
+        A repeat with a different name or account is an error, because it is unclear who should be paid, or to which
+        account.
+        """
         cell_address, payee = row.qualified_address("iin"), hash((person["name"].casefold(), person["account"]))
         earlier, first_payee = self.first_seen.setdefault(person["number"], (cell_address, payee))
         if payee != first_payee:
@@ -75,6 +82,6 @@ class PersonRowParser:
         return earlier == cell_address
 
     def _join_columns(self, field: str, separator: str, values: dict[str, Any]) -> str:
-        """What the columns of a field say, in their order."""
+        """Join the values of all columns that belong to one field, in column order."""
         parts = (values.get(column.code) for column in self.columns if column.field == field)
         return separator.join(part for part in parts if part)

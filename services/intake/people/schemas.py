@@ -1,4 +1,4 @@
-"""The people on a list as officials and whoever proposed them read them, page by page."""
+"""Response schemas for the pages of a list of people, as officials and the proposer read them."""
 
 from uuid import UUID
 
@@ -14,8 +14,11 @@ from shared.texts.languages import Language
 
 @published_as("services__intake__people__shown__PersonShown")
 class PersonShown(BaseModel):
-    """Personal texts are absent once somebody was erased. `struck`: why they get nothing; `elsewhere`: the number of the list
-    by which they have it already."""
+    """A person on a list. Personal fields are null if the person was erased.
+
+    `struck` is the reason why they get no benefit. `elsewhere` is the number of another list that already gave it to
+    them.
+    """
 
     person: UUID
     number: str | None
@@ -43,7 +46,7 @@ class PeopleShown(BaseModel):
 def build_people_page(
     case: Case, state: ListState, people: list[ListEntry], page: int, total: int, language: Language
 ) -> PeopleShown:
-    """`of`: how many there are on all such pages."""
+    """Build one page of a list. `total` is the number of people on all pages of this selection."""
     grounds = get_stop_ground_titles(case, language)
 
     def build_line(entry: ListEntry) -> PersonShown:

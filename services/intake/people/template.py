@@ -1,4 +1,4 @@
-"""An empty table of people to fill in."""
+"""The blank XLSX template for a list of people."""
 
 from functools import cache
 
@@ -12,5 +12,5 @@ _SHEET_NAME = Names(kk="Тізім", ru="Список", en="List")
 
 @cache
 def build_people_template(language: Language) -> bytes:
-    """The XLSX template."""
+    """Return the XLSX template with headings in this language."""
     return tables.build_template(people_table(), _SHEET_NAME, language, {})

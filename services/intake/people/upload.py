@@ -1,7 +1,7 @@
-"""A table of people, taken in parts: checked as a whole before, so that nobody of a wrong one is taken.
+"""Import an uploaded table of people. The whole table is validated first, so an invalid table imports no one.
 
-Each part is a command of its own, so a list of any size needs the memory of one. What breaks off is gone on with by sending the
-same file again; until then the application can't be admitted.
+Each part is imported by its own command, so memory use does not depend on the list's size. Sending the same file again
+resumes an interrupted import. The application cannot be admitted until the import is complete.
 """
 
 import asyncio
@@ -27,17 +27,20 @@ from shared.web.table_uploads import save_upload
 
 @dataclass(frozen=True)
 class ListUpload:
-    """One sending of a table."""
+    """One upload of a table of people for an application."""
 
     by: CommandRequest
     secret: bytes
     application: UUID
 
     async def import_table(self, upload: UploadFile) -> Accepted:
-        """Raises WrongTable, CheckFailed, and what the commands refuse with."""
+        """Validate the table and import it part by part.
+
+        Raise WrongTable, CheckFailed, or a refusal from the commands.
+        """
         node = get_node(self.by.request)
         with TemporaryDirectory(prefix="reglament-people-") as folder:
-            file = Path(folder) / "table.xlsx"  # openpyxl asks for the name
+            file = Path(folder) / "table.xlsx"  # openpyxl requires this file extension
             file_digest, rows_path = await asyncio.to_thread(save_upload, upload.file, file), file.with_name("rows")
             await upload.close()
             work = await node.begin_work(self.by.event_actor)

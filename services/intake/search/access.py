@@ -1,11 +1,11 @@
-"""Whose applications somebody may list."""
+"""Decide which providers' applications a caller may list."""
 
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller
 
 
 def visible_providers(caller: Caller) -> list[str] | None:
-    """Whose applications the caller may list; None: all."""
+    """Return the providers whose applications the caller may list, or None if the caller may list all of them."""
     if caller.has_role(Role.AUDITOR) or caller.has_role(Role.OPERATOR):
         return None
     return sorted({g.provider for g in caller.grants if g.role in OFFICIAL_ROLES and g.provider})

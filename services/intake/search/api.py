@@ -1,4 +1,4 @@
-"""The register of applications over REST."""
+"""REST routes to list, count and search applications in the register."""
 
 from typing import Annotated
 
@@ -63,7 +63,7 @@ async def search(
     language: RequestLanguage,
     asked: Search,
 ) -> Page[Line]:
-    """Whose names are shown is recorded, as if each application had been opened."""
+    """Search applications. The results include applicants' names, so each result is written to the access log."""
     work = await begin_read_work(request, caller)
     query = asked.to_query(await _visible_offices(work, caller), work.now)
     if number := extract_application_number(asked.sought):
@@ -84,6 +84,6 @@ async def search(
 
 
 async def _visible_offices(work: UnitOfWork, caller: Caller) -> list[str]:
-    """The offices whose applications the caller may list."""
+    """Return the offices whose applications the caller may list."""
     providers = visible_providers(caller)
     return await projections.list_providers(work.store) if providers is None else providers

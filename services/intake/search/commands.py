@@ -1,4 +1,4 @@
-"""What may be asked of the register: filters, which stand in an address, and a search, which never does."""
+"""Request models for the register: filters, which go in the URL, and search text, which never does."""
 
 from datetime import datetime
 from typing import Annotated, Literal
@@ -16,7 +16,7 @@ FilterText = Annotated[str, Field(max_length=200, pattern=STORABLE_TEXT_PATTERN)
 
 
 class Filter(BaseModel):
-    """Of what the caller may see; what isn't said may be anything."""
+    """Filters on the applications that the caller may see. An omitted filter matches everything."""
 
     state: RunningOrEndCode | None = None
     procedure: FilterText | None = Field(None, examples=["karaganda-2019/new-business-ideas"])
@@ -30,7 +30,7 @@ class Filter(BaseModel):
     limit: PageSize = 50
 
     def to_query(self, offices: list[str], now: datetime) -> RegisterQuery:
-        """At this legal instant. Raises BadCursor."""
+        """Convert the filters to a register query at this legal time. Raise BadCursor if the cursor is invalid."""
         state = self.state or (RUNNING if self.sort == "due" else None)
         order = MOST_URGENT_FIRST if self.term or (self.sort, state) == ("due", RUNNING) else NEWEST_FIRST
         first = now if self.term == "today" else order.start_value
@@ -45,7 +45,7 @@ class Listing(Filter):
 
 
 class Search(Filter):
-    """In the body of a request, since addresses are kept in logs and this may name a person."""
+    """A search of the register. It is sent in the request body, because it may name a person and URLs are logged."""
 
     model_config = ConfigDict(extra="forbid")
 

@@ -1,7 +1,7 @@
-"""The register: a row for each application and each office that has to do with it, by which officials find it.
+"""The register: a read model with one row per application and involved office, in which officials search.
 
-Any filter is quick, however many rows there are: those of an office, or of an executor, lie in lanes, one for each procedure and
-state, and a page is put together from the beginnings of the lanes that are asked for.
+Every filter is fast at any table size. The rows of an office or executor are indexed in "lanes", one per procedure and
+state. A page is merged from the first rows of the requested lanes.
 """
 
 from collections.abc import Iterable
@@ -82,7 +82,10 @@ SEARCH_APPLICATIONS_SQL = f"""with found as materialized (
 
 @dataclass(frozen=True, slots=True)
 class SortOrder:
-    """By which column, which way, and what lies beyond a place; `first`: the place before all others."""
+    """A sort order for keyset pagination.
+
+    `after_operator` selects the rows after a cursor. `start_value` sorts before all rows.
+    """
 
     column: str
     direction: str
@@ -102,8 +105,10 @@ class Counts(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class RegisterQuery:
-    """Which applications of these offices; None: whatever it is. `after`: the place that the page begins behind; `until`: an
-    instant that the order doesn't reach."""
+    """A query on the applications of some offices. A filter that is None matches everything.
+
+    `after` is the cursor after which the page starts. `until` is an exclusive upper bound on the sort column.
+    """
 
     offices: list[str]
     procedure: str | None
@@ -170,14 +175,14 @@ APPLICATIONS = Projection(
 
 
 async def list_rows(store: EventStore, query: RegisterQuery, limit: int) -> list[EventRow]:
-    """In the order that is wanted."""
+    """Return one page of register rows, in the query's sort order."""
     return await store.pool.fetch(
         query.format_sql(LIST_APPLICATIONS_SQL), *query.lane_params, limit, *query.after, query.until
     )
 
 
 async def count_rows(store: EventStore, query: RegisterQuery, now: datetime, day_ends: datetime) -> Counts:
-    """In all, overdue now, and due later today; each up to MOST_COUNTED."""
+    """Count all matching applications, the overdue ones and those due later today, each up to `MAX_COUNT`."""
     [row] = await store.pool.fetch(
         query.format_sql(COUNT_APPLICATIONS_SQL), *query.lane_params, MAX_COUNT, now, day_ends
     )
@@ -185,19 +190,19 @@ async def count_rows(store: EventStore, query: RegisterQuery, now: datetime, day
 
 
 async def search_by_number(store: EventStore, number: str, query: RegisterQuery, limit: int) -> list[EventRow]:
-    """Those with this number."""
+    """Return the register rows with this application number."""
     return await _search(store, "number = $1", normalize_number(number), query, limit)
 
 
 async def search_by_ids(
     store: EventStore, applications: Iterable[UUID], query: RegisterQuery, limit: int
 ) -> list[EventRow]:
-    """Of these applications."""
+    """Return the register rows of these applications."""
     return await _search(store, "subject = any($1::text[])", [str(a) for a in applications], query, limit)
 
 
 async def search_by_words(store: EventStore, search_text: str, query: RegisterQuery, limit: int) -> list[EventRow]:
-    """In whose title, or applicant's name, each of these words stands, or one that begins so. Raises TooManyFound."""
+    """Return the rows whose title or applicant name contains each search word as a word prefix. Raise TooManyFound."""
     tsquery = build_tsquery(search_text)
     return (
         await _search(store, "array_to_tsvector(words) @@ $1::text::tsquery", tsquery, query, limit) if tsquery else []
@@ -216,5 +221,5 @@ async def _search(
 
 
 async def list_providers(store: EventStore) -> list[str]:
-    """All to whom anybody has applied."""
+    """Return all providers that have received an application."""
     return [row["provider"] for row in await store.pool.fetch(DISTINCT_PROVIDERS_SQL)]

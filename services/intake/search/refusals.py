@@ -1,10 +1,10 @@
-"""Why a search is refused."""
+"""Errors raised when a search of applications is refused."""
 
 from shared.refusal import Refused
 
 
 class TooManyFound(Refused):
-    """Words that so many applications have that they can't be sorted at once."""
+    """The search matches too many applications to sort. It needs more specific words."""
 
     status = 422
     field = "/sought"

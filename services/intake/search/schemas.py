@@ -1,4 +1,4 @@
-"""What is read of the register."""
+"""Response schemas for the register of applications."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -20,7 +20,10 @@ from shared.web.codes import RunningOrEndCode
 
 
 class Line(BaseModel):
-    """One application of the list. `state`: running, or how it ended; `open`: the steps that can be done now."""
+    """An application in the register.
+
+    `state` is "running" or the outcome. `open` lists the steps that can be done now.
+    """
 
     id: UUID
     number: str = Field(examples=["KRG/2019/000001"])
@@ -41,7 +44,7 @@ class Line(BaseModel):
 
 
 class Counted(BaseModel):
-    """How many there are; of 1000 there may be more."""
+    """Counts of matching applications. Counting stops at 1000, so that value means "1000 or more"."""
 
     all: int
     overdue: int = Field(description="What is due next was to be done by now")
@@ -57,7 +60,10 @@ async def build_page_response(
     *,
     with_names: bool = False,
 ) -> Page[Line]:
-    """`rows`: one more than the page has, where others follow. `with_names`: with the applicants' names."""
+    """Build one page of the register. `rows` has one extra row if another page follows.
+
+    `with_names` adds the applicants' names.
+    """
     edition_by_digest = await load_editions(work.store, {row["edition"] for row in rows})
     officials = await load_officials(work, {UUID(row["executor"]) for row in rows if row["executor"]})
     items = [_build_line(row, edition_by_digest[row["edition"]], officials, language, work.now) for row in rows[:limit]]

@@ -1,4 +1,4 @@
-"""Officials, their roles and the posts that procedures need, for those who look after them."""
+"""REST routes with which operators and auditors manage officials, their roles and the posts that procedures need."""
 
 from collections import Counter
 from uuid import UUID
@@ -64,7 +64,7 @@ async def list_officials(
     cursor: Cursor = None,
     limit: PageSize = 50,
 ) -> Page[OfficialLine]:
-    """All of them, or who holds this role for this provider."""
+    """List all officials, or only those who hold the given role for the given provider."""
     work = await begin_read_work(request, caller)
     holders = await accounts.list_role_holders(work, Grant(role=role, provider=provider)) if role else None
     account_ids = None if holders is None else [account.account for account in holders]
@@ -75,7 +75,9 @@ async def list_officials(
 async def look_up(
     request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage, command: commands.LookUp
 ) -> Page[OfficialLine]:
-    """Whoever has this IIN or BIN, applicants too; else the first officials whose name has this in it."""
+    """Find any account, including an applicant's, by IIN or BIN. For other text, return the first officials with a
+    matching name.
+    """
     work = await begin_read_work(request, caller)
     matches = await search_by_iin_or_bin(work, get_installation_secret(request), command.who)
     if matches is None:
@@ -102,12 +104,13 @@ async def get_account(
 
 @router.put(f"{ACCOUNT_PATH}/grants", name="hold_roles", summary="Say which roles somebody holds")
 async def set_roles(account: UUID, by: ByOperator, command: commands.HoldRoles) -> Accepted:
-    """Tokens given out run on to their end."""
+    """Set the full list of the account's roles. Tokens already issued stay valid until they expire."""
     return await by.execute(handlers.replace_roles, account, command)
 
 
 @router.post(f"{ACCOUNT_PATH}/name", name="call", summary="Put somebody's name right")
 async def correct_name(account: UUID, by: ByOperator, command: commands.Call) -> Accepted:
+    """Change the name of the account's holder."""
     return await by.execute(handlers.rename_account, account, command)
 
 

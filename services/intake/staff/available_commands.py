@@ -1,4 +1,4 @@
-"""What the operator may do about accounts, with the roles that there are to choose from: those of procedures under way."""
+"""The account commands available to the operator. The roles on offer are those that current procedures need."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any
@@ -18,7 +18,7 @@ from shared.web.available_commands.offer import Offer
 INSTALLATION_WIDE_GRANTS = tuple(Grant(role=role) for role in (Role.OPERATOR, Role.AUDITOR, Role.EVALUATOR))
 """Roles that are held for the whole installation."""
 SCORING_BODIES_URL = "/api/scoring/v1/bodies"
-"""Scoring lists the bodies that are evaluated, and the roles that somebody can hold for each."""
+"""The scoring service's route that lists the evaluated bodies and the roles that can be granted for each."""
 
 
 def build_open_account_command(editions: Iterable[Edition], language: Language) -> Offer:
@@ -37,7 +37,7 @@ def list_account_commands(account: Account, editions: Iterable[Edition], languag
         summary_values={"name": account.name.text if account.name else "–"},
     )
     if account.credential is None:
-        yield code_command  # nothing else is of any use to them before
+        yield code_command  # listed first: without a password the account cannot be used
     held = [grant for grant in account.grants if grant.role not in APPLICANT_SIDE_ROLES]
     selectable = list(
         dict.fromkeys(
@@ -66,7 +66,7 @@ def list_account_commands(account: Account, editions: Iterable[Edition], languag
 
 
 def _grants_schema(grants: Iterable[Grant], editions: Iterable[Edition], language: Language) -> dict[str, Any]:
-    """Roles by where they are held; those for evaluated bodies scoring knows."""
+    """Return the form schema for choosing roles, grouped by scope. The roles for evaluated bodies come from scoring."""
     scope_titles = build_scope_titles(editions)
 
     def build_option(grant: Grant) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""What the operator may do now about accounts, over REST."""
+"""REST routes that list the account commands available to the operator."""
 
 from uuid import UUID
 

@@ -1,4 +1,4 @@
-"""What the operator's commands on somebody's account bring."""
+"""Request bodies of the operator's commands on an account."""
 
 from pydantic import Field
 
@@ -8,7 +8,7 @@ from shared.web.commands import Command
 
 
 class HoldRoles(Command):
-    """All that somebody holds from now on: what isn't among them is taken back."""
+    """Replace an account's roles. Any role that is not in `grants` is revoked."""
 
     grants: tuple[Grant, ...] = Field(
         max_length=1000, examples=[[{"role": "executor", "provider": "karaganda-region"}]]
@@ -16,11 +16,15 @@ class HoldRoles(Command):
 
 
 class Call(Command):
+    """Change the name of an account's holder."""
+
     name: Name
 
 
 class LookUp(Command):
-    """Somebody by the whole IIN or BIN, or officials by a part of their name. In the body, so that neither stands in an
-    address."""
+    """Search for any account by its full IIN or BIN, or for officials by part of their name.
+
+    The search text is in the request body so that it never appears in a URL.
+    """
 
     who: str = Field(min_length=1, max_length=200, examples=["Сағатов"])

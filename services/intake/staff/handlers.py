@@ -1,4 +1,4 @@
-"""What the operator does with somebody's account."""
+"""Command handlers with which the operator changes an account's roles and name, or issues a password code."""
 
 from uuid import UUID
 
@@ -13,11 +13,11 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
 APPLICANT_SIDE_ROLES = (Role.APPLICANT, Role.REPRESENTATIVE)
-"""Held by whoever files; no operator gives or takes them."""
+"""Roles that come from filing an application. The operator cannot grant or revoke them."""
 
 
 async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, command: HoldRoles) -> str:
-    """Raises OwnRole, ProviderMissing, UnknownProvider, BodyMissing."""
+    """Replace an account's official roles. Raise OwnRole, ProviderMissing, UnknownProvider or BodyMissing."""
     aggregate = await accounts.load_by_id(work, account)
     offices = [grant for grant in aggregate.grants if grant.role not in APPLICANT_SIDE_ROLES]
     if account == acting.account and any(g.role is Role.OPERATOR and g not in command.grants for g in offices):
@@ -35,7 +35,7 @@ async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, c
 
 
 async def rename_account(work: UnitOfWork, _: ActorContext, account: UUID, command: Call) -> str:
-    """A name that was written down wrongly, or changed."""
+    """Correct or change the name of the account's holder."""
     aggregate = await accounts.load_by_id(work, account)
     aggregate.set_name(Personal(person=account, text=command.name), aggregate.language)
     await publish_official_name(work, aggregate)
@@ -44,5 +44,5 @@ async def rename_account(work: UnitOfWork, _: ActorContext, account: UUID, comma
 
 
 async def issue_code(work: UnitOfWork, _: ActorContext, account: UUID) -> str:
-    """Returns what the code is made of."""
+    """Issue a one-time password code and return the id from which it is derived."""
     return issue_code_for_account(work, await accounts.load_by_id(work, account))

@@ -1,4 +1,4 @@
-"""Looking people up: officials by name, anybody by IIN or BIN, each with the offices that they hold."""
+"""Look up officials by name, or any account by IIN or BIN, together with the offices they hold."""
 
 from collections.abc import Iterable, Sequence
 from uuid import UUID
@@ -23,7 +23,7 @@ async def search_officials(
     cursor: str | None,
     limit: int,
 ) -> Page[OfficialLine]:
-    """`part`: of the name; `among`: of these accounts."""
+    """Return a page of officials, optionally filtered by part of their name or limited to some accounts."""
     page_ids, next_cursor = await projections.list_official_ids(work.store, name_part, account_ids, cursor, limit)
     return Page(
         items=await build_official_lines(
@@ -34,7 +34,11 @@ async def search_officials(
 
 
 async def search_by_iin_or_bin(work: UnitOfWork, secret: bytes, search_text: str) -> list[Account] | None:
-    """Whoever has this IIN or BIN, perhaps nobody; None for what is a name. Raises InvalidNumber."""
+    """Return a list with the account that has this IIN or BIN, or an empty list. Return None if the text is not a
+    number.
+
+    Raise InvalidNumber if the number is invalid.
+    """
     digits = "".join(search_text.split())
     if not digits.isdecimal():
         return None

@@ -1,4 +1,4 @@
-"""Posts: who has to be there for a procedure to run. Its steps say which roles, and where each is held."""
+"""Work out the posts that must be staffed for a procedure to run. A post is a role at a provider or office."""
 
 from collections.abc import Iterable, Iterator
 
@@ -13,19 +13,19 @@ from shared.procedure.kinds import PARTY_ROLES
 from shared.texts.languages import LANGUAGES
 
 UNSTAFFED_ROLES = (Role.APPLICANT, Role.SYSTEM)
-"""They come by themselves."""
+"""Roles that need no appointed official."""
 ASSIGNER_BY_ROLE = {Role.INSTITUTE_EXPERT: Role.INSTITUTE_HEAD}
-"""Who has to be there before these can do anything."""
+"""Roles whose holders can act only after the holder of another role has assigned them."""
 
 
 def list_required_posts(editions: Iterable[Edition]) -> list[Grant]:
-    """Each once: place by place, as the procedures come to them."""
+    """Return each post that these editions need once, grouped by provider or office in order of first use."""
     roles_by_scope: dict[str, set[Role]] = {}
     for edition in editions:
         for _, step in edition.procedure.steps.values():
             for scope in _scopes_for_office(edition, step.office):
                 roles_by_scope.setdefault(scope, set()).update(_roles_for_step(step))
-        if edition.procedure.body:  # it can't sit without a chair, though no step may be the chair's
+        if edition.procedure.body:  # a sitting needs a chair, even if no step belongs to the chair
             roles_by_scope.setdefault(edition.procedure.provider.code, set()).update(BODY_SEAT_ROLES)
     return [
         Grant(role=role, provider=scope) for scope, roles in roles_by_scope.items() for role in Role if role in roles
@@ -40,7 +40,7 @@ def _roles_for_step(step: Step) -> Iterator[Role]:
 
 
 def _scopes_for_office(edition: Edition, office: str | tuple[str, ...] | None) -> list[str]:
-    """For whom one holds the role of a step that names this office."""
+    """Return the provider and office codes for which the role of a step at this office is granted."""
     office_codes = (
         list_counters(edition) if office == RECEIVER else office if isinstance(office, tuple) else [office or PROVIDER]
     )
@@ -48,7 +48,7 @@ def _scopes_for_office(edition: Edition, office: str | tuple[str, ...] | None) -
 
 
 def build_scope_titles(editions: Iterable[Edition]) -> dict[str, Names]:
-    """What each provider and office is called; that of a settlement with its name."""
+    """Return the title of each provider and office by code. A settlement's office includes the settlement's name."""
     title_by_scope = dict[str, Names]()
     for edition in editions:
         act = edition.act

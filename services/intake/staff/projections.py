@@ -1,4 +1,4 @@
-"""The names of officials, also of those who left, for whoever looks somebody up. Applicants aren't among them."""
+"""A read model of the names of current and former officials, for searching. It does not include applicants."""
 
 from collections.abc import Iterable, Sequence
 from uuid import UUID
@@ -18,14 +18,16 @@ LIST_OFFICIALS_SQL = """select person from views.officials
     and ($2::uuid[] is null or person = any($2))
     and ($3::uuid is null or (sorted, person) > (select sorted, person from views.officials where person = $3))
   order by sorted, person limit $4"""
-"""A cursor stands in addresses, so it names no name."""
+"""Pages by account id, because a cursor appears in URLs and so must not contain a name."""
 
 
 async def list_official_ids(
     store: EventStore, name_part: str | None, account_ids: Iterable[UUID] | None, cursor: str | None, limit: int
 ) -> tuple[list[UUID], str | None]:
-    """Their accounts by name, and the cursor of the rest. `part`: of the name, in any order and from any keyboard; `among`: of
-    these accounts."""
+    """Return one page of officials' account ids, sorted by name, and the cursor of the next page.
+
+    `name_part` matches words of the name in any order and from any keyboard layout. `account_ids` limits the search.
+    """
     after = decode_cursor(cursor, tuple[UUID])[0] if cursor else None
     filters = (
         (extract_search_words([name_part]) or [name_part]) if name_part else [],
@@ -44,7 +46,7 @@ async def prepare(_: EventStore, vault: Vault, rows: Sequence[EventRow]) -> KeyR
 
 
 def fold(subject: str, rows: list[EventRow], keys: KeyRing) -> ReadModelRows:
-    """As they are called now; whoever was erased isn't called anything."""
+    """Project an official's latest name. An erased official gets no row."""
     last = max(filter(is_relevant, rows), key=lambda row: row.version)
     official_name = OfficialNamed.model_validate_json(last.data, context=keys).called
     if official_name.text is None:

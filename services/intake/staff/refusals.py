@@ -1,7 +1,7 @@
-"""Why somebody's roles can't be changed so."""
+"""Errors raised when an account's roles cannot be changed."""
 
 from shared.refusal import Refused
 
 
 class OwnRole(Refused):
-    """Who runs the installation doesn't lock themselves out: another operator takes that role back."""
+    """An operator cannot revoke their own operator role. Another operator must do it."""

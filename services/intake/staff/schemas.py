@@ -1,4 +1,4 @@
-"""Officials and posts as the operator reads them."""
+"""Response schemas for officials and posts."""
 
 from collections.abc import Iterable, Mapping
 from uuid import UUID
@@ -32,6 +32,8 @@ class OfficialLine(BaseModel):
 
 
 class Filed(BaseModel):
+    """The id and number of an application."""
+
     id: UUID
     number: str = Field(examples=["KRG/2019/000001"])
 
@@ -46,7 +48,7 @@ class PersonShown(AccountShown):
 
 
 class PostShown(OfficeShown):
-    """A role that a procedure in force names."""
+    """A post that a current procedure needs, with the number of officials who hold it."""
 
     people: int = Field(description="How many hold it; 0: its steps can't be done")
 
@@ -71,7 +73,7 @@ def build_office_responses(
 def build_person_response(
     account: Account, numbers: Mapping[str, str], titles: Mapping[str, Names], language: Language
 ) -> PersonShown:
-    """`numbers`: of the applications that have their data."""
+    """Build the operator's view of an account. `numbers` maps the ids of the person's applications to their numbers."""
     cases = [Filed(id=UUID(id), number=number) for id, number in numbers.items()]
     return PersonShown(
         **dict(build_account_response(account)),

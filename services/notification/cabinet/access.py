@@ -1,8 +1,8 @@
-"""Who may read an application: its applicant, officials of its provider and of offices whose turn has come, the auditor and the
-operator.
+"""Access rules for reading an application.
 
-Members and the chair may not: they read the materials of their sittings, through the commission. The other
-parties of the contract see an application from when it can be signed.
+It can be read by its applicant, by officials of its provider and of offices that the case has reached, by auditors and
+by operators. The other contract parties can read it once the contract can be signed. Members and chairs of a body
+cannot: they read their sittings' materials through the commission service.
 """
 
 from typing import Annotated
@@ -33,7 +33,10 @@ OfficialCaller = Annotated[Caller, Depends(allow(*READER_ROLES))]
 
 
 def require_read_access(caller: Caller, row: CabinetRow) -> None:
-    """Refuses with NotYourProvider. A grant of an auditor or operator that names no provider is for all of them."""
+    """Raise NotYourProvider unless the official may read this application.
+
+    An auditor or operator role that names no provider applies to all providers.
+    """
     reader_grants = [g for g in caller.grants if g.role in READER_ROLES]
     if not any(_can_read(g, row) for g in reader_grants):
         raise NotYourProvider(role=reader_grants[0].role if reader_grants else Role.EXECUTOR)
@@ -48,11 +51,11 @@ def _can_read(grant: Grant, row: CabinetRow) -> bool:
 
 
 def _involved_offices(row: CabinetRow) -> set[str]:
-    """Those beside the provider whose turn has come."""
+    """Return the offices other than the provider that the case has reached so far."""
     return set(from_json(row.state)["offices"]) if row.edition.edition.act.offices else set()
 
 
 def _has_contract(row: CabinetRow) -> bool:
-    """Whether signing is open, or somebody has signed."""
+    """Return True if the contract is open for signing or someone has signed it."""
     state = from_json(row.state)
     return any(step["kind"] == SIGN_CONTRACT_KIND for step in (*state["open"], *state["timeline"]))

@@ -1,4 +1,4 @@
-"""One reader of the view for all sockets of a process: each change is read once and put where it is watched."""
+"""Distributes changes in the cabinet read model to the WebSockets of one process. Each change is read only once."""
 
 import asyncio
 from collections.abc import AsyncIterator, Iterable
@@ -22,8 +22,10 @@ RETRY_DELAY_SECONDS = 0.5
 
 @dataclass(eq=False, slots=True)
 class Subscriber:
-    """What a socket watches: an account's applications, or one application. `reader`: its applicant, or who acts for them, where
-    they watch it."""
+    """One WebSocket's subscription to all applications of an account, or to a single application.
+
+    `reader` is set if the applicant or their representative subscribes to a single application.
+    """
 
     mailbox: Mailbox
     account: UUID | None = None
@@ -31,7 +33,7 @@ class Subscriber:
     reader: UUID | None = None
 
     def select_rows(self, changes: "ChangeIndex") -> list[CabinetRow]:
-        """What of these it watches."""
+        """Return the changed rows that this subscriber should receive."""
         application_rows = changes.by_application.get(self.application, [])
         visible_rows = [
             row for row in application_rows if self.reader is None or row.is_visible_to(self.reader, changes.now)
@@ -40,7 +42,9 @@ class Subscriber:
 
 
 class ChangeIndex:
-    """Changed rows by what sockets watch: thousands of sockets each find theirs without looking through all."""
+    """Changed rows indexed by account and by application, so that thousands of subscribers can find theirs without a
+    scan.
+    """
 
     def __init__(self, rows: Iterable[CabinetRow], now: datetime) -> None:
         self.now = now
@@ -55,7 +59,10 @@ class ChangeIndex:
 
 @dataclass(eq=False, slots=True)
 class Dispatcher:
-    """Runs while somebody watches. It wakes by the log's bell, and looks anyway for what another process did."""
+    """Polls the cabinet read model and passes changes to subscribers. It runs only while there are subscribers.
+
+    It wakes on a commit notification, and also polls at intervals to see changes made by other processes.
+    """
 
     store: EventStore
     clock: Clock
@@ -66,12 +73,12 @@ class Dispatcher:
 
     @property
     def subscriber_count(self) -> int:
-        """How many sockets watch."""
+
         return len(self._subscribers)
 
     @asynccontextmanager
     async def subscribe(self, subscriber: Subscriber) -> AsyncIterator[None]:
-        """Within it the mailbox gets every change that comes after the place that its cursor names."""
+        """While this context is active, deliver every change after the mailbox's cursor to the subscriber's mailbox."""
         async with self._lock:
             if not self._subscribers:
                 self._position = await projections.fetch_checkpoint(self.store)
@@ -102,7 +109,10 @@ class Dispatcher:
             self.store.reader_wakeups.discard(wakeup)
 
     async def _dispatch_or_back_off(self) -> None:
-        """No error ends it: the sockets would stay open and hear nothing more. What wasn't handed out comes again."""
+        """Dispatch changes, and wait briefly after any error. Undelivered changes are read again next time.
+
+        An error must not end the loop, because the WebSockets would stay open and receive nothing.
+        """
         try:
             await self._dispatch()
         except TRANSIENT_ERRORS:

@@ -1,4 +1,4 @@
-"""What the applicant was told, as a notice on paper: the same words as in the cabinet."""
+"""Builds a printable notice to the applicant. It has the same text as the message in the cabinet."""
 
 from uuid import UUID
 
@@ -15,14 +15,17 @@ from shared.refusal import NotFound
 
 
 def list_notice_ids(case: Case) -> list[str]:
-    """By the facts that tell of them, the newest last."""
+    """Return the event ids of the case's notices, oldest first."""
     notice_event_ids = {str(f.id) for f in case.events.values() if isinstance(f.body, ApplicantNotified)}
     return [message["id"] for message in build_messages(case) if message["id"] in notice_event_ids]
 
 
 async def find_notice_location(work: UnitOfWork, secret: bytes, case: Case, event_id: UUID) -> str:
-    """One that was signed by certificate lies under its own id: that is known before its fact is written. Raises
-    NotFound."""
+    """Return the document location of a notice. Raise NotFound if the event is not a notice.
+
+    A notice signed by certificate is located by its notice id, which is known before its event is written. Other
+    notices are located by event id.
+    """
     body = case.events[event_id].body if event_id in case.events else None
     if not isinstance(body, ApplicantNotified):
         raise NotFound
@@ -35,7 +38,7 @@ async def find_notice_location(work: UnitOfWork, secret: bytes, case: Case, even
 
 
 def build_notice_document(case: Case, notice_or_event_id: str, specimen: bool) -> PdfDocument:
-    """`named`: by its fact, or by its own id. Raises NotFound."""
+    """Build the printable notice with this notice id or event id. Raise NotFound if there is none."""
     event_id_by_notice = {
         str(f.body.notice): str(f.id) for f in case.events.values() if isinstance(f.body, ApplicantNotified)
     }

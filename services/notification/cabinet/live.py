@@ -1,8 +1,8 @@
-"""The live cabinet: a WebSocket that sends the state of an application each time that it has changed.
+"""The live cabinet: a WebSocket that sends an application's state whenever it changes.
 
-The first message may name one `application`, and the `cursor` of the last frame received. Then come frames {application, version,
-state, cursor}, each a whole state, and {ping, cursor} when nothing happens. Who is too slow reads in the close's reason from
-which cursor to resume.
+The client's first message may name one `application` and the `cursor` of the last frame that it received. The server
+then sends frames {application, version, state, cursor}, each with the full state, and {ping, cursor} when idle. If a
+client is too slow, the socket is closed, and the close reason holds the cursor to resume from.
 """
 
 from dataclasses import dataclass
@@ -34,20 +34,20 @@ from shared.web.live_socket import LiveSocket, Renewed, get_close_status
 OPEN_SOCKETS_GAUGE = OPEN_SOCKETS.labels(SERVICE)
 FRAMES_SENT_COUNTER = SENT_FRAMES.labels(SERVICE)
 STORE_ID_SQL = "select md5(system_identifier::text || current_database()) from pg_control_system()"
-"""Names this store: a cursor means something only where it was given."""
+"""Returns an id of this event store. A cursor is valid only in the store that issued it."""
 MAX_CLOSE_REASON_BYTES = 123
-"""Bytes that the reason of a close may have (RFC 6455)."""
+"""The maximum length of a WebSocket close reason (RFC 6455)."""
 
 
 class Hello(live_socket.Hello):
-    """The first message. `cursor` of the last frame received: only what has changed since comes."""
+    """The client's first message. Send the `cursor` of the last frame received to get only later changes."""
 
     cursor: str | None = None
     application: UUID | None = None
 
 
 class Frame(BaseModel):
-    """The state of an application that has changed, whole. `cursor`: from where to go on after a break."""
+    """The full new state of an application. Use `cursor` to resume after a disconnect."""
 
     application: UUID
     version: int
@@ -56,26 +56,26 @@ class Frame(BaseModel):
 
 
 class Ping(BaseModel):
-    """Nothing has happened for a while; system time."""
+    """A heartbeat, sent when nothing has changed for a while. `ping` is the system time."""
 
     ping: AwareDatetime
     cursor: str
 
 
 MESSAGES = (Hello, Renewed, Frame, Ping)
-"""What is said there, for the description of the interface."""
+"""The message types of this WebSocket, for the API description."""
 
 
 @dataclass(frozen=True, slots=True)
 class LiveCabinet:
-    """What all sockets of a process share."""
+    """The objects that all live cabinet WebSockets of a process share."""
 
     node: Node
     dispatcher: Dispatcher
 
 
 async def serve(websocket: WebSocket) -> None:
-    """From the first message to the close."""
+    """Serve one live cabinet WebSocket, from the client's first message until it closes."""
     shared: LiveCabinet = websocket.app.state.live
     socket = LiveSocket(websocket, websocket.app.state.sockets)
     if (greeting := await socket.accept_and_authenticate(Hello)) is None:
@@ -104,7 +104,7 @@ async def serve(websocket: WebSocket) -> None:
 async def _authorise_subscription(
     shared: LiveCabinet, caller: Caller, application: UUID | None
 ) -> tuple[UUID | None, str | None, UUID | None]:
-    """The account or the application that is watched, and by whom where it is their own. Raises NotFound, NotYourProvider."""
+    """Check access and return (account, application, reader) for a `Subscriber`. Raise NotFound or NotYourProvider."""
     if application is None:
         return caller.account, None, None
     row = await projections.find_application(shared.node.store, application)
@@ -121,7 +121,7 @@ async def _authorise_subscription(
 
 @dataclass(frozen=True, slots=True)
 class StateSender:
-    """Who watches, and what they have been sent."""
+    """Sends the states in a mailbox to one WebSocket client, in the client's language."""
 
     socket: LiveSocket
     shared: LiveCabinet
@@ -130,7 +130,11 @@ class StateSender:
     language: Language
 
     def cursor_for_close_reason(self) -> str:
-        """Without what was sent beyond it where that is too long to fit: sent again, it has the same version."""
+        """Return the cursor to resume from, shortened if it does not fit in a close reason.
+
+        The short form omits the versions sent ahead. Those states are sent again with the same version, which is
+        harmless.
+        """
         cursor = self.mailbox.cursor.encode(self.store_id)
         return cursor if len(cursor) <= MAX_CLOSE_REASON_BYTES else ".".join(cursor.split(".")[:3])
 

@@ -1,7 +1,7 @@
-"""What one socket still has to send: the newest state of each application, so nothing piles up and nothing doubles.
+"""The outgoing queue of one WebSocket. It keeps only the newest state of each application, so it cannot pile up.
 
-A cursor says up to which place of the log everything was sent, and what was sent beyond it. The place is of the log, so
-it means the same after the view was built anew; it means nothing in another store.
+A cursor holds the event store position up to which everything was sent, plus the versions sent beyond it. It stays
+valid when the read model is rebuilt, but not in a different event store.
 """
 
 import asyncio
@@ -18,7 +18,10 @@ CURSOR_PATTERN = re.compile(r"([0-9a-f]{8})\.(\d{1,18})\.(\d{1,18})((?:\.[0-9a-f
 
 @dataclass(frozen=True, slots=True)
 class LiveCursor:
-    """Everything up to `place` was sent; `ahead`: versions sent of applications that have newer facts than that."""
+    """A client's resume point. All changes up to `position` were sent.
+
+    `ahead` holds the versions already sent of applications that have events after that position.
+    """
 
     position: GlobalPosition
     ahead: Mapping[str, int]
@@ -35,7 +38,7 @@ END_POSITION = GlobalPosition(2**63, 0)
 
 
 def decode_cursor_text(text: str | None, store_id: str) -> LiveCursor:
-    """The cursor in a text; one that this store didn't give means that nothing was sent."""
+    """Parse a cursor. If it is invalid or from another event store, return the cursor that means "nothing sent yet"."""
     match = CURSOR_PATTERN.fullmatch(text or "")
     if match is None or match[1] != store_id:
         return INITIAL_CURSOR
@@ -51,17 +54,24 @@ class _SentState:
 
 
 class Mailbox:
-    """Filled by the dispatcher, emptied by the socket."""
+    """The states waiting to be sent to one WebSocket.
+
+    The dispatcher adds them, and the socket's sender removes them.
+    """
 
     def __init__(self, start: LiveCursor) -> None:
         self.has_pending = asyncio.Event()
         self._sent_position = self._projected_position = start.position
         self._pending: dict[str, CabinetRow] = {}
-        # How new the facts were that were sent beyond the cursor isn't in it: newer than anything, until sent again.
+        # The cursor does not hold the positions of these versions. Treat them as the newest until they are offered
+        # again.
         self._sent = {application: _SentState(version, END_POSITION) for application, version in start.ahead.items()}
 
     def add_rows(self, rows: Iterable[CabinetRow], projected_position: GlobalPosition) -> None:
-        """States as of `reached`, where the view has come to; only what is newer than was sent or waits is taken."""
+        """Queue the rows that are newer than what was sent or is already queued.
+
+        `projected_position` is the position that the read model had reached when the rows were read.
+        """
         for row in rows:
             sent, waiting = self._sent.get(row.application), self._pending.get(row.application)
             if row.version > max(sent.version if sent else 0, waiting.version if waiting else 0):
@@ -74,7 +84,7 @@ class Mailbox:
             self.has_pending.set()
 
     def peek(self) -> CabinetRow | None:
-        """What is to be sent now; `note_sent` tells afterwards that it was."""
+        """Return the next row to send without removing it. Call `mark_sent` after sending it."""
         return next(iter(self._pending.values()), None)
 
     def mark_sent(self, row: CabinetRow) -> None:
@@ -85,11 +95,11 @@ class Mailbox:
 
     @property
     def cursor(self) -> LiveCursor:
-        """What has been sent."""
+        """The cursor that covers everything sent so far."""
         return self._build_cursor(self._sent_position, self._sent)
 
     def cursor_after(self, row: CabinetRow) -> LiveCursor:
-        """What will have been sent once this row is."""
+        """Return the cursor as it will be after this row is sent."""
         last = self._pending.keys() == {row.application}
         sent = {**self._sent, row.application: _SentState(row.version, row.position)}
         return self._build_cursor(self._projected_position if last else self._sent_position, sent)

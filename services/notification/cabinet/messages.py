@@ -1,4 +1,7 @@
-"""Messages to the applicant: which facts are told, by which template, with which values. Sentences are made at read."""
+"""Derives the messages to the applicant from a case's events: which events get a message, its template and parameters.
+
+The text itself is rendered when the message is read.
+"""
 
 from collections.abc import Iterable, Mapping
 from datetime import datetime
@@ -56,12 +59,15 @@ Params = Mapping[str, Any]
 
 
 def build_messages(case: Case) -> list[dict[str, Any]]:
-    """Every message in order of legal time; what came after a hand-over isn't told."""
+    """Return all messages of the case in order of legal time.
+
+    Events that a service recorded after its hand-over get none.
+    """
     return [message for _, message in build_messages_with_triggers(case)]
 
 
 def build_messages_with_triggers(case: Case) -> list[tuple[CaseEvent, dict[str, Any]]]:
-    """The same, each behind the fact with which it is told."""
+    """Return all messages of the case in order, each paired with the event that triggers it."""
     events = (f for f in case.events.values() if f not in case.progress.late_events)
     entries = [
         (trigger, trigger is not f, _build_message(case, f, trigger.at))
@@ -74,7 +80,10 @@ def build_messages_with_triggers(case: Case) -> list[tuple[CaseEvent, dict[str, 
 
 
 def _build_documents_request(case: Case, turn: ApplicantTurn) -> dict[str, Any]:
-    """No fact says that the applicant's turn has begun, so the message is named by its step."""
+    """Build the message that asks the applicant to bring documents.
+
+    It has no event of its own, so its id comes from the step.
+    """
     at, documents = case.format_local_time(turn.started_by.at), document_titles(case.procedure, turn.step.documents)
     due = {"due": case.format_local_time(turn.due)} if turn.due else {}
     content = build_message_content(case, "papers-asked", {"at": at, "documents": documents, **due})
@@ -82,7 +91,10 @@ def _build_documents_request(case: Case, turn: ApplicantTurn) -> dict[str, Any]:
 
 
 def _find_trigger(case: Case, event: CaseEvent) -> CaseEvent | None:
-    """The fact with which this one is told: a contract when it can be signed, anything else at once. None: not yet."""
+    """Return the event that triggers this event's message, or None if it has not happened yet.
+
+    A contract is announced only when it can be signed. Every other event triggers its own message.
+    """
     if not isinstance(event.body, ContractDrawn):
         return event
     candidates = [event]
@@ -108,7 +120,9 @@ def _build_message(case: Case, event: CaseEvent, sent_at: datetime) -> dict[str,
 
 
 def build_message_content(case: Case, template: str, params: Params) -> dict[str, Any]:
-    """What a renderer needs; `says`: the procedure's own words, where it has any."""
+    """Return the input for the renderer: template, parameters and, under `says`, the procedure's own text if it has
+    one.
+    """
     custom_text = case.procedure.messages.get(template)
     return {"template": template, "params": params, **({"says": custom_text.model_dump()} if custom_text else {})}
 
@@ -152,7 +166,7 @@ def _select_template(case: Case, event: CaseEvent, body: CaseFact) -> tuple[str,
 
 
 def _registration_correction_message(case: Case, event: CaseEvent) -> tuple[str, Params] | None:
-    """What was put right at once is told at once, by its last fact."""
+    """Return one message for all corrections made at the same time. Only the last of their events gets it."""
     corrections = [
         (f.version, f.body.field)
         for f in case.events.values()
@@ -170,7 +184,9 @@ def _escalation_template(body: ActionEscalated | EscalationWithdrawn) -> str:
 
 
 def _time_limit_message(case: Case, body: CaseFact) -> tuple[str, Params] | None:
-    """What stopped the clock or let it run again, and what gave more time."""
+    """Return the template and parameters for events that pause, resume or extend time limits, or deliver requested
+    documents.
+    """
     match body:
         case CorrectionsAsked():
             params = {"documents": document_titles(case.procedure, body.documents), "reasons": body.reasons.text}
@@ -266,7 +282,7 @@ def _grant_stopped_message(case: Case, body: GrantStopped) -> tuple[str, Params]
 
 
 def owed_params(amount: str) -> Params:
-    """Said only where something is."""
+    """Return the `owed` parameter, or no parameter if the amount is zero."""
     return {"owed": format_money(amount)} if Decimal(amount) else {}
 
 
@@ -276,7 +292,10 @@ def _expertise_params(case: Case) -> Params:
 
 
 def _contract_signing_params(case: Case, contract: ContractDrawn) -> Params:
-    """With whom the contract is signed, where, and until when, which isn't known any more once the case has ended unsigned."""
+    """Return the parties, the place and the deadline for signing.
+
+    The deadline is omitted if the case ended unsigned.
+    """
     parties = [participant_title(case.edition, party).by_language for party in contract.parties]
     place = load_display_names("where-signed")[case.registered.channel].model_dump()
     params = {"parties": {language: ", ".join(p[language] for p in parties) for language in LANGUAGES}, "place": place}
@@ -285,12 +304,12 @@ def _contract_signing_params(case: Case, contract: ContractDrawn) -> Params:
 
 
 def _main_document(body: ResultIssued) -> str:
-    """The paper that gives the result; a cover letter only goes with it."""
+    """Return the code of the main result document. A cover letter only accompanies it."""
     return next((paper for paper in body.papers if paper != "cover-letter"), "cover-letter")
 
 
 def _join_field_titles(case: Case, fields: Iterable[str]) -> dict[str, str]:
-    """What these fields are called, one after another, in each language."""
+    """Return the titles of these fields as a comma-separated list, in each language."""
     form_titles = {f"project.{name}": word.title for name, word in get_display_names(case.edition).fields.items()}
     common = {name: field_text.title for name, field_text in load_command_texts().fields.items()}
     specific_titles = {"representative.name": common["representative_name"]} | form_titles
@@ -299,7 +318,7 @@ def _join_field_titles(case: Case, fields: Iterable[str]) -> dict[str, str]:
 
 
 def _was_already_scheduled(case: Case, event: CaseEvent) -> bool:
-    """Whether another sitting, or another time, was told before and hasn't been taken back since."""
+    """Return True if an earlier sitting or time was announced and has not been cancelled since."""
     earlier = [
         f.body
         for f in sorted(case.events.values(), key=lambda f: f.version)

@@ -1,4 +1,6 @@
-"""What a state says of money: what was granted and how it stands, and what came of a list."""
+"""Builds the money part of a cabinet state: the granted benefit and its payments, or the totals of a beneficiary
+list.
+"""
 
 from typing import Any
 
@@ -12,7 +14,7 @@ from shared.contracts.people import ListPaid, PeopleProposed, PersonStruck
 
 
 def build_granted_benefit(case: Case) -> dict[str, Any] | None:
-    """What was granted, where that is money, once the applicant was told."""
+    """Return the granted benefit with its payments and debt. Return None until the case has ended with a grant."""
     determined = case.get_latest_event(ApplicationDetermined)
     if determined is None or determined.gives is None or case.progress.ended is None:
         return None
@@ -27,7 +29,7 @@ def build_granted_benefit(case: Case) -> dict[str, Any] | None:
 
 
 def build_list_summary(case: Case) -> dict[str, Any] | None:
-    """How many are on the list that the application is for, and what has become of them."""
+    """Return how many people on the application's beneficiary list were proposed, removed and paid."""
     proposed, paid = case.get_latest_event(PeopleProposed), case.get_latest_event(ListPaid)
     if proposed is None:
         return None

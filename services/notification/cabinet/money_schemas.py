@@ -1,4 +1,4 @@
-"""Money as the cabinet tells it: what a household earns, and what was granted."""
+"""Response schemas for money in the cabinet: household income, granted benefits and payments."""
 
 from datetime import date
 
@@ -6,7 +6,9 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 
 class IncomeShown(BaseModel):
-    """The household's income in a month and by head, in tenge, and what it may be at most: so many per cent of a figure."""
+    """A household's monthly income per person, in tenge, and its limit (`at_most`): a percentage of a reference
+    figure.
+    """
 
     members: int
     months: int
@@ -19,8 +21,10 @@ class IncomeShown(BaseModel):
 
 
 class Gives(BaseModel):
-    """What, how much, and how that was worked out where the act counts by a figure of the year. A right has no sum, but a `last`
-    day; `renew`: from when on it can be applied for again."""
+    """A granted benefit: its name, its amount, and the calculation if the act uses a reference figure.
+
+    A non-monetary right has no sum. It is valid until `last`, and the applicant can apply again from `renew`.
+    """
 
     what: str = Field(examples=["Трудная жизненная ситуация"])
     sum: str | None = Field(None, examples=["118 920 тенге"])
@@ -34,7 +38,7 @@ class Gives(BaseModel):
 
 
 class Payment(BaseModel):
-    """Paid, or sent `back` by the bank."""
+    """One payment of a benefit. `back` is true if this entry records that the bank returned it."""
 
     at: AwareDatetime
     sum: str = Field(examples=["46449.90"])
@@ -43,15 +47,18 @@ class Payment(BaseModel):
 
 
 class Stopped(BaseModel):
-    """From `since` on: of money the first day of a month."""
+    """Why a benefit was stopped, and from which day. For money, `since` is the first day of a month."""
 
     title: str
     since: date
 
 
 class Given(BaseModel):
-    """What was granted; `goods`: what is given for the money. `owed`: what was `overpaid` and isn't `returned`
-    yet, in tenge."""
+    """A granted benefit with its payments.
+
+    `goods` describes goods provided instead of the money. `owed` is the amount in tenge that was `overpaid` and is not
+    yet `returned`.
+    """
 
     gives: Gives
     goods: str | None
@@ -63,8 +70,11 @@ class Given(BaseModel):
 
 
 class PeopleShown(BaseModel):
-    """The people on a list: what each is given for which day, how many were proposed, struck and paid, and what that came to in
-    tenge."""
+    """A summary of a beneficiary list.
+
+    It states the benefit and its day, how many people were proposed, removed (`struck`) and paid, and the total in
+    tenge.
+    """
 
     what: str
     day: date

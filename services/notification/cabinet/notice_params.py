@@ -1,4 +1,4 @@
-"""What a notice may tell of what was decided, and by whom."""
+"""Collects the template parameters that describe a decision in a notice to the applicant."""
 
 from typing import Any
 
@@ -17,8 +17,11 @@ from shared.contracts.intake import (
 
 
 def notice_params(case: Case, notice: CaseFact) -> dict[str, Any]:
-    """What any notice may tell of the decisions that stand: ground and reasons of a refusal, the protocol. One that
-    crossed a correction keeps telling the determination that it rested on."""
+    """Return the parameters about the current decisions: the refusal ground, the reasons, the benefit and the protocol.
+
+    If the determination was corrected while the notice was being sent, the notice still describes the one that it was
+    based on.
+    """
     params: dict[str, Any] = {"number": case.registered.number, "body": decision_maker_title(case)}
     if refused := _latest_effective_event(case, ApplicationRefused):
         params |= {"ground": ground_title(case.procedure, refused.ground), "reasons": refused.reasons.text}
@@ -32,18 +35,19 @@ def notice_params(case: Case, notice: CaseFact) -> dict[str, Any]:
     if drawn := _latest_effective_event(case, ProtocolDrawn):
         params["protocol"] = drawn.number
     if decided := _latest_effective_event(case, ApplicationDecided):
-        params.setdefault("reasons", decided.reasons.text)  # whoever decided on it may have said more
+        # The official who decided on the protocol may have given more reasons.
+        params.setdefault("reasons", decided.reasons.text)
         params["protocol_day"] = case.format_local_time(decided.happened_at)
     return params
 
 
 def decision_maker_title(case: Case) -> dict[str, str]:
-    """Who decides: the body, else the provider."""
+    """Return the title of the decision-making body, or of the provider if there is no body."""
     return (case.procedure.body or case.procedure.provider).title.by_language
 
 
 def _latest_effective_event(case: Case, kind: type[Any]) -> Any:
-    """The newest fact of this event that counts."""
+    """Return the newest event of this type that is in effect, or None."""
     matching = [
         f for f in case.progress.effective_events if isinstance(f.body, kind) and f not in case.progress.late_events
     ]

@@ -1,9 +1,9 @@
-"""What a state says in words. A mark stands in their place, `{"@":"action:check"}`, since they are the same in all cases of an
-edition: they are made once for each language, as JSON, and a state is joined from them.
+"""Placeholders for translatable text in a stored cabinet state, such as `{"@":"action:check"}`.
 
-In JSON no text has a quote of its own, so nothing that somebody wrote can be taken for a mark.
+These texts are the same for all cases of an edition. Each is rendered once per language as JSON and inserted when a
+state is read. User input cannot be mistaken for a placeholder, because quotes inside JSON strings are escaped.
 
-Why: docs/decisions/0027-store-placeholders-for-edition-texts.md
+See docs/decisions/0027-store-placeholders-for-edition-texts.md.
 """
 
 from collections.abc import Callable, Iterable, Mapping
@@ -32,7 +32,7 @@ PLACEHOLDER_END = '"}'
 
 
 def name_placeholder(kind: str, code: str = "") -> Placeholder:
-    """What the edition or the house calls this; `NAMES` has the kinds."""
+    """Return a placeholder for a display name. `NAME_RESOLVERS` lists the kinds."""
     return {"@": f"{kind}:{code}"}
 
 
@@ -41,13 +41,16 @@ def reason_placeholders(reasons: Iterable[Because | Reason]) -> list[Placeholder
 
 
 def benefit_placeholder(grant: Giving) -> Placeholder:
-    """What was granted, with how the sum was worked out."""
+    """Return a placeholder for a granted benefit and the calculation of its amount."""
     return {"@": "given:", **{name: str(value) for name, value in grant.model_dump(exclude_none=True).items()}}
 
 
 @lru_cache(50_000)
 def render_placeholder(placeholder: str, edition_text: str, language: Language) -> str:
-    """A name or a reason as JSON, by the text of the edition: nobody's data. Empty for what says another thing each time."""
+    """Render a placeholder as JSON. The result holds no personal data, so it is cached.
+
+    Return an empty string for placeholders whose value varies between reads (`past` and `messages`).
+    """
     params: Placeholder = from_json(f"{PLACEHOLDER_START}{placeholder}{PLACEHOLDER_END}")
     kind, _, code = params.pop("@").partition(":")
     if kind in ("past", "messages"):
@@ -91,4 +94,4 @@ NAME_RESOLVERS: Mapping[str, Callable[[Edition, str], Any]] = {
     "outcome": lambda _, code: load_display_names("outcomes")[code].model_dump(),
     "contradictions": lambda edition, _: [_contradiction_to_json(c) for c in edition.procedure.contradictions],
 }
-"""What each kind of mark says, in three languages."""
+"""For each kind of name placeholder, the function that returns its text in all three languages."""

@@ -1,4 +1,4 @@
-"""The read model of the cabinet: one row an application, with its whole state."""
+"""The cabinet read model: one row per application, holding its full state."""
 
 import json
 from collections.abc import Sequence
@@ -68,8 +68,11 @@ SELECT_CHECKPOINT_SQL = "select tx, position from cursors where name = 'cabinet'
 
 @dataclass(frozen=True, slots=True)
 class CabinetRow:
-    """One application as the cabinet has it; `place`, `traceparent`: of its newest fact in this service's log; `state`
-    and `messages`: JSON without language; `told`: the state by language, as all who are sent it read it."""
+    """One application in the cabinet read model.
+
+    `position` and `traceparent` belong to its newest event in this service's event store. `state` and `messages` are
+    language-independent JSON. `rendered_states` caches the rendered state by language, for all subscribers.
+    """
 
     application: str
     account: UUID
@@ -87,13 +90,15 @@ class CabinetRow:
     rendered_states: dict[Language, str] = field(default_factory=dict)
 
     def is_visible_to(self, account: UUID, now: datetime) -> bool:
-        """To the applicant, and to who represents them for as long as they do."""
+        """Return True if the account is the applicant's, or belongs to a representative whose authority is still
+        valid.
+        """
         represents = account == self.representative and self.represented_until and now < self.represented_until
         return account == self.account or bool(represents)
 
 
 def project_application(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
-    """The row of one application; raises Waiting while its registration or edition hasn't come."""
+    """Build the row of one application. Raise Waiting if its registration or edition has not arrived yet."""
     case = context.get_case(SERVICE, subject, rows)
     newest, representative = max(rows, key=lambda r: r.global_position), get_representative(case)
     return [
@@ -119,7 +124,7 @@ def project_application(subject: str, rows: list[EventRow], context: ProjectionC
 
 
 def projection_inputs_version() -> str:
-    """The calendars and the words for people: both stand in the rows."""
+    """Identify the calendar releases and display names stored in the rows. A change triggers a rebuild."""
     return f"{all_calendar_releases()}\n{wordings_digest()}"
 
 
@@ -143,7 +148,7 @@ async def find_application(store: EventStore, application: UUID) -> CabinetRow |
 async def list_for_account(
     store: EventStore, account: UUID, after: tuple[datetime, str] | None, limit: int, now: datetime
 ) -> list[CabinetRow]:
-    """The account's applications, and those in which it represents somebody now, newest first."""
+    """Return the account's own applications and those for which it is currently a representative, newest first."""
     rows = await store.pool.fetch(SELECT_BY_ACCOUNT_SQL, account, *(after or (None, None)), limit, now)
     return await _to_cabinet_rows(store, rows)
 
@@ -151,7 +156,7 @@ async def list_for_account(
 async def fetch_changes(
     store: EventStore, after: GlobalPosition, now: datetime, account: UUID | None = None, application: str | None = None
 ) -> tuple[list[CabinetRow], GlobalPosition]:
-    """What has changed after this place, and up to which place the view has come: read in one statement."""
+    """Return the rows changed after this position, and the read model's checkpoint. One statement reads both."""
     rows = await store.pool.fetch(SELECT_CHANGED_SQL, *after, account, application, now)
     if not rows:
         return [], after
@@ -161,7 +166,7 @@ async def fetch_changes(
 
 
 async def fetch_checkpoint(store: EventStore) -> GlobalPosition:
-    """Up to which place the view has come."""
+    """Return the event store position up to which the cabinet read model is built."""
     row = await store.pool.fetchrow(SELECT_CHECKPOINT_SQL)
     return row.global_position if row else GlobalPosition(0, 0)
 

@@ -1,4 +1,4 @@
-"""A state document in the reader's language: names, reasons and messages become words, all else stays."""
+"""Renders a language-independent value in the reader's language: names, deadline reasons and messages become text."""
 
 import re
 from collections.abc import Mapping
@@ -14,23 +14,26 @@ from shared.texts.languages import Language
 from shared.texts.texts import display_name
 
 MISSING_VALUE = "–"
-"""Told in a title in the place of a value that the facts don't give."""
+"""Shown in a title in place of a parameter that the events do not provide."""
 SENTENCE_BREAK_PATTERN = re.compile("(?<=[.!?}]) (?=[A-ZА-ЯЁӘІҢҒҮҰҚӨҺ])")
-"""Where one sentence of a message ends and the next begins."""
+"""Matches the space between two sentences of a message."""
 
 
 ParsedSentence = tuple[tuple[str, str, str], ...]
-"""Each piece of text with the name of the value that follows it, if one does, and how that is told."""
+"""A sentence as pieces of (literal text, name of the following parameter or "", format of that parameter)."""
 
 
 class Renderer:
-    """`zone`: the act's; the cabinet tells the civil time of those concerned."""
+    """Renders values in one language. Timestamps are shown in `zone`, the act's time zone."""
 
     def __init__(self, language: Language, zone: ZoneInfo) -> None:
         self.language, self.zone = language, zone
 
     def render(self, value: Any) -> Any:
-        """Most of it is text, which stays; it is asked for by `type`, since patterns cost several times as much."""
+        """Render a JSON value recursively. Plain strings are returned unchanged.
+
+        This compares `type()` directly, because pattern matching is several times slower.
+        """
         kind = type(value)
         if kind is list:
             return [inner if type(inner) is str else self.render(inner) for inner in value]
@@ -64,14 +67,14 @@ class Renderer:
         }
 
     def _fill_sentence(self, sentence: ParsedSentence, values: Mapping[str, Any]) -> str:
-        """The sentence with its values."""
+
         return "".join(
             f"{text}{self._format_param(values.get(name, MISSING_VALUE), format_spec)}" if name else text
             for text, name, format_spec in sentence
         )
 
     def _format_param(self, value: Any, format_spec: str) -> str:
-        """One that isn't there any more is told as erased."""
+        """Format one parameter of a message. None is shown as "erased"."""
         if value is None:
             return display_name("statuses", "erased", self.language)
         if value == MISSING_VALUE or format_spec not in ("day", "instant"):
@@ -83,7 +86,7 @@ class Renderer:
 
 @lru_cache(10_000)
 def _parse_sentences(text: str) -> tuple[ParsedSentence, ...]:
-    """Those of a message. One that tells a value which the facts don't give is left out of its text."""
+    """Split a message text into parsed sentences, so that a sentence with a missing parameter can be left out."""
     return tuple(
         tuple((before, name or "", format_spec or "") for before, name, format_spec, _ in Formatter().parse(sentence))
         for sentence in SENTENCE_BREAK_PATTERN.split(text)

@@ -1,4 +1,4 @@
-"""What the cabinet answers, in the reader's language. Instants carry the offset of the act's zone."""
+"""Response schemas of the cabinet, in the reader's language. Timestamps carry the offset of the act's time zone."""
 
 from datetime import date, datetime
 from uuid import UUID
@@ -19,17 +19,21 @@ from shared.web.codes import CaseStatusCode, EndCode, RoleCode, StepKindCode, St
 
 
 class Named(BaseModel):
+    """A code with its title in the reader's language."""
+
     code: str = Field(examples=["karaganda-2019/new-business-ideas"])
     title: str = Field(examples=["Granting state grants to small-business entities for new business ideas"])
 
 
 class Service(Named):
-    """A procedure, with what people call it."""
+    """A procedure, with its official title and its short everyday name."""
 
     short: str = Field(examples=["Grant for a new business idea"])
 
 
 class StatusShown(Named):
+    """The status of an application, with its title."""
+
     code: CaseStatusCode = Field(examples=["in-progress"])
 
 
@@ -39,14 +43,17 @@ class Applicant(BaseModel):
 
 
 class RepresentedBy(BaseModel):
-    """Who acts for the applicant. `until`: the last day on which they do it here; none: at the counter alone."""
+    """The applicant's representative.
+
+    `until` is the last day on which they can act online. If it is null, they can act only at the counter.
+    """
 
     name: str | None = Field(description="Absent once it was erased", examples=["Дана Серікова"])
     until: date | None
 
 
 class Answer(BaseModel):
-    """What the procedure's form asked, and was answered."""
+    """One field of the application form with the applicant's answer."""
 
     field: str = Field(examples=["kind_of_activity"])
     title: str = Field(examples=["Kind of activity"])
@@ -54,14 +61,14 @@ class Answer(BaseModel):
 
 
 class Withdrawal(BaseModel):
-    """The applicant asked to withdraw and hasn't been answered."""
+    """A request to withdraw the application that has not been answered yet."""
 
     status: str = Field(examples=["asked"])
     asked_at: AwareDatetime
 
 
 class CorrectionsAsked(BaseModel):
-    """Documents that the applicant is asked to put right; `until` when. The clock stands still until the answer, or then."""
+    """Documents that the applicant must correct by `until`. Time limits are paused until the answer or that time."""
 
     documents: str
     reasons: str | None
@@ -70,7 +77,7 @@ class CorrectionsAsked(BaseModel):
 
 
 class Pause(BaseModel):
-    """No term of the case runs from `start` until just before `end`."""
+    """A period in which the case's time limits do not run. It includes `start` and excludes `end`."""
 
     start: AwareDatetime
     end: AwareDatetime
@@ -83,7 +90,7 @@ class Sitting(BaseModel):
 
 
 class OfStep(BaseModel):
-    """A step, and the action of the act that it carries."""
+    """Identifies a step of the procedure and the action of the act that it belongs to."""
 
     step: str = Field(examples=["check"])
     kind: StepKindCode = Field(examples=["check"])
@@ -92,7 +99,7 @@ class OfStep(BaseModel):
 
 
 class ReportShown(OfStep):
-    """What was found by an official who looked into the case."""
+    """A report filed by an official who examined the case."""
 
     outcome: StepOutcomeCode = Field(examples=["positive"])
     outcome_title: str = Field(examples=["a positive report"])
@@ -102,8 +109,11 @@ class ReportShown(OfStep):
 
 
 class Open(OfStep):
-    """What can be done now: who, until when, why. `overdue` by legal time at the moment of reading; never of what was
-    done in time and is only to be done again."""
+    """A step that can be done now, with the responsible role, the deadline and its explanation.
+
+    `overdue` is evaluated in legal time at the moment of the request. It is false for a step that was done on time and
+    only has to be repeated.
+    """
 
     role: RoleCode
     role_name: str
@@ -122,7 +132,11 @@ class Open(OfStep):
 
 
 class Entry(OfStep):
-    """Something done about a step. Standing: stands, fell, undid, later (after a hand-over) or waits."""
+    """One event in the timeline of a case: a step was completed or undone.
+
+    `standing` is `stands` (in effect), `fell` (superseded), `undid` (it undid its step), `later` (recorded after a
+    hand-over) or `waits` (an event that it depends on has not arrived).
+    """
 
     fact: UUID
     event: str = Field(examples=["ApplicationAdmitted"])
@@ -141,7 +155,7 @@ class Entry(OfStep):
 
 
 class ActionDone(BaseModel):
-    """A timed action that is complete, as the act counts it."""
+    """A completed action that had a time limit, with its start, deadline and completion time."""
 
     code: str
     title: str
@@ -156,13 +170,15 @@ class ActionDone(BaseModel):
 
 
 class Escalation(OfStep):
+    """An overdue action was escalated to the head, or that escalation was withdrawn. `event` says which."""
+
     event: str = Field(examples=["ActionEscalated"])
     due: AwareDatetime
     at: AwareDatetime
 
 
 class Message(BaseModel):
-    """What the applicant was told."""
+    """A message to the applicant."""
 
     id: UUID
     at: AwareDatetime
@@ -173,7 +189,9 @@ class Message(BaseModel):
 
 
 class Result(BaseModel):
-    """How the case ended; ground and reasons of a refusal; the papers that were issued, with their numbers."""
+    """How the case ended: the outcome, the ground and reasons for a refusal, and the issued documents with their
+    numbers.
+    """
 
     outcome: EndCode = Field(examples=["contract"])
     at: AwareDatetime
@@ -186,6 +204,8 @@ class Result(BaseModel):
 
 
 class Reading(BaseModel):
+    """One possible interpretation of a contradictory legal text."""
+
     value: str
     says: str
     paragraph: str | None
@@ -193,7 +213,7 @@ class Reading(BaseModel):
 
 
 class Contradiction(BaseModel):
-    """Where the act contradicts itself, every reading and the one in use."""
+    """A contradiction in the act's text, with its possible readings and the reading in use."""
 
     code: str
     about: str
@@ -203,7 +223,7 @@ class Contradiction(BaseModel):
 
 
 class State(BaseModel):
-    """One application, whole. `version` counts the facts that it is made of."""
+    """The full state of one application. `version` is the number of events that it was built from."""
 
     id: UUID
     version: int
@@ -247,13 +267,13 @@ class State(BaseModel):
 
 
 class Opened(State):
-    """The same for officials."""
+    """The full state of an application as officials see it, including its executor."""
 
     executor: Official | None = Field(description="Whom the head named, or else who acted last as executor")
 
 
 class Summary(BaseModel):
-    """One line of the applicant's list."""
+    """One entry in the applicant's list of applications."""
 
     id: UUID
     version: int
@@ -267,7 +287,7 @@ class Summary(BaseModel):
 
 
 def render_state(row: CabinetRow, language: Language, now: datetime) -> str:
-    """The state as one reads it, as JSON. Overdue is told against legal time `now`."""
+    """Return an application's state as JSON in this language. `overdue` is evaluated against the legal time `now`."""
     edition = row.edition.text
     first, *others = row.state.split(PLACEHOLDER_START)
     pieces = [first]
@@ -282,7 +302,9 @@ def render_state(row: CabinetRow, language: Language, now: datetime) -> str:
 
 
 def _render_uncached_placeholder(placeholder: str, row: CabinetRow, language: Language, now: datetime) -> str:
-    """What says something else each time: the messages, with people's words, and whether an instant has passed."""
+    """Render a placeholder that cannot be cached: the messages, which contain user text, or whether a deadline has
+    passed.
+    """
     kind, _, instant = placeholder.partition(":")
     if kind == "past":
         return "true" if datetime.fromisoformat(instant) < now else "false"

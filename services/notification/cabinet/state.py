@@ -1,6 +1,7 @@
-"""The state of one application as the cabinet shows it: a document without language, made from the case alone.
+"""Builds the cabinet state of one application from its case, as language-independent JSON.
 
-Instants carry the offset of the act's zone. Where it says something in words there are marks: marks.py puts the reader's there.
+Timestamps carry the offset of the act's time zone. Translatable texts are placeholders (see placeholders.py), which are
+filled in for each reader.
 """
 
 from collections.abc import Sequence
@@ -96,7 +97,7 @@ def build_state(case: Case) -> JsonObject:
 
 
 def _applicant_fields(case: Case) -> JsonObject:
-    """Who applies, where they live, and with whom."""
+    """Return the state's fields for the applicant, their settlement and their household."""
     registered, applicant = case.registered, case.registered.applicant
     return {
         "applicant": {"kind": applicant.kind, "name": case.corrected_fields.get("applicant.name", applicant.name.text)},
@@ -137,13 +138,16 @@ def build_status(case: Case) -> JsonObject:
 
 
 def build_pending_withdrawal(case: Case) -> JsonObject | None:
-    """What was asked and isn't answered yet; answers are messages, and an end."""
+    """Return the withdrawal request that has not been answered yet, if any.
+
+    Answers appear as messages or end the case.
+    """
     requests = [] if case.progress.ended else list_unanswered_withdrawals(case)
     return {"status": "asked", "asked_at": case.format_local_time(requests[0].at)} if requests else None
 
 
 def build_pending_corrections(case: Case) -> JsonObject | None:
-    """What the applicant is asked to put right and hasn't answered."""
+    """Return the request for corrections that the applicant has not answered yet, if any."""
     waiting = None if case.progress.ended else unanswered_corrections(case)
     if waiting is None:
         return None
@@ -153,7 +157,7 @@ def build_pending_corrections(case: Case) -> JsonObject | None:
 
 
 def build_sitting(case: Case) -> JsonObject | None:
-    """The sitting that the application is on the agenda of."""
+    """Return the sitting that has this application on its agenda, if any."""
     plans = [f for f in case.progress.effective_events if isinstance(f.body, ApplicationScheduled)]
     newest = max(plans, key=lambda f: f.version).body if plans else None
     if not isinstance(newest, ApplicationScheduled):
@@ -162,7 +166,7 @@ def build_sitting(case: Case) -> JsonObject | None:
 
 
 def build_reports(case: Case) -> list[JsonObject]:
-    """What was found by those who looked into the case, as it stands."""
+    """Return the current version of each report that officials filed on the case."""
     return [_build_report(case, step, report) for step, report in collect_reports(case).items()]
 
 
@@ -258,7 +262,7 @@ def _build_escalation(case: Case, event: CaseEvent) -> JsonObject:
 
 
 def build_result(case: Case) -> JsonObject | None:
-    """How the case ended, with the reasons of a refusal that stands, and where its papers are read."""
+    """Return how the case ended, with the reasons for a refusal and the link to the result documents."""
     ended = case.progress.ended
     if ended is None:
         return None
@@ -288,7 +292,7 @@ def build_result(case: Case) -> JsonObject | None:
 
 
 def _form_answers(case: Case) -> dict[str, str]:
-    """What the form asked and was answered."""
+    """Return the answers to the application form, by field name."""
     project = case.registered.project
     return {**project.model_dump(exclude={"other"}, exclude_none=True), **project.other}
 
@@ -299,7 +303,7 @@ def _step_fields(step: str, action: str, case: Case) -> JsonObject:
 
 
 def _short_reason_placeholders(full_reasons: Sequence[Reason], paragraph: str | None) -> list[Placeholder]:
-    """The same in the few lines that people need."""
+    """Return placeholders for the short version of a deadline's explanation."""
     return reason_placeholders(shorten_explanation(full_reasons, paragraph))
 
 

@@ -1,7 +1,7 @@
-"""What has been done in a case, when, and whether in time: pure functions over its facts.
+"""Pure functions that build a case's timeline: what was done, when, and whether it was on time.
 
-`entries` tells every fact about a step, also what fell and what was done again. `actions` tells the timed actions that
-are complete, one line each, as the act counts them.
+`build_timeline` lists every event about a step, including superseded and repeated ones. `list_completed_actions` has
+one entry for each completed action that had a time limit.
 """
 
 from collections.abc import Iterable
@@ -17,14 +17,15 @@ from shared.procedure.format import Action, Procedure, Step
 
 TimeLimitRun = tuple[str, str | None, datetime | None]
 CompletionsByRun = dict[TimeLimitRun, list[tuple[CaseEvent, StepDone]]]
-"""What was done, and not undone, of one step and part while its term ran from one moment."""
+"""The completions (not undoings) of steps, keyed by step, part and the moment that the time limit ran from."""
 
 
 class Standing(StrEnum):
-    """What a fact is worth now.
+    """The current status of an event in the timeline.
 
-    It counts; it was done again, or what it rested on fell; it undid its step; it came after its service's hand-over;
-    it waits for facts that it rests on.
+    `stands`: it is in effect. `fell`: the step was repeated, or an event that it depended on no longer counts. `undid`:
+    it undid its step. `later`: its service recorded it after handing the case over. `waits`: events that it depends on
+    have not arrived.
     """
 
     STANDS = "stands"
@@ -36,7 +37,7 @@ class Standing(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class TimelineEntry:
-    """A fact about a step. `timed`: its action had a term that held; `since`, `due` as they stood then."""
+    """An event about a step, as shown in the timeline. `has_deadline` is true if a time limit applied at that time."""
 
     event: CaseEvent
     done: StepDone
@@ -49,7 +50,10 @@ class TimelineEntry:
 
 @dataclass(frozen=True, slots=True)
 class CompletedAction:
-    """A timed action that is complete. `started_at`: the moment that its term runs from; `event` completed it."""
+    """A completed action that had a time limit.
+
+    `started_at` is when the time limit started. `event` is the name of the event that completed the action.
+    """
 
     action: Action
     started_at: datetime
@@ -64,7 +68,7 @@ class CompletedAction:
 
 
 def build_timeline(procedure: Procedure, events: Iterable[CaseEvent], progress: Progress) -> list[TimelineEntry]:
-    """In order of legal time."""
+    """Return an entry for every event about a step, in order of legal time."""
     step_events = _step_events(procedure, events)
     completions_by_run = _group_by_run(step_events)
     return [_build_entry(procedure, event, done, completions_by_run, progress) for event, done in step_events]
@@ -73,10 +77,10 @@ def build_timeline(procedure: Procedure, events: Iterable[CaseEvent], progress: 
 def list_completed_actions(
     procedure: Procedure, events: Iterable[CaseEvent], progress: Progress
 ) -> list[CompletedAction]:
-    """In order of completion. An action is complete when each of its steps is, or can't come any more by the outcomes.
+    """Return the completed actions that had a time limit, in order of completion.
 
-    What was once done in time isn't late by being done again: of the completions within one running of the term the
-    first is told. An action without a term, or whose term is for another outcome, isn't told here: its facts have none.
+    An action is complete when each of its steps is complete or can no longer be reached. If a step was repeated under
+    the same time limit, its first completion counts, so a repeat does not make it late.
     """
     completions_by_run = _group_by_run(_step_events(procedure, events))
     complete = [a for a in procedure.actions if _is_complete(procedure, a, progress)]
@@ -118,7 +122,7 @@ def _build_entry(
 
 
 def _is_late(done: StepDone, completions_by_run: CompletionsByRun) -> bool:
-    """Done after it was due, and never in time within the same running of the term."""
+    """Return True if the step was done after its deadline and never on time under the same time limit."""
     completions = completions_by_run.get(_run_key(done), ())
     return done.due is not None and all(other.happened_at > done.due for _, other in completions)
 
@@ -153,7 +157,7 @@ def _build_completed_action(
 
 
 def _first_completion_in_run(event: CaseEvent, completions_by_run: CompletionsByRun, progress: Progress) -> CaseEvent:
-    """The first time that this was done while its term ran from the same moment."""
+    """Return the first completion of this event's step under the same time limit."""
     if event.step is None or event.step.since is None:
         return event
     completions = [f for f, _ in completions_by_run.get(_run_key(event.step), ()) if f not in progress.late_events]

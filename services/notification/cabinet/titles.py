@@ -1,4 +1,4 @@
-"""What a procedure calls its grounds, papers and actions, in the three languages."""
+"""Looks up the titles of a procedure's grounds, documents, actions and benefits, in all three languages."""
 
 from collections.abc import Iterable
 
@@ -7,7 +7,7 @@ from shared.texts.languages import LANGUAGES
 
 
 def ground_title(procedure: Procedure, code: str) -> dict[str, str] | str:
-    """What a ground of refusal is called; a code that the procedure doesn't know is told as it is."""
+    """Return the title of a refusal ground. An unknown code is returned unchanged."""
     titles = {g.code: g.title.by_language for g in procedure.refusal_grounds}
     return titles.get(code, code)
 
@@ -19,7 +19,7 @@ def stop_ground_title(procedure: Procedure, code: str) -> dict[str, str]:
 
 
 def document_titles(procedure: Procedure, codes: Iterable[str]) -> dict[str, str]:
-    """What these documents are called, one after another, in each language."""
+    """Return the titles of these documents, separated by semicolons, in each language."""
     titles = {d.code: d.title.by_language for d in procedure.documents}
     selected = [titles.get(code, dict.fromkeys(LANGUAGES, code)) for code in codes]
     return {language: "; ".join(title[language] for title in selected) for language in LANGUAGES}
@@ -30,7 +30,7 @@ def action_title(procedure: Procedure, code: str) -> dict[str, str]:
 
 
 def benefit_title(procedure: Procedure, code: str) -> dict[str, str]:
-    """One of the things that it gives."""
+
     return next(
         benefit.title.by_language
         for benefit in (procedure.gives.what if procedure.gives else ())

@@ -1,4 +1,4 @@
-"""A member's letters about sittings, over HTTP."""
+"""The HTTP route through which members of a body read their letters about sittings."""
 
 from datetime import datetime
 from typing import Annotated

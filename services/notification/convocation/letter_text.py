@@ -1,4 +1,4 @@
-"""What a letter about a sitting says, in the words of the procedure that is first on its agenda."""
+"""Renders a letter about a sitting, using the message texts of the first procedure on its agenda."""
 
 from zoneinfo import ZoneInfo
 
@@ -11,7 +11,10 @@ from shared.texts.languages import Language
 
 
 async def render_letter(work: UnitOfWork, letter: EventRow, language: Language) -> dict[str, str]:
-    """`title`, `text`, and what the `body` is called. Raises UnknownApplication, Waiting."""
+    """Return the letter's `title` and `text`, and the name of the `body` that sits.
+
+    Raise UnknownApplication or Waiting.
+    """
     case = await load_case(work, letter["application"])
     renderer = Renderer(language, ZoneInfo(case.edition.act.zone))
     body = case.procedure.sitting_body.title.by_language

@@ -1,6 +1,6 @@
-"""Letters to the members of a sitting: who is convened, told of another time, reminded, and told that it is off. Pure.
+"""Pure functions that derive the letters to a sitting's members: invitations, changes, reminders and cancellations.
 
-A letter follows from the sitting's facts alone, and so does its id: nobody is told the same twice.
+Letters and their ids depend only on the sitting's events, so no member gets the same letter twice.
 """
 
 from collections.abc import Iterator, Sequence
@@ -21,7 +21,7 @@ RELEASED_TEMPLATE = "convocation-released"
 
 
 class SittingEvent(NamedTuple):
-    """A fact about a sitting, with its place in the commission's stream."""
+    """An event about a sitting, with its version in the commission's stream."""
 
     id: UUID
     version: int
@@ -30,8 +30,11 @@ class SittingEvent(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Letter:
-    """What one member is told. `goes_at`: legal time from which it is; `application`: whose procedure gives the words;
-    `sequence`: of the calendar's entry."""
+    """One letter to one member of a sitting.
+
+    `goes_at` is the legal time at which it is sent. `application` is the application whose procedure supplies the text.
+    `sequence` is the version of the iCalendar entry.
+    """
 
     id: UUID
     member: UUID
@@ -44,12 +47,15 @@ class Letter:
 
 
 def is_cancellation(template: str) -> bool:
-    """Whether it takes a convocation back."""
+    """Return True if a letter with this template withdraws an invitation."""
     return template in (CANCELLED_TEMPLATE, RELEASED_TEMPLATE)
 
 
 def derive_letters(events: Sequence[SittingEvent], reminder_lead: timedelta) -> list[Letter]:
-    """Every letter about a sitting, by its facts up to the first that hasn't come; reminders go out so long `ahead`."""
+    """Return all letters about a sitting, using its events up to the first missing version.
+
+    Reminders are sent `reminder_lead` before the sitting starts.
+    """
     contiguous = [event for _, event in takewhile(lambda pair: pair[0] == pair[1].version, enumerate(events, 1))]
     scheduled = [event.body for event in contiguous if isinstance(event.body, SittingScheduled)]
     wording_application = next((application for body in scheduled for application in body.agenda), None)
@@ -75,14 +81,14 @@ def derive_letters(events: Sequence[SittingEvent], reminder_lead: timedelta) -> 
 
 
 def _has_agenda(scheduled: Sequence[SittingScheduled], at: datetime) -> bool:
-    """Whether anything was left to decide by then; nobody is reminded to come for nothing."""
+    """Return True if the sitting still has an agenda at this time. Members are not reminded of an empty sitting."""
     return bool([body for body in scheduled if body.happened_at <= at][-1].agenda)
 
 
 def _letters_for_event(
     event: SittingEvent, current_letters: dict[UUID, Letter], wording_application: UUID
 ) -> Iterator[Letter]:
-    """What this fact says to whom; to those whose time and place stay it says nothing."""
+    """Yield the letters that this event causes. A member whose time and place are unchanged gets none."""
     match event.body:
         case SittingScheduled() as body:
             for member in body.members:
@@ -103,13 +109,13 @@ def _letters_for_event(
 
 
 def _build_cancellation(template: str, event: SittingEvent, previous: Letter) -> Letter:
-    """It takes back what stood."""
+    """Build the letter that withdraws the member's previous invitation."""
     letter_id = _letter_id(event.id, previous.member, template)
     return replace(previous, id=letter_id, template=template, goes_at=event.body.happened_at, sequence=event.version)
 
 
 def _build_reminder(previous: Letter, reminder_lead: timedelta, until: datetime | None = None) -> Iterator[Letter]:
-    """One for who was convened earlier than that, unless what stood was changed before."""
+    """Yield a reminder if the member was invited before the reminder time and the invitation was still valid then."""
     at = previous.starts_at - reminder_lead
     if previous.goes_at < at and (until is None or at < until):
         yield replace(

@@ -1,4 +1,4 @@
-"""Letters about sittings as e-mails, to the address that the member's account was given, with the calendar's entry."""
+"""E-mails letters about sittings to the address in each member's account, with an iCalendar attachment."""
 
 from collections.abc import AsyncIterator
 from datetime import UTC, datetime
@@ -21,7 +21,7 @@ from shared.texts.ical import Meeting, render_ical
 
 
 async def iter_pending_mail(node: Node, _now: datetime) -> AsyncIterator[PendingMail]:
-    """What is to be mailed, by legal time."""
+    """Yield the letters that are due to be e-mailed, by legal time."""
     now, last = await node.clock.now(), FIRST_PAGE_KEY
     while rows := await fetch_unsent(node.store, now, last):
         for row in rows:
@@ -32,7 +32,7 @@ async def iter_pending_mail(node: Node, _now: datetime) -> AsyncIterator[Pending
 
 
 async def compose_letter_email(work: UnitOfWork, settings: MailSettings, letter: EventRow) -> EmailMessage | None:
-    """None while the member has given no address."""
+    """Compose the e-mail for a letter. Return None if the member has not given an address yet."""
     member_contact = await contact.load_account_contact(work, letter["member"])
     if member_contact is None or not member_contact.email.text:
         return None

@@ -1,4 +1,4 @@
-"""The letters about sittings: a row for each, from which members read theirs and the mail loop takes what waits."""
+"""The read model of letters about sittings. Members read their letters from it, and the mail loop finds unsent ones."""
 
 from dataclasses import asdict
 from datetime import UTC, datetime
@@ -62,12 +62,15 @@ LETTERS = Projection("letters", TABLE_SQL, is_relevant_event, prepare_nothing, p
 async def list_for_member(
     store: EventStore, member: UUID, now: datetime, after: tuple[datetime, UUID] | None, limit: int
 ) -> list[EventRow]:
-    """A member's letters up to this legal instant, the newest first; `after` is the place of the last one seen."""
+    """Return a member's letters sent up to the legal time `now`, newest first.
+
+    `after` is the key of the last one seen.
+    """
     return await store.pool.fetch(SELECT_BY_MEMBER_SQL, member, now, *(after or (None, None)), limit)
 
 
 async def fetch_unsent(
     store: EventStore, now: datetime, after: tuple[datetime, UUID] = FIRST_PAGE_KEY
 ) -> list[EventRow]:
-    """What is to be mailed at this legal instant: once a sitting has begun, nobody is told of it any more."""
+    """Return a page of letters to e-mail at this legal time. Letters about a sitting that has started are not sent."""
     return await store.pool.fetch(SELECT_UNSENT_SQL, now, *after)

@@ -1,4 +1,4 @@
-"""When members are reminded of a sitting: data, assumed."""
+"""Loads the setting for when members are reminded of a sitting. No act states it, so it is an assumption."""
 
 from datetime import timedelta
 from functools import cache
@@ -10,7 +10,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 
 class ConvocationRules(BaseModel):
-    """`remind_hours_before`: legal time from the reminder to the beginning."""
+    """Reminder settings. `remind_hours_before` is the legal time between the reminder and the start of the sitting."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 

@@ -1,4 +1,4 @@
-"""What a member reads of a letter about a sitting."""
+"""The response schema of a letter to a member about a sitting."""
 
 from uuid import UUID
 
@@ -13,7 +13,7 @@ from shared.texts.languages import Language
 
 
 class LetterShown(BaseModel):
-    """What a member was told about a sitting; `at`: legal time from which."""
+    """A letter to a member about a sitting. `at` is the legal time at which it was sent."""
 
     id: UUID
     at: AwareDatetime
@@ -26,7 +26,9 @@ class LetterShown(BaseModel):
 
 
 async def build_letter_response(work: UnitOfWork, row: EventRow, language: Language) -> LetterShown | None:
-    """None while the application hasn't come whose procedure gives the words."""
+    """Render a letter for the API. Return None if the application whose procedure supplies the text has not arrived
+    yet.
+    """
     try:
         texts = await render_letter(work, row, language)
     except (UnknownApplication, DependencyMissing):

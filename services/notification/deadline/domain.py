@@ -1,4 +1,4 @@
-"""Overdue or not: which escalations stand, which have turned out wrong, and which are due now."""
+"""Escalation rules: which escalations are active, which turned out to be wrong, and which are due now."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -13,7 +13,7 @@ from shared.contracts.notification import ActionEscalated, EscalationWithdrawn
 
 
 def active_escalations(case: Case) -> list[ActionEscalated]:
-    """Those that stand: written and not withdrawn."""
+    """Return the case's escalations that have not been withdrawn."""
     bodies = [f.body for f in case.events.values()]
     withdrawn = Counter((b.escalated_step, b.due) for b in bodies if isinstance(b, EscalationWithdrawn))
     active = []
@@ -27,12 +27,12 @@ def active_escalations(case: Case) -> list[ActionEscalated]:
 
 
 def is_escalated(case: Case, action: str, due: datetime) -> bool:
-    """Whether the head was told of this action for this due instant."""
+    """Return True if this action has an active escalation for this deadline."""
     return any(e.action == action and e.due == due for e in active_escalations(case))
 
 
 def find_new_escalations(case: Case, now: datetime, rules: EscalationRules) -> Iterator[ActionEscalated]:
-    """What is overdue beyond the grace and hasn't been told: once for an action and due instant."""
+    """Yield an escalation for each deadline that is past its grace period, at most once per action and deadline."""
     seen: set[tuple[str, datetime]] = set()
     for opened in case.progress.open_steps:
         step, action = opened.step.code, opened.action.code
@@ -45,8 +45,10 @@ def find_new_escalations(case: Case, now: datetime, rules: EscalationRules) -> I
 
 
 def unescalated_deadlines(case: Case, opened: OpenStep) -> list[tuple[datetime, str | None]]:
-    """The due instants of an open step that nobody has been told to be over, the first one first; with the outcome, where
-    that alone is due then. None of those that were once kept."""
+    """Return the deadlines of an open step that were neither escalated nor already met, earliest first.
+
+    Each comes with its outcome if it applies only to that outcome.
+    """
     remaining = [
         (due, outcome)
         for due, outcome in _step_deadlines(case, opened)
@@ -56,7 +58,7 @@ def unescalated_deadlines(case: Case, opened: OpenStep) -> list[tuple[datetime, 
 
 
 def is_step_escalated(case: Case, opened: OpenStep) -> bool:
-    """Whether the head was told that a term of the open step is over."""
+    """Return True if any deadline of this open step has an active escalation."""
     return any(is_escalated(case, opened.action.code, due) for due, _ in _step_deadlines(case, opened))
 
 
@@ -67,7 +69,9 @@ def _step_deadlines(case: Case, opened: OpenStep) -> Iterator[tuple[datetime, st
 
 
 def find_wrong_escalations(case: Case, now: datetime) -> Iterator[EscalationWithdrawn]:
-    """Escalations of what had been done, or was over, in time, and of terms that turned out to end later."""
+    """Yield a withdrawal for each escalation whose action finished on time, or whose deadline turned out to be
+    later.
+    """
     for escalation in active_escalations(case):
         if why := _withdrawal_reason(case, escalation):
             yield EscalationWithdrawn(
@@ -112,5 +116,8 @@ def _withdrawal_reason(case: Case, escalation: ActionEscalated) -> Literal["done
 def _reason_if_deadline_moved(
     escalated_due: datetime, since: datetime | None, due: datetime | None
 ) -> Literal["term-moved"] | None:
-    """Whether the term that ran when the due instant told came ends later; one that began only after it is another."""
+    """Return "term-moved" if the time limit that was running at the escalated deadline now ends later.
+
+    A time limit that started after that deadline is a new one and does not count.
+    """
     return "term-moved" if since and due and since <= escalated_due < due else None

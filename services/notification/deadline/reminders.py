@@ -1,4 +1,4 @@
-"""Who is to be reminded before a long term ends: once for an action and due instant. Pure."""
+"""Pure functions that decide when to send a reminder before a long time limit ends, once per action and deadline."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -10,7 +10,7 @@ from shared.contracts.notification import ActionDueSoon
 
 
 def find_due_reminders(case: Case, now: datetime) -> Iterator[ActionDueSoon]:
-    """The reminders that it is time for: one for an action, of its step that is open."""
+    """Yield the reminders that are due now, at most one per action."""
     reminded_actions: set[str] = set()
     for opened in case.progress.open_steps:
         limit, at = case.calculate_deadline(opened), reminder_time(case, opened)
@@ -26,7 +26,7 @@ def find_due_reminders(case: Case, now: datetime) -> Iterator[ActionDueSoon]:
 
 
 def reminder_time(case: Case, opened: OpenStep) -> datetime | None:
-    """When whoever acts is to be reminded; none where the term is short, or that was done."""
+    """Return when to send the reminder for an open step, or None if its time limit is short or it was already sent."""
     limit = case.calculate_deadline(opened)
     if limit is None or opened.action.term is None or was_reminded(case, opened.action.code, limit.at):
         return None
@@ -34,6 +34,6 @@ def reminder_time(case: Case, opened: OpenStep) -> datetime | None:
 
 
 def was_reminded(case: Case, action: str, due: datetime) -> bool:
-    """Whether it was told of this action for this due instant."""
+    """Return True if a reminder was already sent for this action and deadline."""
     bodies = [f.body for f in case.events.values()]
     return any(isinstance(b, ActionDueSoon) and (b.action, b.due) == (action, due) for b in bodies)

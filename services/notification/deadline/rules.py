@@ -1,4 +1,4 @@
-"""When and to whom an overdue action is told, and when a long term's end is announced: data, assumed."""
+"""Loads the settings for escalations and reminders. No act states them, so they are assumptions."""
 
 from datetime import datetime, timedelta
 from functools import cache
@@ -13,7 +13,7 @@ from shared.identity.roles import Role
 
 
 class EscalationRules(BaseModel):
-    """When an overdue action is told, and to whom: assumed."""
+    """Escalation settings: the grace period after a deadline, and the role that overdue actions are escalated to."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -27,7 +27,9 @@ class EscalationRules(BaseModel):
 
 
 class ReminderRules(BaseModel):
-    """Before the end of a term of at least so many working days who acts is reminded, so many days before: assumed."""
+    """Reminder settings: for time limits of at least `from_working_days`, remind `days_before` days before the
+    deadline.
+    """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -36,7 +38,7 @@ class ReminderRules(BaseModel):
     days_before: int
 
     def reminder_time(self, term: Term, due: datetime) -> datetime | None:
-        """When to remind; none for a shorter term."""
+        """Return when to send the reminder, or None if the time limit is too short for one."""
         is_long = term.working_days is not None and term.working_days >= self.from_working_days
         return due - timedelta(days=self.days_before) if is_long else None
 

@@ -1,4 +1,4 @@
-"""The read model of who acts for whom: a row for each absence of an executor. No personal data."""
+"""The read model of executors' absences and their deputies, one row per absence. It holds no personal data."""
 
 from datetime import datetime, time
 from typing import Any
@@ -19,7 +19,7 @@ SELECT_ABSENT_SQL = "select subject from views.deputies where deputy = $1 and si
 
 
 async def fetch_absent_colleagues(store: EventStore, deputy: UUID, now: datetime) -> list[UUID]:
-    """The executors for whom this account acts on the present legal day."""
+    """Return the executors for whom this account acts as deputy on the current legal day."""
     return [
         UUID(row["subject"]) for row in await store.pool.fetch(SELECT_ABSENT_SQL, deputy, date_in_default_zone(now))
     ]
@@ -28,7 +28,7 @@ async def fetch_absent_colleagues(store: EventStore, deputy: UUID, now: datetime
 async def fetch_newly_absent_colleagues(
     store: EventStore, deputy: UUID, now: datetime, since: datetime, until: datetime
 ) -> list[UUID]:
-    """Those of them whose work came to the deputy between these instants of system time."""
+    """Return the absent executors whose work passed to this deputy between `since` and `until` (system time)."""
     rows = await store.pool.fetch(
         f"{SELECT_ABSENT_SQL} and handed > $3 and handed <= $4", deputy, date_in_default_zone(now), since, until
     )
@@ -40,7 +40,10 @@ def is_relevant_event(row: EventRow) -> bool:
 
 
 def project_absences(subject: str, rows: list[EventRow], _context: None) -> list[dict[str, Any]]:
-    """By the newest fact of each provider, which tells all absences there. The account's address is a fact about it too."""
+    """Build the rows from the newest event of each provider, which lists all absences there.
+
+    Other events about the account, such as its address, are ignored.
+    """
     absence_rows = sorted(filter(is_relevant_event, rows), key=lambda r: r.version)
     records = [(row.at, AbsencesRecorded.model_validate_json(row.data)) for row in absence_rows]
     first_recorded = {(s.provider, a.deputy, a.since): at for at, s in reversed(records) for a in s.absences}

@@ -1,4 +1,4 @@
-"""Where people are written to, and in which language: what was said last counts."""
+"""Finds a person's e-mail address and language. The most recently given values apply."""
 
 from datetime import datetime
 from typing import NamedTuple, cast
@@ -13,14 +13,17 @@ from shared.texts.languages import Language
 
 
 class Contact(NamedTuple):
-    """`email`: none of a person who was erased."""
+    """An e-mail address and a language. `email` is None if the person's data was erased."""
 
     email: str | None
     language: Language
 
 
 async def load_account_contact(work: UnitOfWork, account: UUID, *, by_holder: bool = False) -> ContactGiven | None:
-    """As given in the account; the newest. `by_holder`: not what the operator said, as of an official's office."""
+    """Return the newest contact details of an account.
+
+    With `by_holder`, ignore details that someone else entered, such as an operator entering an official's work address.
+    """
     rows = [row for row in await work.load_events(str(account)) if row.type == ContactGiven.name()]
     if by_holder:
         rows = [row for row in rows if from_json(row.meta).get("account") == str(account)]
@@ -28,8 +31,10 @@ async def load_account_contact(work: UnitOfWork, account: UUID, *, by_holder: bo
 
 
 async def load_applicant_contact(work: UnitOfWork, case: Case, corrections_cutoff: datetime | None = None) -> Contact:
-    """As said at the counter, with the application or to correct it, or later in the applicant's own account. `settled`: what
-    was corrected at the counter after this instant doesn't count."""
+    """Return the applicant's newest contact details: from the application, a correction, or their own account.
+
+    Corrections made at the counter after `corrections_cutoff` are ignored.
+    """
     registered = case.registered
     from_account = await load_account_contact(work, registered.applicant.account, by_holder=True)
     applicant, since = registered.applicant, registered.happened_at

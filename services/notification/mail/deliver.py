@@ -1,4 +1,4 @@
-"""The loop that mails: what is waiting is attempted, and what came of it recorded. System time."""
+"""The mail loop: attempts to send pending e-mails and records each outcome. It runs on system time."""
 
 import asyncio
 from collections.abc import Callable, Sequence
@@ -25,7 +25,7 @@ from shared.telemetry.spans import start_span
 POLL_SECONDS = 1.0
 MAX_BACKOFF_SECONDS = 60.0
 RECHECK_DELAY = timedelta(minutes=1)
-"""After which a message that waits, though its delivery is over, is looked at again."""
+"""How long to skip a message that is still listed as pending although it is finished or not yet due."""
 MAX_CONCURRENT_SENDS = 8
 NO_ADDRESS = "no-address"
 OUTCOME_COUNTERS = {outcome: MAIL_ATTEMPTS.labels(SERVICE, outcome) for outcome in DELIVERY_OUTCOMES}
@@ -34,7 +34,7 @@ OUTCOME_COUNTERS = {outcome: MAIL_ATTEMPTS.labels(SERVICE, outcome) for outcome 
 async def run_mail_loop(
     node: Node, settings: MailSettings, sources: Sequence[MailSource], period: float = POLL_SECONDS
 ) -> None:
-    """A loop of the node."""
+    """Send pending e-mails forever, backing off while the mail server is unavailable."""
     pause, not_before = period, dict[UUID, datetime]()
     while True:
         try:
@@ -53,8 +53,10 @@ async def send_pending_mail(
     now: datetime,
     not_before: dict[UUID, datetime] | None = None,
 ) -> int:
-    """Attempt what is due, a few at once; returns how many attempts were made. A message that fails holds up no other;
-    without a server nothing is attempted. `not_before`: which messages needn't be looked at until when. Raises NoServer.
+    """Attempt every due e-mail, a few at a time, and return the number of attempts.
+
+    A failed message does not block others. `not_before` remembers until when each message can be skipped. Raise
+    MailServerUnavailable if the server cannot be reached; no attempt is recorded then.
     """
     attempts, mail_round = 0, MailRound(node, settings, now, {} if not_before is None else not_before)
     for source in sources:
@@ -71,7 +73,7 @@ async def send_pending_mail(
 
 @dataclass(frozen=True, slots=True)
 class MailRound:
-    """One look at everything that waits."""
+    """One pass over all pending e-mails."""
 
     node: Node
     settings: MailSettings
@@ -82,7 +84,7 @@ class MailRound:
         return self.not_before.get(pending.message_id, self.now) > self.now
 
     async def attempt_batch(self, batch: list[PendingMail]) -> int:
-        """How many of them were mailed, or at least tried. Raises NoServer."""
+        """Attempt these e-mails concurrently and return how many were attempted. Raise MailServerUnavailable."""
         outcomes = await asyncio.gather(*(self._attempt_if_due(pending) for pending in batch), return_exceptions=True)
         for outcome in outcomes:
             if isinstance(outcome, BaseException):
@@ -90,7 +92,7 @@ class MailRound:
         return sum(outcome is True for outcome in outcomes)
 
     async def _attempt_if_due(self, pending: PendingMail) -> bool:
-        """Attempt one if it is due; whether it was mailed, or at least tried."""
+        """Attempt one e-mail if it is due. Return True if an attempt was made."""
         work = await self.node.begin_work()
         try:
             delivery = await work.find(Delivery, Delivery.create_id(pending.message_id))
@@ -105,13 +107,16 @@ class MailRound:
         except MailServerUnavailable:
             raise
         except (*TRANSIENT_ERRORS, Conflict, DependencyMissing, UnknownApplication):
-            return False  # another worker was faster, the store doesn't answer, or a fact is on its way: the next round
+            return False  # A concurrent worker, a transient error or a missing event: try again in the next round.
         except Exception as error:
             log_failure("mailing-failed", error, subject=pending.subject)
             return False
 
     async def _attempt(self, work: UnitOfWork, pending: PendingMail, delivery: Delivery | None) -> bool:
-        """Once the server has greeted: record the attempt, make it, record what came of it. Raises NoServer."""
+        """Connect to the server, record the attempt, send the e-mail and record the outcome.
+
+        Raise MailServerUnavailable.
+        """
         await work.prepare_to_record(pending.subject)
         mail = await pending.compose(work, self.settings)
         server = await SmtpConnection.connect(self.settings) if mail else None
@@ -130,8 +135,10 @@ class MailRound:
                 await server.close()
 
     async def _send(self, pending: PendingMail, mail: EmailMessage | None, server: SmtpConnection | None) -> None:
-        """Send it, and record what came of it. An applicant without an address was erased; a member may give one
-        yet."""
+        """Send the e-mail and record the outcome.
+
+        A missing address is permanent for an applicant, who must have been erased. A member may still provide one.
+        """
         try:
             if mail is None or server is None:
                 raise SendFailed(NO_ADDRESS, permanent=pending.member is None)

@@ -1,12 +1,12 @@
-"""The delivery of one message by e-mail: every attempt is recorded before it is made.
+"""The Delivery aggregate tracks one e-mail. Every attempt is recorded before it is made. Timestamps are system time.
 
-A crash between an attempt and its outcome leaves an attempt without one: it is made again, with the same Message-ID, and
-counted; after the last one it is given up. Instants are system time.
+If the process crashes before recording the outcome, the attempt still counts and is repeated with the same Message-ID.
+After the last attempt, delivery is given up.
 
-Why: docs/decisions/0016-send-e-mail-at-least-once.md
+See docs/decisions/0016-send-e-mail-at-least-once.md.
 """
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (events carry more data than the aggregate keeps)
 
 from datetime import datetime
 from typing import Any, ClassVar
@@ -22,8 +22,11 @@ DELIVERY_OUTCOMES = ("delivered", "failed", "given-up")
 
 
 class Delivery(Aggregate):
-    """One message, to an applicant about the application, to a member about the sitting, or to an official about what waits for
-    them: that, or they themselves, is its `subject`."""
+    """The delivery of one e-mail.
+
+    `subject` is the application for a message to an applicant, the sitting for a letter to a member, and the official's
+    account for a summary of new work.
+    """
 
     class Attempted(Aggregate.Created):
         class_version: ClassVar[int] = 2
@@ -35,7 +38,7 @@ class Delivery(Aggregate):
 
         @staticmethod
         def upcast_v1_v2(data: dict[str, Any]) -> None:
-            """Only applicants were written to."""
+            """Version 1 was used only for messages to applicants."""
             data |= {"subject": data.pop("application"), "member": None}
 
     class AttemptedAgain(Aggregate.Event):
@@ -65,7 +68,7 @@ class Delivery(Aggregate):
 
     @property
     def outcome(self) -> str:
-        """Of the last attempt; one whose outcome isn't known counts as failed."""
+        """The outcome of the last attempt. An attempt with an unknown outcome counts as failed."""
         return "failed" if not self.over else "given-up" if self.reason else "delivered"
 
     # -- rules
@@ -77,7 +80,7 @@ class Delivery(Aggregate):
         return not self.over and at >= self.next_attempt_at(rules)
 
     def attempt(self, at: datetime, rules: MailRules) -> bool:
-        """Begin another attempt when it is time for one; whether it was."""
+        """Start another attempt if one is due, and return True if it started. Give up if no attempts are left."""
         if not self.is_due(at, rules):
             return False
         if rules.is_exhausted(self.attempts):
@@ -91,7 +94,7 @@ class Delivery(Aggregate):
             self._delivered(at)
 
     def fail(self, reason: str, at: datetime, rules: MailRules, *, permanent: bool) -> None:
-        """The attempt failed; given up when the server refused for good, or after the last one."""
+        """Record a failed attempt. Give up if the failure is permanent or this was the last attempt."""
         if self.over:
             return
         if permanent or rules.is_exhausted(self.attempts):

@@ -1,4 +1,4 @@
-"""Messages of the cabinet as e-mails to the applicant."""
+"""E-mails the cabinet's messages to the applicant."""
 
 from collections.abc import AsyncIterator
 from datetime import datetime, timedelta
@@ -29,11 +29,14 @@ from shared.texts.languages import Language
 from shared.texts.texts import display_name
 
 ADDRESS_CHANGE_WINDOW = timedelta(days=30)
-"""Whoever gives a code for somebody's account can't have the letter about it sent to themselves by correcting the address."""
+"""The warning about a password code ignores address corrections made in this period before the code, or after it.
+
+Otherwise the clerk who gives the code could redirect the warning to themselves.
+"""
 
 
 async def iter_pending_mail(node: Node, now: datetime) -> AsyncIterator[PendingMail]:
-    """What is to be mailed and isn't too old, by system time."""
+    """Yield the messages that still need to be e-mailed and are not too old, by system time."""
     last = FIRST_PAGE_KEY
     while rows := await fetch_unsent(node.store, now - load_mail_rules().max_age, last):
         for row in rows:
@@ -47,7 +50,10 @@ async def iter_pending_mail(node: Node, now: datetime) -> AsyncIterator[PendingM
 async def compose_message_email(
     work: UnitOfWork, settings: MailSettings, application: str, message: UUID
 ) -> EmailMessage | None:
-    """The message in the applicant's language; none when there is no address any more."""
+    """Compose the e-mail for a cabinet message in the applicant's language.
+
+    Return None if there is no address any more.
+    """
     case = await load_case(work, application)
     event = case.events.get(message)
     is_code_warning = event is not None and isinstance(event.body, PasswordCodeGiven)
@@ -63,20 +69,20 @@ async def compose_message_email(
 
 
 def build_footer(case: Case, language: Language) -> str:
-    """Who writes, about which service and which application, of which there may be several; and where it is."""
+    """Return the e-mail's footer: the provider, the service, the application number and a link to the case."""
     display_names = get_display_names(case.edition)
     titles = (case.procedure.provider.title, display_names.service, display_names.short)
     return "\n".join([*(getattr(name, language) for name in titles), case.registered.number, *_case_link(case)])
 
 
 def _document_links(case: Case, language: Language) -> list[str]:
-    """What the applicant was given, with links that open it without logging in."""
+    """Return a paragraph with links to the applicant's documents. The links work without logging in."""
     codes: dict[str, str | None] = {}
     for event in sorted(case.events.values(), key=legal_time_key):
         if isinstance(event.body, ApplicationDetermined) and not (
             case.progress.ended and event in case.progress.effective_events
         ):
-            continue  # it may still be made anew, or was
+            continue  # This determination may still be replaced, or already was.
         if isinstance(event.body, ApplicationDetermined | ApplicationRefused | ContractSigned | ResultIssued):
             codes |= {kind: code.text for kind, code in event.body.codes.items()}
     base_url = get_public_address()

@@ -1,4 +1,4 @@
-"""Something that is to be mailed, whoever it goes to."""
+"""The common form of an e-mail that is waiting to be sent, for any kind of recipient."""
 
 from collections.abc import AsyncIterator, Awaitable, Callable
 from dataclasses import dataclass
@@ -13,8 +13,11 @@ from shared.kernel.node import Node
 
 @dataclass(frozen=True, slots=True)
 class PendingMail:
-    """`message`: what the mail is named by; `subject`: what its outcome is told about; `write`: reads what it says, None
-    without an address; `member`: to whom, where that isn't an applicant."""
+    """An e-mail that is waiting to be sent.
+
+    `message_id` identifies it. `subject` is the event subject under which its outcome is published. `compose` builds
+    the e-mail, or returns None if there is no address. `member` is the recipient, unless it is the applicant.
+    """
 
     message_id: UUID
     subject: str
@@ -23,4 +26,4 @@ class PendingMail:
 
 
 MailSource = Callable[[Node, datetime], AsyncIterator[PendingMail]]
-"""What is to be mailed at this system time."""
+"""A function that yields the e-mails to be sent at a given system time."""

@@ -1,4 +1,4 @@
-"""What is still to be mailed: a row for each message of the cabinet whose delivery has neither succeeded nor been given up."""
+"""The read model of pending e-mails: one row per cabinet message that was neither delivered nor given up."""
 
 from datetime import UTC, datetime
 from uuid import UUID
@@ -43,5 +43,5 @@ MAIL = Projection("mail", TABLE_SQL, is_case_event, load_projection_context, pro
 
 
 async def fetch_unsent(store: EventStore, since: datetime, after: tuple[datetime, UUID]) -> list[EventRow]:
-    """What is to be mailed of the messages recorded `since`; a part of them."""
+    """Return one page of unsent messages that were recorded after `since`."""
     return await store.pool.fetch(SELECT_UNSENT_SQL, since, *after)

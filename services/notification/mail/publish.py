@@ -1,4 +1,4 @@
-"""What came of a delivery is told to everyone; attempts in between stay here."""
+"""Publishes the final outcome of an e-mail delivery as an integration event. Single attempts are not published."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -18,8 +18,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, delivery: Delivery, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
-    """Of a message to an applicant about the application, of a letter to a member about the sitting, to an official about what
-    waits for them."""
+    """Map a delivered or abandoned e-mail to the integration event for its recipient: applicant, member or official."""
     fields: dict[str, Any] = {"happened_at": work.now, "attempts": delivery.attempts}
     delivered: type[PublicFact] = NoticeDelivered
     not_delivered: type[PublicFact] = NoticeNotDelivered

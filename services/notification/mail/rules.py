@@ -1,4 +1,4 @@
-"""How a notice by e-mail is tried again: data, assumed. System time."""
+"""Loads the retry settings for e-mails. They use system time, and no act states them."""
 
 from datetime import timedelta
 from functools import cache
@@ -10,7 +10,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 
 class MailRules(BaseModel):
-    """`again_after_minutes`: from one attempt to the next; after the last one it is given up."""
+    """E-mail retry settings. `again_after_minutes` lists the delays between attempts; then delivery is given up."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -23,11 +23,14 @@ class MailRules(BaseModel):
         return timedelta(days=self.newest_days)
 
     def retry_delay(self, attempts: int) -> timedelta:
-        """How long to wait after so many attempts; after the last one, until it is sure that its outcome is lost."""
+        """Return the delay after this many attempts.
+
+        After the last attempt, it is the time until its outcome counts as lost.
+        """
         return timedelta(minutes=self.again_after_minutes[min(attempts, len(self.again_after_minutes)) - 1])
 
     def is_exhausted(self, attempts: int) -> bool:
-        """Whether no other follows after so many."""
+        """Return True if no further attempt is allowed after this many."""
         return attempts > len(self.again_after_minutes)
 
 

@@ -1,4 +1,4 @@
-"""Sending one e-mail by SMTP: a thread a time, so that the loop never waits."""
+"""Sends one e-mail by SMTP. Blocking calls run in a thread, so the event loop never waits."""
 
 import asyncio
 import re
@@ -16,17 +16,23 @@ from uuid import UUID
 from services.notification.settings import MailSettings
 from shared.tls import allow_home_made_ca
 
-# How long each answer may take; and the one to the mail itself, which servers look through first (RFC 5321, 4.5.3.2.6).
 REPLY_TIMEOUT_SECONDS = 30.0
 DATA_TIMEOUT_SECONDS = 600.0
+"""The timeout for the reply to the message itself, which servers scan first (RFC 5321, 4.5.3.2.6)."""
+
 PERMANENT_REPLY_CODES = range(500, 600)
 CONFIGURATION_ERROR_PATTERN = re.compile(rb"\b5\.7\.\d|^(?!5\.\d+\.\d+ ).*relay", re.IGNORECASE | re.DOTALL)
-"""A refusal for want of a permission (RFC 3463, 3.8), or to pass mail on at all: what is set wrong there will be set right. Where
-such a code says something else, it counts: Postfix knows nobody "in relay recipient table"."""
+"""Matches replies that deny permission (RFC 3463, 3.8) or relaying. An operator can fix these, so they are retried.
+
+Any other enhanced status code wins over the word "relay": Postfix reports an unknown user "in relay recipient table".
+"""
 
 
-class _SubjectHeader(UniqueUnstructuredHeader, BaseHeader):  # type: ignore[misc]  # as the registry itself joins them
-    """Folded with each blank inside a coded word: Python's own folding leaves some between two, where readers drop them."""
+class _SubjectHeader(UniqueUnstructuredHeader, BaseHeader):  # type: ignore[misc]  # HeaderRegistry combines the classes the same way
+    """A Subject header that keeps spaces inside encoded words when folded.
+
+    Python's own folding puts some spaces between encoded words, where mail clients drop them.
+    """
 
     def fold(self, *, policy: Policy) -> str:
         charset = "us-ascii" if str(self).isascii() else "utf-8"
@@ -40,12 +46,12 @@ EMAIL_POLICY = EmailPolicy(header_factory=_HEADERS)
 
 
 class MailServerUnavailable(Exception):
-    """The mail server can't be reached, or doesn't let us in: no mail's fault."""
+    """The mail server cannot be reached or rejects the login. The failure is not specific to any e-mail."""
 
 
 @dataclass(frozen=True)
 class SendFailed(Exception):
-    """`reason`: a code that names nobody; `for_good`: the server won't take it later either."""
+    """The server did not accept an e-mail. `reason` is a code without personal data. If `permanent`, do not retry."""
 
     reason: str
     permanent: bool
@@ -54,41 +60,43 @@ class SendFailed(Exception):
 def compose_email(
     settings: MailSettings, message_id: UUID, to: str, title: str, text: str, language: str
 ) -> EmailMessage:
-    """The same message has the same Message-ID however often it is sent."""
+    """Build an e-mail. Its Message-ID is derived from `message_id`, so it is the same on every attempt."""
     mail = EmailMessage(EMAIL_POLICY)
     sender = _encode_domain(settings.sender)
     mail["From"], mail["To"], mail["Subject"] = sender, _encode_domain(to), title
     mail["Message-ID"] = f"<{message_id}@{sender.rpartition('@')[2]}>"
     mail["Date"], mail["Auto-Submitted"] = formatdate(localtime=False), "auto-generated"
     mail.set_content(text)
-    mail["Content-Language"] = language  # of the content, which drops what was said of another one
+    mail["Content-Language"] = language  # Set this after set_content, which clears all Content-* headers.
     return mail
 
 
 def _encode_domain(address: str) -> str:
-    """The address with its domain as every mail server takes it: `пошта.қаз` is written `xn--80a1acn3a.xn--80ao21a`."""
+    """Encode the address's domain with IDNA, which all servers accept: `пошта.қаз` becomes
+    `xn--80a1acn3a.xn--80ao21a`.
+    """
     name, _, domain = address.rpartition("@")
-    with suppress(UnicodeError):  # no domain that there can be
+    with suppress(UnicodeError):  # The domain is invalid; leave it unchanged.
         domain = domain.encode("idna").decode()
     return f"{name}@{domain}"
 
 
 class SmtpConnection:
-    """A connection to the mail server, for one mail."""
+    """A connection to the mail server, used for one e-mail."""
 
     def __init__(self, connection: smtplib.SMTP) -> None:
         self._connection = connection
 
     @classmethod
     async def connect(cls, settings: MailSettings) -> "SmtpConnection":
-        """Raises NoServer."""
+        """Connect and log in to the mail server. Raise MailServerUnavailable on failure."""
         try:
             return cls(await asyncio.to_thread(_open_connection, settings))
         except (smtplib.SMTPException, OSError) as error:
             raise MailServerUnavailable(type(error).__name__) from None
 
     async def send(self, mail: EmailMessage) -> None:
-        """Raises NotSent."""
+        """Send the e-mail. Raise SendFailed if the server does not accept it."""
         try:
             await asyncio.to_thread(self._connection.send_message, mail, to_addrs=[str(mail["To"])])
         except smtplib.SMTPRecipientsRefused as refused:
@@ -97,20 +105,22 @@ class SmtpConnection:
         except smtplib.SMTPDataError as refused:
             permanent = _is_permanent_failure(refused.smtp_code, refused.smtp_error)
             raise SendFailed(f"refused-{refused.smtp_code}", permanent) from None
-        except smtplib.SMTPResponseException as refused:  # us, not this mail: our address, too many at once
+        except (
+            smtplib.SMTPResponseException
+        ) as refused:  # Not about this e-mail: for example, the sender address or a rate limit.
             raise SendFailed(f"refused-{refused.smtp_code}", permanent=False) from None
-        except smtplib.SMTPNotSupportedError:  # letters that this server takes in no name before the @
+        except smtplib.SMTPNotSupportedError:  # The server does not accept non-ASCII characters before the @.
             raise SendFailed("address-not-supported", permanent=not str(mail["To"]).isascii()) from None
         except (smtplib.SMTPException, OSError) as error:
             raise SendFailed(type(error).__name__, permanent=False) from None
 
     async def close(self) -> None:
-        """Whatever the server answers: what it took, it has taken."""
+        """Close the connection and ignore errors. An e-mail that the server accepted stays accepted."""
         await asyncio.to_thread(_quit, self._connection)
 
 
 def _is_permanent_failure(code: int, reply: bytes | str) -> bool:
-    """Whether it is this mail or its recipient that the server will never take."""
+    """Return True if the reply means that the server will never accept this e-mail or its recipient."""
     return code in PERMANENT_REPLY_CODES and not CONFIGURATION_ERROR_PATTERN.search(
         reply if isinstance(reply, bytes) else reply.encode()
     )

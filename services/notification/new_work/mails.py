@@ -1,4 +1,4 @@
-"""Letters to officials about what newly waits for them, with the way to their own work."""
+"""E-mails that tell officials about new tasks in their work queues, with links to the tasks."""
 
 from collections.abc import AsyncIterator
 from datetime import datetime, timedelta
@@ -28,11 +28,14 @@ from shared.texts.languages import Language
 
 LETTER_ID_NAMESPACE = UUID("6c9f2d1e-9a56-5b1f-8f0e-3d7c5a1b2e44")
 PROPAGATION_DELAY = timedelta(minutes=1)
-"""By then what was recorded elsewhere has come here, and stands in the queues."""
+"""The time after which events recorded by other services are expected to be in the work queues."""
 
 
 async def iter_pending_mail(node: Node, now: datetime) -> AsyncIterator[PendingMail]:
-    """One for each official for whom something came since they were last told, once a day; none while facts are on their way."""
+    """Yield one e-mail for each official who has new tasks since their last e-mail, at most once a day.
+
+    Yield nothing while events from other services are delayed.
+    """
     if not load_new_work_rules().is_mailing_time(now):
         return
     last, legal_now, is_caught_up = "", await node.clock.now(), await are_sources_caught_up(node, PROPAGATION_DELAY)
@@ -51,7 +54,10 @@ async def iter_pending_mail(node: Node, now: datetime) -> AsyncIterator[PendingM
 async def compose_new_work_email(
     work: UnitOfWork, settings: MailSettings, recipient: NewWorkRecipient, letter_id: UUID, until: datetime
 ) -> EmailMessage | None:
-    """None without an address. Raises Waiting where all of it was done meanwhile."""
+    """Compose the e-mail, or return None if the official has no address.
+
+    Raise Waiting if all new tasks are already done.
+    """
     account_contact = await contact.load_account_contact(work, recipient.account)
     if account_contact is None or not account_contact.email.text:
         return None
@@ -70,7 +76,10 @@ async def compose_new_work_email(
 
 
 async def _fetch_new_tasks(work: UnitOfWork, recipient: NewWorkRecipient, until: datetime) -> list[EventRow]:
-    """The most urgent first. To a deputy all is new that a colleague leaves behind."""
+    """Return the official's new tasks, most urgent first.
+
+    For a deputy, all tasks of a newly absent colleague are new.
+    """
     scope = build_queue_scope(
         recipient.account, recipient.grants, await fetch_absent_colleagues(work.store, recipient.account, work.now)
     )

@@ -1,5 +1,7 @@
-"""The read model of officials who can be written to: a row for each, with the offices that they hold, and when they were last
-told what waits for them. No personal data."""
+"""The read model of officials who can be e-mailed about new tasks: their roles and when they were last e-mailed.
+
+It holds no personal data.
+"""
 
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
@@ -41,7 +43,7 @@ DELIVERY_EVENTS = {event.name(): event for event in (NewWorkDelivered, NewWorkNo
 
 
 class NewWorkRecipient(NamedTuple):
-    """An official for whom something new waits since that instant; `mailed`: when they were last written to."""
+    """An official with tasks that are new after `since`. `last_mailed_at` is when they were last e-mailed."""
 
     account: UUID
     grants: tuple[Grant, ...]
@@ -54,7 +56,7 @@ def is_relevant_event(row: EventRow) -> bool:
 
 
 def project_recipient(subject: str, rows: list[EventRow], _context: None) -> ReadModelRows:
-    """Nothing of who has no queue, or has given no address."""
+    """Build an official's row. There is none if the official has no work queue or has given no address."""
     rows_by_type = {
         kind: sorted((r for r in rows if r.type == kind), key=lambda r: r.version) for kind in {r.type for r in rows}
     }
@@ -84,8 +86,10 @@ CORRESPONDENTS = Projection("correspondents", TABLE_SQL, is_relevant_event, prep
 async def fetch_recipients(
     store: EventStore, after: str, now: datetime, propagation_delay: timedelta, today: date
 ) -> Sequence[NewWorkRecipient]:
-    """Those for whom something came since they were last told, unless that was today, by their accounts; a part of them. What was
-    recorded so long ago has come here. `today`: the legal day, on which deputies act."""
+    """Return one page of officials who have new tasks since their last e-mail and have not been e-mailed today.
+
+    Tasks newer than `propagation_delay` are ignored. `today` is the legal day, which decides who acts as a deputy.
+    """
     times = load_new_work_rules().mailing_day_start(now), now, propagation_delay, load_new_work_rules().max_age
     rows = await store.pool.fetch(
         SELECT_WITH_NEW_WORK_SQL, after, *times, UNASSIGNED, today, load_escalation_rules().to, Role.EXECUTOR

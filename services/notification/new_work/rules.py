@@ -1,4 +1,4 @@
-"""When and in which words officials are told of new work: data, assumed."""
+"""Loads the schedule and texts of the e-mails that tell officials about new tasks. No act states them."""
 
 from datetime import datetime, time, timedelta
 from functools import cache
@@ -32,7 +32,7 @@ class NewWorkRules(BaseModel):
         return timedelta(days=self.newest_days)
 
     def mailing_day_start(self, now: datetime) -> datetime:
-        """When the day began in which somebody is written to once."""
+        """Return the start of the current mailing day. An official gets at most one e-mail per mailing day."""
         local = now.astimezone(DEFAULT_ZONE)
         begins = datetime.combine(local.date(), time(self.day_begins), DEFAULT_ZONE)
         return begins if begins <= local else begins - timedelta(days=1)

@@ -1,4 +1,4 @@
-"""The notice that an official gives, over HTTP, and what they may tell now."""
+"""HTTP routes through which an official notifies the applicant, and finds out whether that is possible now."""
 
 from typing import Annotated
 from uuid import UUID
@@ -20,7 +20,7 @@ from shared.web.read_your_writes import ReadYourWrites
 
 PREFIX = "/api/notification/v1/applications/{application}"
 NOTIFYING_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
-"""Who tells by some procedure; the step of the case says which of them."""
+"""The roles that notify applicants in some procedure. The case's step decides which of them may do it."""
 
 router = APIRouter(prefix=PREFIX, tags=["notices"])
 available_commands_router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])

@@ -1,4 +1,4 @@
-"""What the command to tell the applicant brings."""
+"""The request body of the command that notifies the applicant."""
 
 from pydantic import ConfigDict, Field
 
@@ -7,7 +7,7 @@ from shared.web.commands import Command, Instant, Signature
 
 
 class NoticeGiven(Command):
-    """How the applicant was told; what is said follows from the facts of the case."""
+    """Records how the applicant was notified. The text of the notice is derived from the case's events."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"channel": "paper"}]})
 

@@ -1,4 +1,4 @@
-"""A notice: the applicant is told how something ended."""
+"""The Notice aggregate: a formal notice that tells the applicant the outcome of a step."""
 
 from datetime import datetime
 from typing import Literal
@@ -13,12 +13,14 @@ NOTICE_ID_NAMESPACE = UUID("6f1f6f53-4d0a-5a58-9d55-3f0c41a6b0c5")
 
 
 def notice_id(application: UUID, step: str, rests_on: tuple[UUID, ...]) -> UUID:
-    """Derived from what is told, so that nobody is told the same twice."""
+    """Derive a notice's id from its step and the events that it reports, so that the same notice is never sent
+    twice.
+    """
     return uuid5(NOTICE_ID_NAMESPACE, "/".join([str(application), step, *sorted(map(str, rests_on))]))
 
 
 class Notice(Aggregate):
-    """What the applicant was told once, in one step of one application."""
+    """One notice to the applicant, sent in one step of one application."""
 
     class Sent(Aggregate.Created):
         notice: UUID

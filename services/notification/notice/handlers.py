@@ -1,4 +1,4 @@
-"""Telling the applicant: by an official's command, or by itself where the procedure says so."""
+"""Sends notices to the applicant, either on an official's command or automatically if the procedure says so."""
 
 from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime
@@ -26,8 +26,10 @@ NOTIFY_KIND = "notify"
 async def notify_applicant(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: NoticeGiven, press: DocumentIssuer
 ) -> str:
-    """An official tells the applicant the outcome that is next to be told. The id of the notice; of the earlier one when it
-    has been told. Raises AssignedToAnother, and what `Case.open_for` refuses with."""
+    """Send the next notice as an official and return its id. If it was already sent, return the earlier notice's id.
+
+    Raise AssignedToAnother, or a refusal if the step is not open for the caller.
+    """
     case, caller = await load_case(work, application), acting.caller
     step = find_manual_notice_step(case)
     caller.require_provider_role(step.role, provider=case.get_step_office(step))
@@ -46,7 +48,9 @@ async def notify_applicant(
 
 
 async def send_automatic_notices(work: UnitOfWork, case: Case) -> None:
-    """At the legal instant of this unit of work, but never before what is told."""
+    """Send the notices of all open automatic steps, dated now in legal time but never before the events that they
+    report.
+    """
     for opened in case.progress.open_steps:
         if opened.step.kind == NOTIFY_KIND and opened.step.automatic:
             at = max([work.now, *(f.at for f in opened.dependencies), *([opened.since] if opened.since else [])])
@@ -54,7 +58,10 @@ async def send_automatic_notices(work: UnitOfWork, case: Case) -> None:
 
 
 async def record_notice(work: UnitOfWork, case: Case, opened: OpenStep, channel: Channel, at: datetime) -> str:
-    """Record the notice of what the open step rests on; the template names the step that is told and its outcome."""
+    """Record the notice of an open step unless it exists, and return its id.
+
+    The template is named after the reported step's kind and outcome.
+    """
     notice = notice_id(case.application, opened.step.code, tuple(f.id for f in opened.dependencies))
     if notice not in sent_notice_ids(case):
         kind, outcome = reported_kind_and_outcome(case, opened.step)
@@ -63,7 +70,7 @@ async def record_notice(work: UnitOfWork, case: Case, opened: OpenStep, channel:
 
 
 def reported_kind_and_outcome(case: Case, step: Step) -> tuple[str, str]:
-    """Kind and outcome of the step before, of those that end in something to tell."""
+    """Return the kind and outcome of the preceding step that this notice reports."""
     done = [
         c
         for a in step.after
@@ -73,7 +80,10 @@ def reported_kind_and_outcome(case: Case, step: Step) -> tuple[str, str]:
 
 
 def find_manual_notice_step(case: Case) -> Step:
-    """The notice that an official gives: the open one, else the next, else the last. Raises NoSuchStep."""
+    """Return the notice step that an official performs: the open one, else the next, else the last.
+
+    Raise NoSuchStep if none.
+    """
     steps = [s for s in case.get_steps_of_kind(NOTIFY_KIND) if not s.automatic]
     if not steps:
         raise refusals.NoSuchStep
@@ -82,13 +92,13 @@ def find_manual_notice_step(case: Case) -> Step:
 
 
 def find_sent_notice(case: Case, step: Step) -> UUID | None:
-    """The notice by which this step is complete."""
+    """Return the id of the notice that completed this step, if any."""
     done = case.progress.get_completion(step.code)
     return next(iter(_notice_ids(done.events)), None) if done else None
 
 
 def sent_notice_ids(case: Case) -> set[UUID]:
-    """Every notice of the case: each is written together with its fact, so that to ask the case is enough."""
+    """Return the ids of all notices of the case. Each is committed with its event, so the case's events are enough."""
     return set(_notice_ids(case.events.values()))
 
 

@@ -1,4 +1,4 @@
-"""A notice sent is told to everyone as ApplicantNotified."""
+"""Publishes a sent notice as the integration event ApplicantNotified."""
 
 from collections.abc import Iterable
 

@@ -1,4 +1,6 @@
-"""Whose work is whose: a role's of an office, what somebody is named for, and a colleague's on days away."""
+"""Decides which tasks are in an official's queue: those of their roles, those assigned to them, and absent
+colleagues'.
+"""
 
 from collections.abc import Iterable, Sequence
 from uuid import UUID
@@ -28,8 +30,11 @@ def build_queue_scope(
     *,
     include_sittings: bool = True,
 ) -> QueueScope:
-    """What waits for somebody in these roles. The role that overdue work is told to has that too, whoever is to do it.
-    `colleagues`: for whom they act now."""
+    """Return the scope of an official's work queue in these roles.
+
+    `colleagues` are the executors for whom they act as deputy now. The role that receives escalations also sees other
+    people's escalated tasks.
+    """
     office_roles = [(g.provider, g.role) for g in grants if g.provider and g.role in roles]
     holders = (UNASSIGNED, account, *colleagues)
     lanes = [QueueLane(office, role, holder) for office, role in office_roles for holder in holders]
@@ -39,7 +44,7 @@ def build_queue_scope(
 
 
 def build_deputy_scope(grants: Iterable[Grant], colleagues: Iterable[UUID]) -> QueueScope:
-    """What is done for them alone."""
+    """Return a queue scope that holds only the tasks assigned to these absent colleagues."""
     offices = [g.provider for g in grants if g.provider and g.role == Role.EXECUTOR]
     return QueueScope(
         [QueueLane(office, Role.EXECUTOR, colleague) for office in offices for colleague in colleagues], []

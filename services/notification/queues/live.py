@@ -1,4 +1,6 @@
-"""The live queue: a WebSocket that sends the first page of somebody's open work, with its counts, whenever it has changed."""
+"""The live work queue: a WebSocket that sends the first page of an official's tasks, with counts, whenever it
+changes.
+"""
 
 from dataclasses import dataclass
 
@@ -14,13 +16,13 @@ from shared.web.access import require_any_role
 from shared.web.live_socket import Hello, Quiet, Renewed, stream_changes
 
 MIN_UPDATE_INTERVAL_SECONDS = 3.0
-"""Seconds: much changes in an office, and each official who looks is told of all of it."""
+"""Limits the update rate, because every change in a busy office goes to every official who is watching."""
 MESSAGES = (Hello, Renewed, MyWork, Quiet)
 
 
 @dataclass(slots=True)
 class WorkQueueWatcher:
-    """Of whoever watches; `told`: what they were sent last."""
+    """Watches one official's work queue for changes. `last_sent` is the JSON that was sent last."""
 
     node: Node
     caller: Caller
@@ -28,7 +30,7 @@ class WorkQueueWatcher:
     last_sent: str = ""
 
     async def authorize(self, caller: Caller) -> None:
-        """Raises WrongRole."""
+        """Accept the caller as the watcher. Raise WrongRole if none of their roles has a work queue."""
         require_any_role(caller, QUEUE_ROLES)
         self.caller = caller
 

@@ -1,4 +1,4 @@
-"""What waits for somebody in all of their roles: one page of it, counted as a whole."""
+"""Loads one page of an official's open tasks across all their roles, with the total counts."""
 
 from datetime import datetime
 from typing import Literal
@@ -27,7 +27,10 @@ async def load_my_work(
     cursor: str | None = None,
     limit: int = 50,
 ) -> MyWork:
-    """What is done at sittings isn't in it: the commission tells of that. Raises BadCursor."""
+    """Return one page of the caller's open tasks. Raise BadCursor for an invalid cursor.
+
+    Tasks that are done at sittings are excluded, because the commission service lists them.
+    """
     now, day_ends = work.now, end_of_day(work.now)
     colleagues = await fetch_absent_colleagues(work.store, caller.account, now)
     scope = build_queue_scope(caller.account, caller.grants, colleagues, include_sittings=False)

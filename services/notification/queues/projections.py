@@ -1,8 +1,9 @@
-"""The read model of the queues: a row for each open step, or part of it, of every case. No data of a person is erased here:
-nobody is while a case is open.
+"""The read model of the work queues: one row per open step of a case, or per participant's part of it.
 
-The column `due` is the instant after which it is overdue: none for what was once done in time. `first`: until when it can
-end in some way in time, by which queues are ordered; `untold`: what is due next and wasn't escalated.
+Erasure does not apply here, because nobody is erased while their case is open.
+
+The column `due` is when the task becomes overdue; it is null if the step was already done on time once. `first` is the
+earliest deadline of any outcome, and orders the queues. `untold` is the next deadline that has not been escalated.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -40,7 +41,7 @@ QueueSortKey = tuple[datetime, str, str, str]
 FIRST_PAGE_KEY: QueueSortKey = datetime(1, 1, 1, tzinfo=UTC), "", "", ""
 UNASSIGNED = UUID(int=0)
 ASSIGNMENT_EVENTS = (ExecutorAssigned, ExpertsNamed)
-"""Who is to do it."""
+"""The events that assign a task to a specific person."""
 MAX_COUNT = 1_000
 TABLE_SQL = """
 create table {table}(
@@ -72,8 +73,8 @@ create index on {table}(due);
 create index on {table}(first);
 create index on {table}(remind_at) where remind_at is not null;
 """
-# Each lane is a range of an index: an office's, a role's, and that of whoever is named. What was escalated is also in the queue
-# of the role that was told, whoever is to do it.
+# Each lane (office, role, assignee) is one index range. An escalated task also appears in the queue of the role that it
+# was escalated to.
 LANES_SQL_TEMPLATE = """(select row.* from unnest($1::text[], $2::text[], $3::uuid[]) lane(office, role, holder), lateral (
   select * from views.queue q where q.office = lane.office and q.role = lane.role and q.holder = lane.holder
     and not (at_sitting and $4) and {own} order by first, subject, step, part limit $5) row
@@ -173,26 +174,31 @@ def _events_of_types(case: Case, *events: type[CaseFact]) -> list[CaseEvent]:
 
 
 def _latest_recorded_at(recorded: Mapping[UUID, datetime], events: Iterable[CaseEvent]) -> datetime:
-    """When the last of them was recorded, by system time."""
+    """Return the system time at which the last of these events was recorded."""
     return max((recorded[event.id] for event in events), default=min(recorded.values()))
 
 
 def build_procedure_json(case: Case) -> dict[str, Any]:
-    """By its official title, and as people call it."""
+    """Return the code, the official title and the short name of the case's procedure."""
     short = get_display_names(case.edition).short.by_language
     return {"code": case.registered.procedure, "title": case.procedure.title.by_language, "short": short}
 
 
 def task_parts(case: Case, opened: OpenStep) -> tuple[str, ...]:
-    """A row for each: the parts that are missing, the experts who were named, or one for the whole step."""
+    """Return the parts of a step that each get a row: the appointed experts, the missing participants, or "" for the
+    whole step.
+    """
     if opened.step.kind == EXAMINE_KIND and (experts := get_assigned_experts(case)):
         return tuple(map(str, experts))
     return opened.missing_parts or ("",)
 
 
 def queue_role(step: Step, part: str, channel: str) -> Role:
-    """Whose queue: a party's signature is its role's; what an applicant does on paper the chancellery records; who
-    examines the institute's head names first."""
+    """Return the role in whose queue this task appears.
+
+    A contract party's signature goes to that party's role. The chancellery records what an applicant does on paper. An
+    examination goes to the institute's head until experts are appointed.
+    """
     if APPLICANT in (part, step.role) and channel == "paper":
         return Role.CHANCELLERY
     if step.kind == EXAMINE_KIND and not part:
@@ -201,7 +207,10 @@ def queue_role(step: Step, part: str, channel: str) -> Role:
 
 
 def parse_part_account(part: str) -> UUID | None:
-    """The account that alone may do it, where a part names one (a member who signs)."""
+    """Return the account that a part names, such as a member who must sign.
+
+    Return None if the part is not an account.
+    """
     try:
         return UUID(part)
     except ValueError:
@@ -220,7 +229,7 @@ QUEUE = Projection(
 
 
 class QueueLane(NamedTuple):
-    """What a role is to do for an office: what this account is to do, or whoever holds the role."""
+    """The tasks of one role in one office that are assigned to `holder`, or that are unassigned."""
 
     office: str
     role: Role
@@ -229,15 +238,18 @@ class QueueLane(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class QueueScope:
-    """What of the open work is somebody's. `told_of`: the providers of whose overdue work they are told. `sittings`: with what
-    is done at sittings."""
+    """Selects the tasks in one official's work queue.
+
+    `escalation_providers` are the providers whose escalated tasks the official also sees. `include_sittings` includes
+    tasks that are done at sittings.
+    """
 
     lanes: Sequence[QueueLane]
     escalation_providers: Sequence[str]
     include_sittings: bool = True
 
     def query_args(self, limit: int) -> tuple[object, ...]:
-        """The arguments that LANES begins with."""
+        """Return the first six parameters of a query that is built from LANES_SQL_TEMPLATE."""
         offices, roles, holders = ([lane[n] for lane in self.lanes] for n in range(3))
         return offices, roles, holders, not self.include_sittings, limit, self.escalation_providers
 
@@ -251,40 +263,44 @@ class TaskCounts(NamedTuple):
 async def fetch_open_tasks(
     connection: Queryable, scope: QueueScope, after: QueueSortKey, until: datetime, limit: int
 ) -> list[EventRow]:
-    """What is due behind this place and before that instant, the most urgent first. `store`: a pool or one of its sessions."""
+    """Return the tasks after the sort key `after` that are due before `until`, most urgent first.
+
+    `connection` may also be a pool.
+    """
     return cast("list[EventRow]", await connection.fetch(SELECT_TASKS_SQL, *scope.query_args(limit), *after, until))
 
 
 async def count_tasks(connection: Queryable, scope: QueueScope, now: datetime, day_ends: datetime) -> TaskCounts:
-    """In all, overdue now, and due later today; each up to MOST_COUNTED."""
+    """Count all tasks, overdue tasks and tasks due later today. Each count stops at MAX_COUNT."""
     [row] = await connection.fetch(COUNT_TASKS_SQL, *scope.query_args(MAX_COUNT), now, day_ends)
     return TaskCounts(*(min(count, MAX_COUNT) for count in row))
 
 
 async def fetch_new_tasks(store: EventStore, scope: QueueScope, since: datetime, until: datetime) -> list[EventRow]:
-    """What has come to somebody after the one instant and up to the other (system time), overdue work that they were told of
-    too, the most urgent first."""
+    """Return the tasks that were opened, assigned or escalated to an official in this period of system time, most
+    urgent first.
+    """
     return await store.pool.fetch(SELECT_NEW_TASKS_SQL, *scope.query_args(MAX_COUNT), since, until)
 
 
 async def fetch_next_deadline(store: EventStore, now: datetime) -> EventRow | None:
-    """What has the term that ends next, of all cases; `at`: when."""
+    """Return the task with the next deadline of all cases. Its column `at` is that deadline."""
     return await store.pool.fetchrow(SELECT_NEXT_DEADLINE_SQL, now)
 
 
 async def fetch_unescalated_overdue(
     store: EventStore, before: datetime, after: tuple[datetime, str]
 ) -> list[tuple[datetime, str]]:
-    """Applications with a term that was over `before` and hasn't been told to be, each with its due instant; a part of them."""
+    """Return one page of (deadline, application) pairs whose deadline passed before `before` and was not escalated."""
     return [(row["untold"], row["subject"]) for row in await store.pool.fetch(SELECT_OVERDUE_SQL, before, *after)]
 
 
 async def fetch_due_reminders(store: EventStore, now: datetime, after: str) -> list[str]:
-    """Applications in which it is time for a reminder; a part of them."""
+    """Return one page of applications for which a reminder is due."""
     return [row["subject"] for row in await store.pool.fetch(SELECT_DUE_REMINDERS_SQL, now, after)]
 
 
 async def count_overdue(store: EventStore, now: datetime) -> tuple[int, int]:
-    """How many open steps are overdue: escalated, and not yet."""
+    """Return the numbers of overdue open steps: (escalated, not yet escalated)."""
     [row] = await store.pool.fetch(COUNT_OVERDUE_SQL, now)
     return row["escalated"], row["untold"]

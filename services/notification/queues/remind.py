@@ -1,4 +1,4 @@
-"""The loop that reminds whoever is to act before a long term ends."""
+"""The loop that reminds the responsible role before a long time limit ends."""
 
 import asyncio
 
@@ -15,14 +15,14 @@ POLL_SECONDS = 5.0
 
 
 async def run_reminder_loop(node: Node) -> None:
-    """The loop of the node."""
+    """Send due reminders forever."""
     while True:
         await send_due_reminders(node)
         await asyncio.sleep(POLL_SECONDS)
 
 
 async def send_due_reminders(node: Node) -> int:
-    """Remind where it is time by legal time; returns how many reminders were written."""
+    """Record all reminders that are due by legal time, and return how many were recorded."""
     now, last, written = await node.clock.now(), "", 0
     while applications := await fetch_due_reminders(node.store, now, last):
         for application in applications:
@@ -33,7 +33,10 @@ async def send_due_reminders(node: Node) -> int:
 
 
 async def _remind_case(node: Node, application: str) -> int:
-    """By the case's facts, so that a second round changes nothing. A case that fails is left to the log."""
+    """Record the due reminders of one case and return their number. Log and skip a case that fails.
+
+    The decision is based on the case's events, so repeating it records nothing new.
+    """
     work = await node.begin_work()
     try:
         case = await load_case(work, application)
@@ -41,7 +44,7 @@ async def _remind_case(node: Node, application: str) -> int:
             work.record(application, event)
         await work.commit()
     except Conflict:
-        return 0  # somebody wrote about the case: the next round looks again
+        return 0  # A concurrent write changed the case. The next round checks it again.
     except TRANSIENT_ERRORS:
         raise
     except Exception as error:

@@ -1,4 +1,4 @@
-"""What an official reads of the open work, and the operator of its terms."""
+"""Response schemas of officials' work queues and of the operator's next deadline."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -22,7 +22,7 @@ from shared.web.codes import RoleCode, StepKindCode
 
 
 class Work(BaseModel):
-    """One open step of one application, or one part of it."""
+    """A task in a work queue: one open step of an application, or one participant's part of that step."""
 
     application: UUID
     number: str = Field(examples=["KRG/2019/000001"])
@@ -47,6 +47,8 @@ class Work(BaseModel):
 
 
 class Term(BaseModel):
+    """A deadline of an open task."""
+
     application: str
     number: str = Field(examples=["KRG/2019/000001"])
     title: str = Field(description="What has to be done until then")
@@ -54,7 +56,7 @@ class Term(BaseModel):
 
 
 class Counted(BaseModel):
-    """How much there is of it; of 1000 there may be more."""
+    """The numbers of open tasks. Counting stops at 1000, so 1000 means "1000 or more"."""
 
     all: int
     overdue: int = Field(description="With a term that is over, if only that for one outcome")
@@ -63,7 +65,7 @@ class Counted(BaseModel):
 
 
 class MyWork(Page[Work]):
-    """What waits for the caller in all roles, the most urgent first."""
+    """A page of the caller's open tasks in all their roles, most urgent first."""
 
     counts: Counted
 
@@ -86,7 +88,7 @@ async def build_task_responses(work: UnitOfWork, rows: Sequence[EventRow], langu
 
 
 def cursor_after_row(row: EventRow) -> str:
-    """The cursor of what comes behind it."""
+    """Return the cursor of the page that starts after this row."""
     return encode_cursor(row["first"], row["subject"], row["step"], row["part"])
 
 

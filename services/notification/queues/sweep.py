@@ -1,4 +1,4 @@
-"""The sweep: every second, escalate what is overdue, while no source lags."""
+"""The escalation loop: every second it escalates overdue actions, unless events from another service are delayed."""
 
 import asyncio
 from collections.abc import Sequence
@@ -22,7 +22,10 @@ COUNT_CURRENT_WATERMARKS_SQL = "select count(*) from watermarks where source = a
 
 
 async def run_escalation_loop(node: Node) -> None:
-    """The loop of the node. It waits for the queue to show what the last round told, so as to look at nothing twice."""
+    """Escalate overdue actions forever.
+
+    After escalating, wait until the queue read model includes the new events, so that no case is examined twice.
+    """
     written_position: GlobalPosition | None = None
     while True:
         if written_position is None or await _queue_has_reached(node, written_position):
@@ -37,7 +40,10 @@ async def _queue_has_reached(node: Node, written_position: GlobalPosition) -> bo
 
 
 async def escalate_overdue(node: Node) -> int:
-    """Escalate what is overdue now, unless a source may hold a timely act; returns how many facts were written."""
+    """Escalate all overdue actions and return the number of events written.
+
+    Do nothing while another service's events are delayed, because they may show that an action was on time.
+    """
     if not await are_sources_caught_up(node, load_escalation_rules().grace):
         return 0
     before, written, last = await node.clock.now() - load_escalation_rules().grace, 0, FIRST_PAGE_KEY[:2]
@@ -49,16 +55,18 @@ async def escalate_overdue(node: Node) -> int:
 
 
 async def are_sources_caught_up(node: Node, grace: timedelta) -> bool:
-    """Whether everything that other services recorded until `grace` ago (system time) has come."""
+    """Return True if all events that other services recorded until `grace` ago (system time) have arrived."""
     sources = [source for source, readers in READERS.items() if node.service.name in readers]
     current_count = await node.store.pool.fetchval(COUNT_CURRENT_WATERMARKS_SQL, sources, datetime.now(UTC) - grace)
     return bool(current_count == len(sources))
 
 
 async def escalate_cases(node: Node, applications: Sequence[str]) -> int:
-    """Escalate these cases by their facts, all in one commit, so that a second sweep changes nothing; returns how many
-    facts were written. Where they can't be written together each is looked at alone: one that somebody wrote about
-    meanwhile is left to the next sweep, one that fails to the log."""
+    """Escalate these cases in one commit and return the number of events written. Repeating it writes nothing new.
+
+    If the commit fails, retry each case separately. A case with a version conflict is left for the next round, and
+    other failures are logged.
+    """
     try:
         return await _escalate_in_one_commit(node, applications)
     except TRANSIENT_ERRORS:
@@ -81,7 +89,7 @@ async def _escalate_in_one_commit(node: Node, applications: Sequence[str]) -> in
 
 
 async def _escalate_case(work: UnitOfWork, application: str) -> None:
-    """One that can't be read or decided hinders no other."""
+    """Record the escalations of one case. Log and skip a case that fails, so that it does not block the others."""
     try:
         case = await load_case(work, application)
         new_escalations = list(find_new_escalations(case, work.now, load_escalation_rules()))
@@ -95,8 +103,7 @@ async def _escalate_case(work: UnitOfWork, application: str) -> None:
 
 
 async def measure_overdue(node: Node) -> None:
-    """How many open steps are overdue, by legal time: those that were escalated, and those that the sweep has yet to see or
-    to tell."""
+    """Update the metric of overdue open steps, split into escalated and not yet escalated."""
     escalated, unescalated = await count_overdue(node.store, await node.clock.now())
     OVERDUE_STEPS.labels(node.service.name, "true").set(escalated)
     OVERDUE_STEPS.labels(node.service.name, "false").set(unescalated)

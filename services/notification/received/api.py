@@ -1,4 +1,4 @@
-"""What I receive, over HTTP."""
+"""The HTTP route that lists the benefits a person receives."""
 
 from contextlib import suppress
 
@@ -30,7 +30,7 @@ async def list_my_benefits(request: Request, caller: ApplicantCaller, language: 
     await work.prefetch({str(row["application"]) for row in rows})
     benefits = []
     for row in rows:
-        with suppress(UnknownApplication, DependencyMissing):  # its registration is still on the way
+        with suppress(UnknownApplication, DependencyMissing):  # The application's registration has not arrived yet.
             case = await load_case(work, row["application"])
             if row["gives"]:
                 benefits.append(build_list_benefit(case, row, language))

@@ -1,4 +1,4 @@
-"""The read model of the money that people are given: a row for each on a list, and for each applicant."""
+"""The read model of monetary benefits: one row per person on a beneficiary list, and one per successful applicant."""
 
 from uuid import UUID
 
@@ -43,8 +43,10 @@ def project_benefits(subject: str, rows: list[EventRow], context: ProjectionCont
 
 
 def _project_list_part(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
-    """Who was erased isn't there any more; whose keys there are is known by the list alone. Raises Waiting while that hasn't
-    come."""
+    """Build the rows for one part of a beneficiary list, leaving out erased people.
+
+    Raise Waiting until the list itself has arrived, because only it shows whose keys to look up.
+    """
     if not any(row.type == PeopleListed.name() for row in rows):
         raise DependencyMissing(subject)
     granted_parts = [PeopleGranted.model_validate_json(row.data) for row in rows if row.type == PeopleGranted.name()]

@@ -1,4 +1,4 @@
-"""What somebody is given, by a list or on their own application, as they read it."""
+"""The response schema of a benefit that a person receives, through a beneficiary list or their own application."""
 
 from datetime import date, datetime
 from typing import Any
@@ -24,10 +24,16 @@ from shared.texts.languages import Language
 
 
 class Received(BaseModel):
-    """`application`: where it is their own; `day`: for which a list gives it; `goods`: what stands for the money. `paid_at`: the
-    last payment, none while there was none, or it was `sent_back` by the bank; `next`: the first month that is still to be paid;
-    `stopped`: why, from the month of `since` on; `owed`: what was `overpaid` and isn't `returned` yet, in tenge. `months`:
-    for which it is paid again and again; `limit`: why it isn't more."""
+    """A benefit that the caller receives.
+
+    `application` is set for the caller's own application, and `day` for a beneficiary list. `goods` describes goods
+    provided instead of the money. `months` is the period of a recurring payment. `limit` says why the amount is not
+    higher.
+
+    `paid_at` is the last payment; it is null if there was none or the bank returned it (`sent_back`). `next` is the
+    first unpaid month. `stopped` says why payments stopped from the month of `since`. `owed` is the amount in tenge
+    that was `overpaid` and is not yet `returned`.
+    """
 
     application: UUID | None
     number: str = Field(description="Of the application, or of the list", examples=["SZK/2016/000004"])

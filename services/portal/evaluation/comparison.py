@@ -1,4 +1,4 @@
-"""What was approved, side by side: bodies over the years, or one body criterion by criterion."""
+"""The page that compares approved evaluations: all bodies over the years, or one body by criterion."""
 
 import asyncio
 from collections.abc import Iterable, Mapping
@@ -10,14 +10,16 @@ from services.portal.api_client import ApiError
 from services.portal.evaluation.evaluations import SCORING_API, fetch_sheet_titles, paginate
 from services.portal.visit import Visit
 
-# The latest that are compared; on one page.
 MAX_YEARS = 5
+"""How many of the latest years are compared."""
 ROWS_PER_PAGE = 16
 
 
 class ComparisonRow(NamedTuple):
-    """What is compared, with points and their most by year. `body`: whose own comparison it leads to; `place`: in the latest
-    year."""
+    """One row of the comparison, with (points, maximum) by year.
+
+    `body` is the state body that the row links to. `place` is its rank in the latest year.
+    """
 
     title: str
     points: dict[int, tuple[int, int]]
@@ -55,7 +57,7 @@ async def comparison_page(visit: Visit) -> Response:
 
 
 def build_body_rows(ranked: list[dict[str, Any]], language: str) -> list[ComparisonRow]:
-    """Who had the most in the latest year comes first, as the interface ranks them."""
+    """Build one row per body, in the API's ranking order: the highest score in the latest year comes first."""
     lines: dict[str, ComparisonRow] = {}
     for item in ranked:
         place = item["place"] if item["period"] == ranked[0]["period"] else None
@@ -67,7 +69,7 @@ def build_body_rows(ranked: list[dict[str, Any]], language: str) -> list[Compari
 def build_criterion_rows(
     periods: Iterable[dict[str, Any]], language: str, short: Mapping[str, str], total: str
 ) -> list[ComparisonRow]:
-    """The total first. Where another edition gives a number to another criterion, that is another line."""
+    """Build the total row and one row per criterion. If editions number criteria differently, each gets its own row."""
     lines: dict[str, dict[int, tuple[int, int]]] = {}
     for period in periods:
         lines.setdefault(total, {})[period["period"]] = period["total"], period["max"]

@@ -1,4 +1,4 @@
-"""Evaluations: all of a year, and one with its sheet, its objections and what may be done now."""
+"""Pages that list a year's evaluations and show one evaluation with its sheet, objections and available commands."""
 
 import asyncio
 from collections import Counter
@@ -14,30 +14,30 @@ SCORING_API = "/api/scoring/v1"
 SHEET_FORMATS = ("pdf", "xlsx")
 T = TypeVar("T")
 BODIES_PER_PAGE = 12
-"""On one page."""
+
 MAX_INCOMPLETE_SHOWN = 4
-"""Organisations that lack something are named on an evaluation's own page."""
+"""How many organisations with missing data are named on the evaluation's page."""
 
 
 async def fetch_sheet_titles(visit: Visit) -> dict[str, Any]:
-    """What the parts of the sheet and their rows are called, officially and in short."""
+    """Fetch the official and short titles of the sheet's parts and rows."""
     return {part["const"]: part for part in await visit.api.get(f"{SCORING_API}/parts")}
 
 
 def paginate(visit: Visit, items: list[T], size: int) -> tuple[list[T], str | None]:
-    """The page that is asked for, and where the next one begins."""
+    """Return the requested page of items and the offset of the next page, if there is one."""
     offsets = {str(offset): offset for offset in range(0, len(items), size)}
     first = offsets.get(visit.request.query_params.get("from", ""), 0)
     return items[first : first + size], str(first + size) if first + size < len(items) else None
 
 
 async def fetch_required_facts(visit: Visit, path: str) -> dict[str, Any]:
-    """What is asked of every organisation of the evaluation there, and who has it."""
+    """Fetch the facts that every organisation in this evaluation must report, each with its source."""
     return {required_fact["fact"]: required_fact for required_fact in await visit.api.get(f"{path}/facts")}
 
 
 async def evaluations_page(visit: Visit) -> Response:
-    """Those of one year, body by body, each with what it waits for; of the latest, unless another is asked for."""
+    """List one year's evaluations by state body, each with what it is waiting for. The default is the latest year."""
     bodies = await visit.api.get(f"{SCORING_API}/bodies", fresh=bool(visit.flash_message))
     all_evaluations, commands, parts = await asyncio.gather(
         visit.api.get_all_pages(f"{SCORING_API}/evaluations"),
@@ -70,7 +70,10 @@ async def evaluations_page(visit: Visit) -> Response:
 def group_by_body(
     bodies: list[dict[str, Any]], year_evaluations: list[dict[str, Any]], awaits: str, language: str
 ) -> list[tuple[dict[str, Any], dict[str, Any]]]:
-    """Bodies by name, each with its evaluations by part. `awaits`: only what waits for this."""
+    """Return the bodies sorted by name, each with its evaluations by part.
+
+    `awaits` filters by what they are waiting for.
+    """
     by_body_id: dict[str, dict[str, Any]] = {}
     for item in year_evaluations:
         if awaits in ("", item["awaits"]):
@@ -80,7 +83,7 @@ def group_by_body(
 
 
 async def evaluation_page(visit: Visit) -> Response:
-    """What a reporter isn't shown of it is left out."""
+    """Show one evaluation. Parts that a reporter may not read are left out."""
     path = f"{SCORING_API}/evaluations/{visit.request.path_params['evaluation']}"
     incomplete = await visit.api.get(
         f"{path}/organisations", standing="missing", limit=MAX_INCOMPLETE_SHOWN, fresh=bool(visit.flash_message)
@@ -105,7 +108,7 @@ async def evaluation_page(visit: Visit) -> Response:
 
 
 async def download_sheet(visit: Visit) -> Response:
-    """On paper: as it stands, a version that was approved, or with all other parts of the body's year."""
+    """Return the sheet as PDF or XLSX: the current one, an approved version, or all parts of the body's year."""
     params, number = visit.request.path_params, visit.request.query_params.get("number", "")
     if params["kind"] not in SHEET_FORMATS:
         raise ApiError(404, {})

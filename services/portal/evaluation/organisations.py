@@ -1,4 +1,4 @@
-"""The organisations of an evaluation: what each lacks and who has it; one of them with all that was reported."""
+"""Pages that list an evaluation's organisations with their missing data, and show everything reported about one."""
 
 import asyncio
 from typing import Any
@@ -10,11 +10,13 @@ from services.portal.evaluation.evaluations import SCORING_API, fetch_required_f
 from services.portal.visit import Visit
 
 PAGE_SIZE_BY_STANDING = {None: 30, "against": 30, "missing": 8}
-"""How many a page lists: of those that lack something all of it is told."""
+"""Rows per page for each filter. Organisations with missing data get fewer, because every missing fact is listed."""
 
 
 async def organisations_page(visit: Visit) -> Response:
-    """All, those that lack a fact, or those that cost points; in one row of the sheet, or in any."""
+    """List all organisations, those with missing facts, or those that lose points, optionally for one row of the
+    sheet.
+    """
     query = visit.request.query_params
     standing = query.get("standing") if query.get("standing") in PAGE_SIZE_BY_STANDING else None
     path = f"{SCORING_API}/evaluations/{visit.request.path_params['evaluation']}"

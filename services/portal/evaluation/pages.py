@@ -1,4 +1,4 @@
-"""The addresses of the pages for those who evaluate state bodies, are evaluated, or report."""
+"""The routes of the evaluation pages, used by evaluators, evaluated bodies and reporters."""
 
 from services.portal.evaluation.comparison import comparison_page
 from services.portal.evaluation.evaluations import download_sheet, evaluation_page, evaluations_page

@@ -1,4 +1,4 @@
-"""What a provider pays: who is due, stopped or owes, its pay lists and budgets; and what one person was granted."""
+"""Payment pages: a provider's recipients (due, stopped, owing), pay lists and budgets, and one person's entitlement."""
 
 import asyncio
 

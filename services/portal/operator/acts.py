@@ -1,4 +1,4 @@
-"""Regulations, for the operator: published as archives, called for applications, written anew for a region."""
+"""The operator's pages for acts: publish an archive, announce calls for applications, and adapt an act for a region."""
 
 import asyncio
 from typing import Any
@@ -13,7 +13,7 @@ ACTS_PATH = f"{INTAKE_API}/acts"
 
 
 async def acts_page(visit: Visit) -> Response:
-    """The list, with the form that publishes one. `check`: which button was pressed."""
+    """List the acts, and handle the form that publishes an archive. The `check` button only validates it."""
     if visit.request.method != "POST":
         return await _render_acts(visit)
     async with visit.request.form() as form:

@@ -1,4 +1,4 @@
-"""For whoever watches over the work: why a case was decided as it was, and who opened whose data."""
+"""Audit pages: the history of a case, and the access log of who opened whose data."""
 
 import asyncio
 from collections import Counter
@@ -12,16 +12,16 @@ from services.portal.api_client import ALL_SERVICES, INTAKE_API, none_if_hidden
 from services.portal.visit import Visit
 
 BATCH_SIZE = 100
-"""Subjects that a service is asked about, and lines of a page."""
+"""The number of subjects per API request, and of rows per page."""
 
 
 async def audit_page(visit: Visit) -> Response:
-    """Where an auditor begins: with a case, or with a person."""
+    """Show the auditor's start page, with a search for a case or a person."""
     return visit.render_page("operator/audit.html")
 
 
 async def case_history_page(visit: Visit) -> Response:
-    """Everything that was done in a case: by whom, at which paragraph, within which term, and whether it still counts."""
+    """Show every event of a case with its actor, legal paragraph, deadline, and whether it is still in effect."""
     application = visit.request.path_params["application"]
     api = "/api/notification/v1"
     state, events = await asyncio.gather(
@@ -39,7 +39,7 @@ async def case_history_page(visit: Visit) -> Response:
 
 
 async def case_access_log_page(visit: Visit) -> Response:
-    """Of the application, and of the applicant's account."""
+    """Show who opened this application or the applicant's account."""
     application = visit.request.path_params["application"]
     details = await visit.api.get(f"{INTAKE_API}/applications/{application}")
     subjects = {str(application): "", details["applicant"]["account"]: ""}
@@ -47,7 +47,7 @@ async def case_access_log_page(visit: Visit) -> Response:
 
 
 async def person_access_log_page(visit: Visit) -> Response:
-    """Of their account, of all that they have filed, and of the cases and lists of others that name them."""
+    """Show who opened this person's account, their applications, or other cases and lists that name them."""
     account = visit.request.path_params["account"]
     details = await visit.api.get(f"{INTAKE_API}/accounts/{account}")
     subjects = {
@@ -58,8 +58,11 @@ async def person_access_log_page(visit: Visit) -> Response:
 
 
 async def _render_access_log(visit: Visit, back: str, title: str | None, subjects: Mapping[str, str]) -> Response:
-    """Everybody who did; `?by=` one of them minute by minute, the latest first. `subjects`: each with its number, if that tells
-    it from the others."""
+    """Render the list of accounts that opened these subjects, or with `?by=` one account's accesses by minute, newest
+    first.
+
+    `subjects` maps each subject to the number that labels it, or to "" if it needs no label.
+    """
     subject_ids, query = list(subjects), visit.request.query_params
     api_calls = (
         visit.api.get_all_pages(f"/api/{service}/v1/openings", subject=subject_ids[offset : offset + BATCH_SIZE])

@@ -1,4 +1,4 @@
-"""The bodies that decide, who sits in them, and those that nobody has formed yet."""
+"""The operator's pages for decision-making bodies: their seats, and the bodies that still have to be formed."""
 
 import asyncio
 from typing import Any
@@ -18,12 +18,12 @@ async def bodies_page(visit: Visit) -> Response:
 
 
 def find_incomplete_bodies(all_bodies: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Those that can't sit: somebody has to lead them, keep their protocol, and vote."""
+    """Return the bodies that cannot hold a sitting, because they lack a chair, a secretary or members."""
     return [b for b in all_bodies if not (b["today"]["chair"] and b["today"]["secretary"] and b["today"]["members"])]
 
 
 async def body_page(visit: Visit) -> Response:
-    """Seat by seat: who holds it now, what can be done about it, and who held it before."""
+    """Show a body's seats with their current and former holders and the available commands."""
     path = f"{BODIES_PATH}/{visit.request.path_params['body']}"
     details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
     current_seats = [seat for seat in details["seats"] if not seat["until"]]

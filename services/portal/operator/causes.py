@@ -1,16 +1,19 @@
-"""What led to what: a subject's facts, each below the newest of those that caused it or that it rests on."""
+"""Arranges a subject's events as a causal tree.
+
+Each event's parent is the newest event that caused it or that it depends on.
+"""
 
 from collections.abc import Mapping
 from typing import Any
 
 EventJson = dict[str, Any]
-"""As the services' operations answer it."""
+"""An event as the services' operations API returns it."""
 ChildrenByParent = dict[str | None, list[EventJson]]
-"""By the id of what they follow from; under None what nothing here led to."""
+"""Events by the id of their parent. Events without a known cause are under None."""
 
 
 def group_by_cause(events: Mapping[str, EventJson]) -> ChildrenByParent:
-    """`facts` by id; each list in the order in which it was recorded."""
+    """Group events, given by id, under their parents. Each group is in the order of recording."""
     order = {id: at for at, id in enumerate(sorted(events, key=lambda i: (events[i]["recorded_at"], i)))}
     children: ChildrenByParent = {}
     for id in order:
@@ -19,9 +22,9 @@ def group_by_cause(events: Mapping[str, EventJson]) -> ChildrenByParent:
 
 
 def _find_parent(event: EventJson, order: Mapping[str, int]) -> str | None:
-    """The newest of what was recorded earlier and caused it or is rested on.
+    """Return the id of the newest earlier event that caused this one or that it depends on.
 
-    A reaction reads the case as it stands, so its cause may be older than the fact that it answers.
+    A reaction reads the whole current case, so its recorded cause may be older than the event that it responds to.
     """
     dependencies = [event["meta"].get("cause"), *(event["data"].get("step") or {}).get("rests_on", [])]
     earlier = [g for g in dependencies if order.get(g, len(order)) < order[event["id"]]]
@@ -29,6 +32,6 @@ def _find_parent(event: EventJson, order: Mapping[str, int]) -> str | None:
 
 
 def extract_trace_id(event: EventJson) -> str | None:
-    """The second part of a W3C traceparent."""
+    """Return the trace id from the event's W3C traceparent, if it has one."""
     traceparent = event["meta"].get("traceparent")
     return traceparent.split("-")[1] if traceparent else None

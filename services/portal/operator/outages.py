@@ -1,4 +1,4 @@
-"""The operator's pages are needed most when a service is down: they show what the others say."""
+"""Lets the operator's pages work while a service is down, by showing the data of the other services."""
 
 from collections.abc import Awaitable
 from typing import TypeVar
@@ -9,7 +9,7 @@ T = TypeVar("T")
 
 
 async def none_if_down(api_call: Awaitable[T]) -> T | None:
-    """None: the service gave no answer, or failed."""
+    """Await an API call. Return None if the service did not respond or failed with a 5xx status."""
     try:
         return await api_call
     except ApiError as problem:

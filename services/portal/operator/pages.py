@@ -1,4 +1,4 @@
-"""The addresses of the pages for those who run the installation."""
+"""The routes of the pages for operators and auditors."""
 
 from services.portal.operator.acts import act_page, acts_page, download_act_archive
 from services.portal.operator.audit import audit_page, case_access_log_page, case_history_page, person_access_log_page

@@ -1,4 +1,4 @@
-"""People and what they may do: officials by name, posts that nobody holds, and one of them with their roles."""
+"""The operator's pages for people: the list of officials, the vacant posts, and one person with their roles."""
 
 import asyncio
 from itertools import groupby
@@ -15,7 +15,7 @@ ACCOUNTS_PATH = f"{INTAKE_API}/accounts"
 
 
 async def people_page(visit: Visit) -> Response:
-    """Officials by name, a page at a time. Sent a name or a number, whoever it means: neither stands in an address."""
+    """List officials by name, or search by name or number. The search text is posted, so it never appears in a URL."""
     search_text = (await visit.read_form()).get("who", "").strip()
     try:
         if search_text:
@@ -49,7 +49,7 @@ async def _render_people(
 
 
 def find_vacant_posts(posts: list[dict[str, Any]]) -> list[tuple[str, dict[str, str]]]:
-    """What nobody is, place by place: each role with the choice of a form that gives it."""
+    """Return the vacant roles of each workplace, each with the form value that grants the role."""
     empty = [post for post in posts if not post["people"]]
     return [
         (place, {p["role_name"]: _grant_form_value(p) for p in place_posts})

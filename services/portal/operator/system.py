@@ -1,5 +1,6 @@
-"""The operator's first page: what stands still and can be taken up again, what is still to be done before work can begin, how the
-services are, which acts are in force."""
+"""The operator's start page: stuck events that can be retried, remaining setup, service health and the acts in
+force.
+"""
 
 import asyncio
 from collections.abc import Mapping
@@ -42,7 +43,7 @@ async def system_page(visit: Visit) -> Response:
 
 
 async def _retry_dead_letter(visit: Visit, form: Mapping[str, str]) -> None:
-    """What a reader parked of a subject, or a record that couldn't enter."""
+    """Retry a subject's dead-lettered events, or a Kafka record that could not be stored."""
     api = f"/api/{form.get('service')}/v1"
     if "record" in form:
         path = f"{api}/records/parked/{form['record']}/retry"
@@ -52,7 +53,7 @@ async def _retry_dead_letter(visit: Visit, form: Mapping[str, str]) -> None:
 
 
 async def _fetch_service_status(visit: Visit, name: str) -> ServiceStatus:
-    """How it is, and all that stands still there: parked, late, or waiting behind such."""
+    """Fetch a service's readiness and its stuck work: dead letters, deferred events and late checks."""
     api = f"/api/{name}/v1"
     api_calls = (visit.api.get(f"{api}/{path}") for path in ("parked?waiting=true", "records/parked", "checks/late"))
     ready, responses = await asyncio.gather(_fetch_readiness(visit, api), none_if_down(asyncio.gather(*api_calls)))
@@ -68,7 +69,10 @@ async def _fetch_service_status(visit: Visit, name: str) -> ServiceStatus:
 
 
 async def _fetch_readiness(visit: Visit, api: str) -> ServiceStatus:
-    """One that isn't answers 503 with what fails; for one that is gone the door answers, or nobody."""
+    """Fetch a service's readiness.
+
+    An unready service returns 503 with the failing checks; no valid answer means not ready.
+    """
     try:
         body = (await visit.api.http.get(f"{visit.api.base_url}{api}/ready")).json()
     except (httpx.TransportError, ValueError):

@@ -1,4 +1,4 @@
-"""What led to what: the facts of a case, or of anything else, as a tree by cause, with all that failed or waits."""
+"""The trace pages: a subject's events as a causal tree, with every failed or deferred delivery."""
 
 import asyncio
 import re
@@ -15,13 +15,13 @@ from services.portal.visit import Visit
 TRACE_ID_PATTERN = re.compile(
     r"(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{16}-[0-9a-f]{2})?|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 )
-"""A trace, a whole traceparent, or a correlation id."""
+"""Matches a trace id, a full traceparent, or a correlation id."""
 DELIVERY_GRACE = timedelta(seconds=5)
-"""What is younger needn't have come everywhere."""
+"""An event younger than this may not have reached every service yet."""
 
 
 async def trace_search_page(visit: Visit) -> Response:
-    """By the number of a case, or by what a log line, an error or a span names."""
+    """Find a subject by case number, or by an id taken from a log line, an error or a span."""
     search_text = visit.request.query_params.get("of", "").strip()
     subjects, id_match = [], TRACE_ID_PATTERN.fullmatch(search_text.lower())
     if id_match:
@@ -85,8 +85,10 @@ async def trace_page(visit: Visit) -> Response:
 
 
 def build_causal_chain(event: EventJson, children: ChildrenByParent, cause: EventJson | None = None) -> list[EventJson]:
-    """The fact, and what followed, one from the other. Of several that it led to the longest line goes on, and the others stand
-    `beside` it: so a case of months isn't indented to nothing."""
+    """Return the event followed by the longest chain of events that it caused.
+
+    Shorter chains are attached under `beside`, so that a long case is not indented off the page.
+    """
     chains = [build_causal_chain(other, children, event) for other in children.get(event["id"], [])]
     longest = max(chains, key=len, default=[])
     is_automatic = cause is not None and event["trace"] and cause["trace"] == event["trace"]

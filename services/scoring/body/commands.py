@@ -1,4 +1,4 @@
-"""What commands about state bodies bring."""
+"""Request models for commands on state bodies."""
 
 import re
 from typing import Annotated
@@ -17,11 +17,14 @@ Bin = Annotated[
     Field(json_schema_extra={"pattern": TWELVE_DIGITS_PATTERN}, examples=["990140000384"]),
 ]
 PRINTABLE_PATTERN = re.compile("[ -~\u00a0-\u017f\u0400-\u052f\u2010-\u2027\u2116]*")
-"""Latin and Cyrillic letters, digits and punctuation: what the font of the papers has."""
+"""Characters that the documents' font can print: Latin and Cyrillic letters, digits and punctuation."""
 
 
 def validate_printable(name: str) -> str:
-    """A body's name is signed and stands on its sheet's papers. Raises CantBePrinted."""
+    """Raise CantBePrinted if the font lacks a character.
+
+    A body's name is signed and printed on its evaluation sheet.
+    """
     if not PRINTABLE_PATTERN.fullmatch(name):
         raise CantBePrinted
     return name
@@ -31,7 +34,7 @@ PrintableText = Annotated[ShortText, AfterValidator(validate_printable)]
 
 
 class GivenNames(Command):
-    """The official name in the three languages, a line each."""
+    """A state body's official name in Kazakh, Russian and English, each on one line."""
 
     kk: PrintableText
     ru: PrintableText

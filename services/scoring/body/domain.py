@@ -1,6 +1,6 @@
-"""A state body whose managing of state property is evaluated."""
+"""StateBody aggregate: a government body whose management of state property is evaluated."""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (events carry more fields than the aggregate stores)
 
 from datetime import datetime
 from enum import StrEnum
@@ -12,11 +12,11 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.procedure.basics import Names
 
 ID_NAMESPACE = UUID("6f0b1c58-2a64-5d3e-9d0c-47b1f2022047")
-"""Ids that follow from what they name: the same body, the same evaluation, whoever registers or opens it."""
+"""UUID namespace for deterministic ids, so that a body or evaluation gets the same id whoever creates it."""
 
 
 class BodyKind(StrEnum):
-    """Whom the sheet's heading names (order 47, annex 2)."""
+    """Kinds of evaluated body, as named in the heading of the evaluation sheet (order 47, annex 2)."""
 
     SECTOR_BODY = "sector-body"
     LOCAL_EXECUTIVE_BODY = "local-executive-body"
@@ -24,7 +24,7 @@ class BodyKind(StrEnum):
 
 
 class StateBody(Aggregate):
-    """A sector's authorised body, a local executive body, or an akim's apparatus."""
+    """An evaluated body: the authorised body of a sector, a local executive body, or an akim's (governor's) office."""
 
     class Registered(Aggregate.Created):
         body: UUID
@@ -51,7 +51,7 @@ class StateBody(Aggregate):
         self.body, self.bin, self.name, self.kind = body, bin, name, kind
 
     def rename(self, name: Names, kind: BodyKind, at: datetime) -> None:
-        """What it is called and is from now on; the same again changes nothing."""
+        """Change the body's name and kind. Record no event if they are unchanged."""
         if (name, kind) != (self.name, self.kind):
             self._renamed(name, kind, at)
 

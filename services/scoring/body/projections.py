@@ -1,4 +1,4 @@
-"""The registered state bodies, one row each."""
+"""Read model of the registered state bodies, with one row per body."""
 
 from uuid import UUID
 
@@ -20,7 +20,7 @@ LIST_BODIES_SQL = (
 
 
 class BodyShown(BaseModel):
-    """A state body; its id is what grants name."""
+    """A registered state body. Role grants refer to it by `id`."""
 
     id: UUID
     bin: str
@@ -29,7 +29,7 @@ class BodyShown(BaseModel):
 
 
 async def list_bodies(pool: DbPool, body_ids: list[UUID] | None) -> list[BodyShown]:
-    """These bodies (None: all), by BIN."""
+    """Return the bodies with these ids, or all bodies for None, ordered by BIN."""
     rows = await pool.fetch(LIST_BODIES_SQL, body_ids)
     return [BodyShown(**{**r, "name": Names.model_validate_json(r["name"])}) for r in rows]
 

@@ -1,4 +1,4 @@
-"""State bodies as forms offer them, each a choice of a JSON Schema."""
+"""Response schemas that present state bodies as form options, each shaped as a JSON Schema choice."""
 
 from typing import Any
 
@@ -16,7 +16,7 @@ class BodyOption(BaseModel):
 
 
 class RoleOption(BaseModel):
-    """A role that somebody can hold for a body."""
+    """Form option for granting a role that is scoped to one state body."""
 
     const: dict[str, Any] = Field(description="As `grants` of an account have it")
     title: str = Field(description="The body", examples=["Денсаулық сақтау басқармасы"])

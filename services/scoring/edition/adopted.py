@@ -1,4 +1,4 @@
-"""Editions as evaluations use them: adopted when the first one opens, read from the service's own log ever after."""
+"""Store and load editions of the scoring scale. An edition is copied into the event store when first used."""
 
 import json
 from collections.abc import Iterable
@@ -11,7 +11,7 @@ from shared.kernel.store.event_store import EventStore
 
 
 async def adopt_edition(work: UnitOfWork, edition: ScaleEdition) -> None:
-    """Keep the edition with the facts. Adopted before: nothing changes."""
+    """Save the edition in the event store, unless it is already there."""
     if await work.find(AdoptedEdition, AdoptedEdition.create_id(edition.digest)) is None:
         work.save(AdoptedEdition(edition.digest, edition.text, work.now))
 
@@ -21,14 +21,14 @@ async def load_edition(work: UnitOfWork, digest: str) -> ScaleEdition:
 
 
 async def load_editions(store: EventStore, digests: Iterable[str]) -> dict[str, ScaleEdition]:
-    """The editions of these digests, by digest."""
+    """Load the adopted editions with these digests, keyed by digest."""
     rows = await store.read_streams(map(AdoptedEdition.create_id, set(digests)))
     editions = [parse_edition(json.loads(row.data)["text"]) for row in rows]
     return {edition.digest: edition for edition in editions}
 
 
 def require_scored_row(edition: ScaleEdition, part: str, row: str | None) -> None:
-    """Raises UnknownRow unless it is a scored row of the part, or none is asked for."""
+    """Raise UnknownRow if `row` is given and is not a scored row of this part of the sheet."""
     numbers = [part_row.number for part_row in edition.rows(part)]
     if row is not None and row not in numbers:
         raise UnknownRow(rows=numbers)

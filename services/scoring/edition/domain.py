@@ -1,6 +1,6 @@
-"""An edition of the evaluation's data as it was first used here: kept with the facts, so that a sheet can be told years later."""
+"""AdoptedEdition aggregate: a stored copy of the scoring rules, so that a sheet can be reproduced years later."""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (events carry more fields than the aggregate stores)
 
 from datetime import datetime
 
@@ -11,7 +11,7 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class AdoptedEdition(Aggregate):
-    """One edition; its digest names it."""
+    """An edition of the scoring rules as first used by this installation, identified by its digest."""
 
     class Adopted(Aggregate.Created):
         digest: str

@@ -1,10 +1,10 @@
-"""What is reported for an evaluation: its opening, the files that are imported, its closing.
+"""First phase of the Evaluation aggregate: opening, file imports, and closing of reporting.
 
-The facts stand in the organisations' own streams; whoever reports stands on this one, so that closing and reporting can't
-pass each other.
+Facts are stored in each organisation's own stream. A report locks the evaluation's stream and checks its version, so
+reporting cannot race with closing.
 """
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (events carry more fields than the aggregate stores)
 
 from datetime import datetime
 from enum import StrEnum
@@ -26,7 +26,7 @@ from shared.procedure.basics import Names
 
 @published_as("services__scoring__evaluation__collecting__Stage")
 class Stage(StrEnum):
-    """What the evaluation has come to."""
+    """Stage of an evaluation's lifecycle."""
 
     OPEN = "open"
     CLOSED = "closed"
@@ -36,7 +36,7 @@ class Stage(StrEnum):
 
 
 class FileTaken(BaseModel):
-    """What a file brought."""
+    """Summary of an imported file: its digest and how many rows, organisations and facts it held."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -48,7 +48,7 @@ class FileTaken(BaseModel):
 
 
 class CollectionPhase(Aggregate):
-    """One sheet to be: body, period, part."""
+    """Base of the Evaluation aggregate for one body, period and part. It handles opening, imports and closing."""
 
     is_lockable = True
 
@@ -121,7 +121,10 @@ class CollectionPhase(Aggregate):
             raise ReportingClosed(stage=self.stage)
 
     def begin_import(self, file: str, rows: int, at: datetime) -> None:
-        """The first part of a file is being taken. The same file goes on; another one waits."""
+        """Record that the import of a file has started.
+
+        The same file may resume; any other file is refused meanwhile.
+        """
         self.require_open()
         self.require_no_other_import(file)
         if self.importing is None:
@@ -132,19 +135,21 @@ class CollectionPhase(Aggregate):
             raise OtherImportUnderWay(file=self.importing)
 
     def complete_import(self, taken: FileTaken, by: Side, at: datetime) -> FileTaken:
-        """The file was taken whole: from this side it changes nothing any more, whatever is corrected later. Completed
-        before: what it brought then."""
+        """Record that a file was fully imported, and return the summary of its first import.
+
+        If the same side sends the file again, nothing changes, so later corrections are not overwritten.
+        """
         if (by, taken.file) not in self.imported_files:
             self._import_completed(taken, by, at)
         return self.imported_files[by, taken.file]
 
     def abandon_import(self, reason: str, at: datetime) -> None:
-        """A file that nobody can give again: what was taken of it stays reported."""
+        """Give up an unfinished import whose file cannot be sent again. The facts imported so far remain."""
         if self.importing:
             self._import_abandoned(self.importing, reason, at)
 
     def close(self, at: datetime) -> None:
-        """Nothing is reported from here on. Closed already: nothing changes."""
+        """Stop accepting facts. Do nothing if already closed; raise OtherImportUnderWay during an import."""
         if self.stage is Stage.OPEN:
             if self.importing:
                 raise OtherImportUnderWay(file=self.importing)

@@ -1,4 +1,4 @@
-"""What commands on an evaluation bring."""
+"""Request models for commands on an evaluation."""
 
 from typing import Annotated
 from uuid import UUID
@@ -21,7 +21,7 @@ class OpenEvaluation(Command):
 
 
 class OpenEvaluations(Command):
-    """Each body in each part."""
+    """Request to open an evaluation for every combination of the given bodies and parts."""
 
     period: int = Field(ge=1992, le=9998, examples=[2022])
     bodies: tuple[UUID, ...] = Field(min_length=1, max_length=200)
@@ -33,6 +33,8 @@ class GiveReason(Command):
 
 
 class Object(Command):
+    """Request to file an objection to the sheet, optionally about one row or one organisation."""
+
     ground: str = Field(max_length=64, examples=["fact-wrong"])
     words: Text = Field(description="What is wrong; names no person")
     row: str | None = Field(None, max_length=8, examples=["3.1"])

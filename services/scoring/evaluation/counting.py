@@ -1,7 +1,7 @@
-"""The sheet of an evaluation as the organisations' standings count up to it.
+"""Compute an evaluation's sheet from the organisations' standings in the read model.
 
-What belongs together is read in one transaction (`at_once`): by statements apart the count would be of one moment, and the
-digest of what was counted of another.
+Related queries run in one snapshot (`read_snapshot`). Otherwise the counts and the digest of the facts could describe
+different moments.
 """
 
 import json
@@ -23,22 +23,25 @@ from shared.kernel.postgres.connections import ALLOW_SEQSCAN_SQL
 from shared.kernel.postgres.pool import DbConnection, DbPool, Queryable
 
 MAX_LISTED_ORGANISATIONS = 100
-"""How many organisations a sheet names with each row; all of them are listed in pages."""
+"""How many organisations a sheet response lists per row. The full list has its own paginated route."""
 
 StandingPredicate = Callable[[Standing, Standing | None], bool]
 
 
 @dataclass(frozen=True)
 class CountedSheet:
-    """A sheet with the number of organisations that there are; `lacking`: by how many organisations a row that can't be scored
-    waits for a fact, one where there is no organisation at all."""
+    """A computed sheet with its number of organisations.
+
+    `missing_counts` gives, for each row that cannot be scored, how many organisations lack a fact (1 if there are no
+    organisations at all).
+    """
 
     sheet: Sheet
     organisations: int
     missing_counts: dict[str, int]
 
     def to_figures(self, facts_digest: str) -> Figures:
-        """What is kept and signed. Raises FactsMissing: nothing is scored in silence."""
+        """Return the figures to store and sign. Raises FactsMissing, because a gap must never be scored silently."""
         if self.sheet.total is None:
             raise FactsMissing(rows=sorted(self.missing_counts), facts=sum(self.missing_counts.values()))
         rows = tuple(SignedRow.model_validate(row, from_attributes=True) for row in self.sheet.rows)
@@ -49,7 +52,7 @@ class CountedSheet:
 
 @asynccontextmanager
 async def read_snapshot(pool: DbPool) -> AsyncIterator[DbConnection]:
-    """A connection that reads everything as it was when it began."""
+    """Yield a read-only connection on which all queries see the same snapshot."""
     async with pool.acquire() as connection, connection.transaction(isolation="repeatable_read", readonly=True):
         await connection.execute(ALLOW_SEQSCAN_SQL)
         yield connection
@@ -58,7 +61,7 @@ async def read_snapshot(pool: DbPool) -> AsyncIterator[DbConnection]:
 async def count_sheet(
     connection: Queryable, edition: ScaleEdition, evaluation: Evaluation, max_listed: int = MAX_LISTED_ORGANISATIONS
 ) -> CountedSheet:
-    """The sheet as it stands; rows name the first organisations that decided them, or whose facts they wait for."""
+    """Compute the current sheet. Each row lists the first organisations that decided it or whose facts are missing."""
     rows = edition.rows(evaluation.part)
     groups = await projections.count_standing_groups(connection, evaluation.evaluation, rows, max_listed)
     tallies = {number: standings.tally_groups(row_groups) for number, row_groups in groups.items()}
@@ -86,7 +89,9 @@ async def count_sheet(
 
 
 def _choose_listing_predicate(row_outcome: Outcome | None, tally: Tally) -> StandingPredicate:
-    """Whom a row names: those that decided it, or where it can't be scored those that lack a fact."""
+    """Return the test for which organisations a row lists: those that decided it or, if unscored, those lacking a
+    fact.
+    """
     if row_outcome:
         return row_outcome.is_decided_by
     last_year_too = needs_last_year(tally)

@@ -1,6 +1,6 @@
-"""The evaluation of one state body for one period in one part of the sheet, from its opening to its approval."""
+"""Evaluation aggregate: one state body, one period and one part of the sheet, from opening to approval."""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (events carry more fields than the aggregate stores)
 
 from datetime import datetime
 from typing import Self
@@ -18,10 +18,13 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class Evaluation(ReviewPhase):
-    """One sheet: figures that follow from the facts, the body's objections, the authority's approval."""
+    """Evaluation of one state body: the computed figures, the body's objections and the authority's approvals."""
 
     class Approved(Aggregate.Event):
-        """`text` is what was signed: kept, for a later program would write the same figures otherwise."""
+        """The sheet was approved.
+
+        `text` stores exactly what was signed, since a later release might serialise it differently.
+        """
 
         by: UUID
         text: str
@@ -42,13 +45,18 @@ class Evaluation(ReviewPhase):
     # -- rules
 
     def reopen(self, by: UUID, reason: str, at: datetime) -> None:
-        """Facts are reported or settled anew; what was computed falls, what was objected stays, and what was approved stays a
-        version of its own."""
+        """Reopen the evaluation for reporting.
+
+        The computed figures are discarded; objections and approved versions remain.
+        """
         if self.stage is not Stage.OPEN:
             self._reopened(by, reason, at)
 
     def approve(self, by: UUID, digest: str, at: datetime) -> None:
-        """The authority signs this very digest, once nobody may object any more and everything is answered."""
+        """Approve the sheet with exactly this digest.
+
+        Every objection must be answered, upheld ones must be corrected, and the objection period must be over.
+        """
         if self.stage is Stage.APPROVED and self.approvals[-1].digest == digest:
             return
         self.require_sent()
@@ -65,17 +73,17 @@ class Evaluation(ReviewPhase):
 
     @property
     def version_number(self) -> int:
-        """Of the version that is being made, or stands approved."""
+        """Number of the sheet version that is in progress or currently approved."""
         return len(self.approvals) + (self.stage is not Stage.APPROVED)
 
     @property
     def approval(self) -> Approval | None:
-        """The one that stands; a version that is being corrected doesn't."""
+        """The current approval, or None if the evaluation is not approved or has been reopened."""
         return self.approvals[-1] if self.stage is Stage.APPROVED else None
 
     @property
     def signed_sheet(self) -> SignedSheet:
-        """What the present figures say: what was signed, or is to be signed. Raises NotComputed."""
+        """The sheet that was signed or is ready to be signed. Raises NotComputed if there are no figures."""
         if self.approval:
             return self.approval.signed_sheet
         if self.figures is None or self.name is None:

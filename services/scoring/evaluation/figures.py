@@ -1,4 +1,4 @@
-"""The figures of a sheet as they are kept and signed: one digest over them and over the facts that they follow from."""
+"""The figures of a sheet as stored and signed. One digest covers the figures and the facts behind them."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -16,7 +16,9 @@ class FrozenModel(BaseModel):
 
 
 class Scored(FrozenModel):
-    """A scored row. `organisations`: how many decided it; `assumed`: how many stand by an assumed fact."""
+    """A scored row. `organisations` counts those that decided its outcome; `assumed` counts those with an assumed
+    fact.
+    """
 
     number: str
     criterion: Names
@@ -30,13 +32,13 @@ class Scored(FrozenModel):
 
 
 class SignedRow(Scored):
-    """A scored row with the first of the organisations that decided it, by BIN."""
+    """A scored row as signed. `named` holds the BINs of the first organisations that decided its outcome."""
 
     named: tuple[str, ...]
 
 
 class Figures(FrozenModel):
-    """A computed sheet. `facts`: digest over the digests of the organisations' facts, in the order of their BINs."""
+    """A computed sheet. `facts` is a digest of the organisations' fact digests, in BIN order."""
 
     rows: tuple[SignedRow, ...]
     total: int
@@ -46,8 +48,10 @@ class Figures(FrozenModel):
 
 
 class SignedSheet(FrozenModel):
-    """What is signed: whose figures, for when, under which edition; for a correction what it corrects and why. `name`: of the
-    body as the figures were computed, `body` its BIN."""
+    """The content that is signed: body, period, edition and figures, and for a correction its target and reason.
+
+    `body` is the body's BIN. `name` is its name when the figures were computed.
+    """
 
     evaluation: UUID
     body: str
@@ -62,7 +66,7 @@ class SignedSheet(FrozenModel):
 
     @property
     def text(self) -> str:
-        """Canonical JSON, byte for byte what the digest is taken of."""
+        """Canonical JSON of the sheet. The digest is taken of exactly this text."""
         return canonical(self.model_dump(mode="json"))
 
     @property
@@ -72,7 +76,7 @@ class SignedSheet(FrozenModel):
 
 @dataclass(frozen=True)
 class Approval:
-    """A version that was approved, and stays so: `text` is what was signed, byte for byte."""
+    """An approved, immutable version of the sheet. `text` is exactly what was signed."""
 
     number: int
     text: str
@@ -82,5 +86,5 @@ class Approval:
 
     @cached_property
     def signed_sheet(self) -> SignedSheet:
-        """What the text says, as far as it is understood today."""
+        """The signed text, parsed with the current model."""
         return SignedSheet.model_validate_json(self.text)

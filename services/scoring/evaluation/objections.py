@@ -1,4 +1,4 @@
-"""Objections of the evaluated body: for how long and on which grounds they may come. Data, assumed."""
+"""Objections of the evaluated body. Their time limit and grounds are assumptions, configured in objections.yaml."""
 
 from datetime import datetime
 from functools import cache
@@ -17,7 +17,7 @@ from shared.procedure.basics import Names
 
 
 class ObjectionRules(BaseModel):
-    """The term in working days, counted by the act's calendar, and the grounds by their codes."""
+    """The time limit for objections, in working days of the act's calendar, and the allowed grounds by code."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -26,7 +26,7 @@ class ObjectionRules(BaseModel):
     grounds: dict[str, Names]
 
     def calculate_deadline(self, sent: datetime, act: Act) -> Due:
-        """Until when the body may object to what was sent to it then."""
+        """Return the deadline for objecting to a sheet that was sent at this time."""
         return compute_deadline(sent, Term(working_days=self.working_days), get_calendar(act.zone, act.calendar))
 
 
@@ -36,7 +36,7 @@ def load_objection_rules() -> ObjectionRules:
 
 
 class Answer(BaseModel):
-    """The authority's answer. What is upheld is put right before anything is approved."""
+    """The authority's answer to an objection. If it is upheld, the figures must change before approval."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -47,8 +47,10 @@ class Answer(BaseModel):
 
 
 class Objection(BaseModel):
-    """What the body objects to: a row, an organisation, or the sheet as a whole. `against`: the digest of that sheet, as it
-    was to be signed; `title`: what the ground was called then."""
+    """The body's objection to a row, an organisation or the whole sheet.
+
+    `against` is the digest of the sheet objected to. `title` is the ground's name at that time.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -68,5 +70,5 @@ class Objection(BaseModel):
         return self.answer is not None and self.answer.upheld
 
     def is_duplicate_of(self, other: "Objection") -> bool:
-        """Whether it says of the same sheet what the other said."""
+        """Return True if both objections have the same content and target the same sheet."""
         return self.model_copy(update={"number": other.number, "at": other.at, "answer": other.answer}) == other

@@ -1,4 +1,4 @@
-"""Evaluations, one row each: what stage they are at, and what stands approved."""
+"""Read model of evaluations, one row each, with the stage and the latest approved result."""
 
 from datetime import datetime
 from typing import Any, Literal
@@ -49,11 +49,14 @@ NEXT_STEP_BY_STAGE: dict[Stage, NextStep] = {
     Stage.APPROVED: "nothing",
 }
 STEPS_NEEDING_ALL_FACTS = ("closing", "computation")
-"""What is done once no fact is missing."""
+"""Steps that are shown as next only when no fact is missing."""
 
 
 class Line(BaseModel):
-    """One evaluation. `computed`: the total of the figures under way; `total`, `max`: of the version that stands approved."""
+    """An evaluation in a list.
+
+    `computed` is the current computed total; `total` and `max` are from the latest approval.
+    """
 
     id: UUID
     body: UUID
@@ -76,7 +79,7 @@ class Line(BaseModel):
 
 
 class Ranked(BaseModel):
-    """A body's place among all that were approved for the period and part; equal totals share a place."""
+    """A body's rank among all approved evaluations of a period and part. Equal totals share a rank."""
 
     place: int
     body: UUID
@@ -89,7 +92,7 @@ class Ranked(BaseModel):
 
 
 class Period(BaseModel):
-    """What was approved for a period, row by row."""
+    """A body's approved result for one period, with its scored rows."""
 
     period: int
     evaluation: UUID
@@ -108,7 +111,7 @@ async def list_evaluations(
     limit: int,
     now: datetime,
 ) -> Page[Line]:
-    """Of these bodies (None: all), the newest period first."""
+    """Return one page of evaluations of these bodies (None for all), newest period first."""
     after = decode_cursor(cursor, tuple[int, UUID]) if cursor else (None, None)
     rows = await pool.fetch(LIST_EVALUATIONS_SQL, bodies, period, part, stage, *after, limit + 1)
     items = [
@@ -124,7 +127,7 @@ async def list_evaluations(
 
 
 async def list_opened_keys(pool: DbPool) -> set[tuple[int, UUID, str]]:
-    """Period, body and part of each."""
+    """Return the (period, body, part) of every evaluation."""
     return {tuple(r) for r in await pool.fetch("select period, body, part from views.evaluations")}
 
 
@@ -146,7 +149,7 @@ async def rank_bodies(pool: DbPool, period: int | None, part: str) -> list[Ranke
 
 
 async def list_approved_periods(pool: DbPool, body: UUID, part: str) -> list[Period]:
-    """What was approved of a body in this part, the oldest first."""
+    """Return a body's approved results in one part, oldest period first."""
     records = await pool.fetch(APPROVED_PERIODS_SQL, body, part)
     return [
         Period(
@@ -173,7 +176,10 @@ def _derive_next_step(evaluation: Evaluation) -> NextStep:
 
 
 def _refine_next_step(line: Line, has_missing_facts: bool | None, now: datetime) -> NextStep | None:
-    """`lacks`: None without any organisation."""
+    """Adjust the stored next step for missing facts and the clock.
+
+    `has_missing_facts` is None without organisations.
+    """
     if line.awaits in STEPS_NEEDING_ALL_FACTS and has_missing_facts is not False:
         return "missing-facts" if has_missing_facts else "facts"
     return "approval" if line.awaits == "body" and line.due and line.due < now else line.awaits

@@ -1,10 +1,10 @@
-"""Why something can't be done in an evaluation."""
+"""Errors for commands on an evaluation."""
 
 from shared.refusal import NotFound, Refused
 
 
 class NoEditionThen(Refused):
-    """No evaluation at hand was in force at the end of this period."""
+    """No installed edition of the scoring rules was in force at the end of this period."""
 
     status = 422
     field = "/period"
@@ -12,7 +12,7 @@ class NoEditionThen(Refused):
 
 
 class PeriodNotOver(Refused):
-    """A period is evaluated once its last day has passed."""
+    """The period cannot be evaluated until its last day has passed."""
 
     status = 422
     field = "/period"
@@ -28,49 +28,49 @@ class UnknownPart(Refused):
 
 
 class ReportingClosed(Refused):
-    """The evaluation takes no facts at this stage."""
+    """The evaluation does not accept facts at its current stage."""
 
     param_names = ("stage",)
 
 
 class StillOpen(Refused):
-    """Facts are still being reported; figures come after the closing."""
+    """Figures cannot be computed until reporting is closed."""
 
 
 class OtherImportUnderWay(Refused):
-    """A file is being imported and hasn't been taken whole."""
+    """The import of a file has started and is not complete."""
 
     param_names = ("file",)
     is_temporary = True
 
 
 class FactsMissing(Refused):
-    """Rows can't be scored: facts are missing or contradict each other. Nothing is scored as none or as the most in silence."""
+    """Some rows cannot be scored because facts are missing or contradictory. No default score is ever assumed."""
 
     param_names = ("rows", "facts")
     is_temporary = True
 
 
 class NotComputed(Refused):
-    """There are no figures yet."""
+    """The figures have not been computed yet."""
 
 
 class NotSent(Refused):
-    """The body hasn't been sent its sheet."""
+    """The sheet has not been sent to the body yet."""
 
 
 class SentAlready(Refused):
-    """The body has its sheet; other figures come by taking the evaluation up again, with a reason."""
+    """The sheet was already sent to the body. To change the figures, reopen the evaluation with a reason."""
 
 
 class ObjectionsOver(Refused):
-    """The term for objections has ended, or the body has agreed."""
+    """Objections are no longer accepted: the deadline has passed or the body has agreed."""
 
     param_names = ("due",)
 
 
 class GroundNotListed(Refused):
-    """An objection has one of the grounds of the data."""
+    """The objection's ground is not one of the configured grounds."""
 
     status = 422
     field = "/ground"
@@ -78,43 +78,43 @@ class GroundNotListed(Refused):
 
 
 class NoSuchObjection(NotFound):
-    """The body made no objection of this number."""
+    """The evaluation has no objection with this number."""
 
 
 class AnsweredAlready(Refused):
-    """The objection was answered otherwise before."""
+    """The objection already has a different answer."""
 
 
 class ObjectionsUnanswered(Refused):
-    """Objections have to be answered first."""
+    """All objections must be answered before approval."""
 
     param_names = ("numbers",)
     is_temporary = True
 
 
 class ObjectionUpheld(Refused):
-    """An objection was upheld, and the figures that it was made against stand unchanged."""
+    """An objection was upheld, but the figures it challenged have not changed."""
 
     param_names = ("numbers",)
     is_temporary = True
 
 
 class ObjectionsMayCome(Refused):
-    """The body may still object, and hasn't agreed."""
+    """The sheet cannot be approved yet: the objection period is still running and the body has not agreed."""
 
     param_names = ("due",)
     is_temporary = True
 
 
 class FiguresChanged(Refused):
-    """What was signed isn't the present figures of this evaluation."""
+    """The confirmed digest does not match the evaluation's current figures."""
 
     param_names = ("expected",)
 
 
 class EvaluationIsApproved(Refused):
-    """An approved evaluation stands; a correction is a new version with its reason."""
+    """An approved evaluation cannot be changed. Reopen it with a reason to create a corrected version."""
 
 
 class NoSuchVersion(NotFound):
-    """No version of this number was approved."""
+    """The evaluation has no approved version with this number."""

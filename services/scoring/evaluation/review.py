@@ -1,9 +1,9 @@
-"""Figures that follow from the facts, and what the body objects to them once it is sent its sheet.
+"""Second phase of the Evaluation aggregate: computing the figures, sending the sheet and handling objections.
 
-Objections stay when an evaluation is taken up again: none is got rid of unanswered, nor by computing the same anew.
+Objections survive a reopening, so neither reopening nor recomputing the same figures can remove one.
 """
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (events carry more fields than the aggregate stores)
 
 from datetime import datetime
 from uuid import UUID
@@ -31,7 +31,10 @@ from shared.procedure.basics import Names
 
 
 class ReviewPhase(CollectionPhase):
-    """The figures under way, of a body that was called `name` when they were computed."""
+    """Base of the Evaluation aggregate that handles figures and objections.
+
+    `name` is the body's name at computation.
+    """
 
     class Computed(Aggregate.Event):
         name: Names
@@ -57,7 +60,7 @@ class ReviewPhase(CollectionPhase):
     # -- rules
 
     def compute(self, name: Names, figures: Figures, at: datetime) -> None:
-        """The same figures again change nothing."""
+        """Record the computed figures. Recording the same figures again changes nothing."""
         if self.stage is Stage.OPEN:
             raise StillOpen
         if (self.name, self.figures) != (name, figures):
@@ -66,7 +69,7 @@ class ReviewPhase(CollectionPhase):
             self._computed(name, figures, at)
 
     def send(self, due: datetime, zone: str, at: datetime) -> None:
-        """The body has its sheet and may object until then; `zone`: of the act, in whose time the term is told."""
+        """Send the sheet to the body, which may object until `due`. The deadline is shown in the act's time `zone`."""
         if self.stage in (Stage.OPEN, Stage.CLOSED):
             raise NotComputed
         if self.stage is Stage.COMPUTED:
@@ -74,13 +77,13 @@ class ReviewPhase(CollectionPhase):
             self._sent(due, zone, at)
 
     def agree(self, by: UUID, at: datetime) -> None:
-        """The body has nothing to object: nobody has to wait for the term."""
+        """Record that the body has no objections, so that approval need not wait for the deadline."""
         self.require_sent()
         if not self.agreed:
             self._agreed(by, at)
 
     def add_objection(self, objection: Objection) -> None:
-        """The same objection to the same sheet again changes nothing."""
+        """Record an objection. Repeating the same objection to the same sheet changes nothing."""
         self.require_sent()
         if any(objection.is_duplicate_of(existing) for existing in self.objections):
             return
@@ -89,7 +92,7 @@ class ReviewPhase(CollectionPhase):
         self._objected(objection)
 
     def answer_objection(self, number: int, answer: Answer) -> None:
-        """At any stage before the approval, so that one to a sheet that has fallen meanwhile is answered as well."""
+        """Record the answer to an objection. It is allowed at any stage before approval, also after a reopening."""
         self._require_not_approved()
         objection = next((o for o in self.objections if o.number == number), None)
         if objection is None:
@@ -102,7 +105,7 @@ class ReviewPhase(CollectionPhase):
     # -- reading
 
     def is_objection_period_over(self, at: datetime) -> bool:
-        """Of the sheet that was sent: the body has agreed, or its term is over."""
+        """Return True if the body has agreed to the sent sheet or the deadline for objections has passed."""
         return self.agreed or (self.due is not None and at > self.due)
 
     @property
@@ -111,10 +114,10 @@ class ReviewPhase(CollectionPhase):
 
     @property
     def uncorrected_objections(self) -> list[int]:
-        """Upheld objections, while the figures are those that they were made against."""
+        """Numbers of the upheld objections whose challenged figures are still the current ones."""
         return [o.number for o in self.objections if o.upheld and self.figures_by_objection[o.number] == self.figures]
 
-    # -- inside
+    # -- preconditions
 
     def require_sent(self) -> None:
         self._require_not_approved()

@@ -1,4 +1,4 @@
-"""An evaluation as those see it who take part in it."""
+"""Response schemas for a single evaluation."""
 
 from datetime import datetime
 from uuid import UUID
@@ -16,7 +16,7 @@ from shared.texts.languages import Language
 
 
 class ApprovalShown(BaseModel):
-    """A version as it was signed: `text` is what `digest` is taken of, byte for byte."""
+    """An approved version of the sheet. `digest` is the hash of exactly this `text`."""
 
     number: int
     digest: str
@@ -28,7 +28,7 @@ class ApprovalShown(BaseModel):
 
 
 class ObjectionShown(BaseModel):
-    """What the body objected to, of this version or an earlier one; objections stay when facts are taken again."""
+    """An objection of the body to this or an earlier version. Objections remain when an evaluation is reopened."""
 
     number: int
     by: UUID
@@ -43,7 +43,7 @@ class ObjectionShown(BaseModel):
 
 
 class ToSign(BaseModel):
-    """The figures under way, as they are to be signed."""
+    """The computed sheet that awaits approval: its version number, digest and canonical text."""
 
     number: int
     digest: str
@@ -51,8 +51,11 @@ class ToSign(BaseModel):
 
 
 class EvaluationShown(BaseModel):
-    """One evaluation. `version` is what If-Match takes; `importing`: SHA-256 of a file that hasn't been taken whole. Reporters
-    aren't shown what the body objected to, nor figures that nobody has approved."""
+    """One evaluation.
+
+    `version` is the value for If-Match. `importing` is the SHA-256 of a file whose import is unfinished. Reporters do
+    not see objections or unapproved figures.
+    """
 
     id: UUID
     body: UUID
@@ -76,7 +79,7 @@ class EvaluationShown(BaseModel):
 def build_evaluation_response(
     evaluation: Evaluation, name: Names, now: datetime, language: Language, *, full_access: bool
 ) -> EvaluationShown:
-    """`whole`: not for a reporter."""
+    """Build the response for one evaluation. Without `full_access`, objections and unapproved figures are left out."""
     awaits_approval = evaluation.figures is not None and evaluation.stage is not Stage.APPROVED
     pending_sheet = evaluation.signed_sheet if awaits_approval and full_access else None
     return EvaluationShown(

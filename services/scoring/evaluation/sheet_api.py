@@ -1,4 +1,4 @@
-"""Sheets over HTTP: as data, on paper, as charts; the ranking of bodies and the comparison of periods."""
+"""HTTP routes for evaluation sheets as JSON, documents and charts, and for rankings and comparisons of periods."""
 
 import asyncio
 from typing import Annotated
@@ -207,13 +207,13 @@ async def get_comparison_chart(
     dependencies=[REQUIRE_OVERSEER],
 )
 async def get_ranking(part: str, request: Request, period: YearQuery = None) -> list[projections.Ranked]:
-    """For everybody who sees evaluations: what is approved is public."""
+    """Rank all bodies. Approved results are public, so evaluated bodies see each other's totals."""
     require_known_part(part)
     return await projections.rank_bodies(get_node(request).store.pool, period, part)
 
 
 async def _load_visible_evaluation(request: Request, caller: Caller, evaluation: UUID) -> tuple[UnitOfWork, Evaluation]:
-    """Raises UnknownEvaluation."""
+    """Load an evaluation that the caller may see in full. Raises UnknownEvaluation otherwise."""
     work = await begin_read_work(request, caller)
     aggregate = await load_evaluation(work, evaluation)
     require_visible_evaluation(caller, aggregate.body)
@@ -230,8 +230,10 @@ async def _load_form(
 async def _load_all_part_forms(
     request: Request, caller: Caller, evaluation: UUID, lang: Language | None
 ) -> list[SheetForm]:
-    """The form that the evaluation's sheet is a part of: every part of it for the same body and period (annex 2), also one
-    that nobody opened. Raises UnknownEvaluation."""
+    """Return the form of every part of the sheet (annex 2) for this evaluation's body and period.
+
+    Parts that were never opened are included, without points. Raises UnknownEvaluation.
+    """
     work, aggregate = await _load_visible_evaluation(request, caller, evaluation)
     parts, language = (await load_edition(work, aggregate.edition)).evaluation.scale.parts, lang or caller.language
     evaluations_by_part = {

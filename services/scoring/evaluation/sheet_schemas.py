@@ -1,4 +1,4 @@
-"""The sheet of an evaluation as it is shown: counted as it stands, or as a version was approved."""
+"""Build an evaluation's sheet for API responses and documents, from the live count or from a stored version."""
 
 from typing import NamedTuple
 from uuid import UUID
@@ -23,11 +23,11 @@ from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
 
 MAX_ORGANISATIONS_IN_DRAFT = 5_000
-"""How many organisations a row that isn't signed may name for a paper."""
+"""How many organisations per row a document may list while the figures are not computed yet."""
 
 
 class SheetVersion(NamedTuple):
-    """Figures that are signed, or to be signed (`approval` is None then)."""
+    """Stored figures of a sheet. `approval` is None if they are not approved yet."""
 
     signed: SignedSheet
     digest: str
@@ -35,7 +35,7 @@ class SheetVersion(NamedTuple):
 
     @property
     def sheet(self) -> Sheet:
-        """As it is signed."""
+        """The sheet, rebuilt from the stored figures."""
         figures = self.signed.figures
         rows = tuple(SheetRow(**dict(row)) for row in figures.rows)
         return Sheet(self.signed.edition, self.signed.part, self.signed.period, rows, figures.max, ())
@@ -49,8 +49,11 @@ class PartOption(BaseModel):
 
 
 class SheetShown(BaseModel):
-    """A sheet. `missing`: the first of the facts that it waits for. `behind`: organisations whose newest facts aren't
-    counted yet. `number`: of the approved version, where one is shown."""
+    """An evaluation sheet.
+
+    `missing` lists the first facts that are still needed. `behind` counts the organisations whose latest facts are not
+    counted yet. `number` is the version number if an approved version is shown.
+    """
 
     evaluation: UUID
     stage: Stage
@@ -85,8 +88,10 @@ def build_part_option(part: str, language: Language) -> PartOption:
 async def build_sheet_response(
     work: UnitOfWork, evaluation: Evaluation, number: int | None, language: Language
 ) -> SheetShown:
-    """The version that was approved under this number; without one the figures that were computed, which are what is signed,
-    or before that the count as it stands. Raises NoSuchVersion."""
+    """Return the approved version with this number. Raises NoSuchVersion.
+
+    Without a number, return the computed figures or, if there are none yet, the live count.
+    """
     version = _select_version(evaluation, number)
     if version:
         sheet, organisations, behind_count = version.sheet, version.signed.figures.organisations, 0
@@ -116,7 +121,7 @@ async def build_sheet_response(
 async def build_sheet_form(
     work: UnitOfWork, evaluation: Evaluation, number: int | None, language: Language
 ) -> SheetForm:
-    """The same for a paper, in the order's form. Raises NoSuchVersion."""
+    """Return the sheet in the official form, for rendering. Versions are chosen as in `build_sheet_response`."""
     edition, version = await load_edition(work, evaluation.edition), _select_version(evaluation, number)
     part, zone = edition.part(evaluation.part), ZoneInfo(edition.evaluation.act.zone)
     if version:
@@ -130,7 +135,7 @@ async def build_sheet_form(
 
 
 async def build_unopened_part_form(work: UnitOfWork, sibling: Evaluation, part: str, language: Language) -> SheetForm:
-    """A part that nobody evaluates, on the paper of another one of the same body and period."""
+    """Return an empty form for a part that was never opened. `sibling` is an evaluation of the same body and period."""
     edition, body = await load_edition(work, sibling.edition), await load_body(work, sibling.body)
     computed_on = sibling.since.astimezone(ZoneInfo(edition.evaluation.act.zone)).date()
     empty = Sheet(edition.digest, part, sibling.period, (), edition.part(part).max, ())
@@ -138,7 +143,7 @@ async def build_unopened_part_form(work: UnitOfWork, sibling: Evaluation, part: 
 
 
 def _build_metadata(evaluation: Evaluation, version: SheetVersion, zone: ZoneInfo) -> SheetMetadata:
-    """The body is called as in what is signed."""
+    """Return the metadata of a stored version. The body's name is the one in the signed text."""
     name, approval = version.signed.name, version.approval
     if approval is None:
         due = evaluation.due.astimezone(zone).date() if evaluation.due else None
@@ -148,8 +153,10 @@ def _build_metadata(evaluation: Evaluation, version: SheetVersion, zone: ZoneInf
 
 
 def _select_version(evaluation: Evaluation, number: int | None) -> SheetVersion | None:
-    """The one asked for, else the one that stands, else the figures under way; None before there are any.
-    Raises NoSuchVersion."""
+    """Return the requested version, else the current approval, else the computed figures, else None.
+
+    Raises NoSuchVersion.
+    """
     approval = evaluation.approval
     if number is not None:
         approval = next((a for a in evaluation.approvals if a.number == number), None)

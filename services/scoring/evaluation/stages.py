@@ -1,4 +1,4 @@
-"""How far an evaluation has come: its stages in their order, each done, under way or still to come."""
+"""Progress indicator of an evaluation: its stages in order, each marked as done, current or ahead."""
 
 from datetime import datetime
 
@@ -16,7 +16,7 @@ ACTOR_BY_STAGE = {
     Stage.SENT: Role.EVALUATED_BODY,
     Stage.APPROVED: Role.EVALUATOR,
 }
-"""Who has something to do then."""
+"""The role that has to act in each stage."""
 
 
 def build_stage_progress(evaluation: Evaluation, now: datetime, language: Language) -> list[Stop]:

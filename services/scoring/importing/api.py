@@ -1,4 +1,4 @@
-"""Files of facts over HTTP: imported, followed, and the empty table to fill in."""
+"""HTTP routes for importing a file of facts, following its progress and downloading the empty template."""
 
 import asyncio
 from typing import Annotated
@@ -27,9 +27,9 @@ from shared.web.table_uploads import build_cell_errors_response
 MAX_UPLOAD_MEGABYTES = 60
 BODY_LIMITS_BY_PATH = {f"{API_PREFIX}/evaluations/[^/]+/imports": MAX_UPLOAD_MEGABYTES}
 IMPORT_LIMITER = ConcurrencyLimit(2, retry_after_seconds=10)
-"""Imports at once in a process; each takes a processor for minutes, and room for its file."""
+"""Limit on concurrent imports per process. Each import uses a CPU core for minutes and disk space for its file."""
 DRY_RUN_FILE = FileTaken(file="", rows=0, organisations=0, facts=0, new=0)
-"""What an import is tried with."""
+"""Placeholder file summary for the dry run of an import."""
 
 router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}/imports", tags=["imports"])
 
@@ -42,10 +42,13 @@ router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}/imports", tags
 async def import_file(
     evaluation: UUID, request: Request, by: ByReportingRole, file: Annotated[UploadFile, File()]
 ) -> Imported:
-    """The same file again changes nothing and is answered as first, with `again`; one that broke off is gone on with."""
+    """Import a file of facts. Sending an imported file again changes nothing and returns the first result with `again`.
+
+    Sending the file of an interrupted import resumes it.
+    """
     if by.optional_key is None:
         await by.execute(handlers.complete_import, evaluation, DRY_RUN_FILE)
-    request.state.body = b""  # the file has it too; a large one isn't held twice for minutes
+    request.state.body = b""  # The upload holds the same bytes. Do not keep a large file in memory twice.
     upload = Upload(get_node(request), by.event_actor, by.actor_context, evaluation, by.idempotency_key)
     try:
         return await upload.import_file(file)
@@ -62,7 +65,10 @@ async def import_file(
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
 async def download_import_template(evaluation: UUID, caller: Reader, lang: Language | None = None) -> Response:
-    """The same for all evaluations; headings in any of the three languages are understood."""
+    """Download the XLSX template.
+
+    It is the same for all evaluations; imports accept headings in all three languages.
+    """
     content = await asyncio.to_thread(build_template, lang or caller.language)
     name = f"attachment; filename=facts-{evaluation}.xlsx"
     return Response(content, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": name})

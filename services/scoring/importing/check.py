@@ -1,4 +1,4 @@
-"""A file of facts, checked as a whole before any of it is used."""
+"""Validate a whole file of facts before any of it is imported."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -18,19 +18,25 @@ def validate_fact_file(
     progress: ProgressCallback = ignore_progress,
     allowed: AllowedOrganisations | None = None,
 ) -> CheckedTable:
-    """Check an XLSX or CSV file of facts of a reporting period (a year); good rows are kept in `into`, for `organisations`."""
+    """Validate an XLSX or CSV file of facts for one year.
+
+    Valid rows are written to `into` for `read_validated_rows`.
+    """
     rows = _RowValidator(period, allowed)
     checked = tables.check_table(file, get_table_spec(), rows.parse_row, into, progress)
     return checked._replace(counts={"organisations": len(rows.earlier), "facts": rows.fact_count})
 
 
 def read_validated_rows(rows_file: Path) -> Iterator[Organisation]:
-    """What `check` kept, one at a time; an organisation may come in several rows."""
+    """Yield the organisations that `validate_fact_file` saved, one per row.
+
+    An organisation may appear several times.
+    """
     return tables.read_checked_rows(rows_file, Organisation)
 
 
 class _RowValidator:
-    """The rows of a file: what each says, and whether it may say so after those before it."""
+    """Parses each row of a file and checks it against the earlier rows and the allowed organisations."""
 
     def __init__(self, period: int, allowed: AllowedOrganisations | None) -> None:
         self.period, self.allowed = period, allowed

@@ -1,4 +1,4 @@
-"""How far imports have come, for whoever waits for one; a line each, no fact of its own."""
+"""Progress of file imports, stored as one table row per import. It is not recorded as events."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -18,9 +18,10 @@ from shared.tables.check import WrongTable
 from shared.texts.languages import Language
 from shared.texts.texts import display_name
 
-# How often one that goes on says so; after which silence nobody is at it any more.
 HEARTBEAT_SECONDS = 5.0
 STALE_AFTER_INTERVAL = "30 seconds"
+"""An import without a heartbeat for this PostgreSQL interval counts as interrupted."""
+
 MAX_IMPORTS_KEPT = 20
 IS_RUNNING_SQL = f"stage in ('checking', 'taking') and at > now() - interval '{STALE_AFTER_INTERVAL}'"
 START_IMPORT_SQL = (
@@ -43,7 +44,7 @@ LIST_IMPORTS_SQL = (
 
 @published_as("services__scoring__organisation__imports__Stage")
 class Stage(StrEnum):
-    """What an import has come to. Refused: nothing of the file was taken; broken off: the same file goes on."""
+    """Stage of an import. `refused` means that nothing was imported; `broken-off` can be resumed with the same file."""
 
     CHECKING = "checking"
     TAKING = "taking"
@@ -53,7 +54,9 @@ class Stage(StrEnum):
 
 
 class Import(BaseModel):
-    """How far one sending of a file has come: `done` of `rows`, about, are checked, then taken."""
+    """Progress of one file upload: about `done` of `rows` rows are processed, first by validation and then by
+    import.
+    """
 
     id: UUID
     file: str = Field(description="SHA-256 of the file")
@@ -65,7 +68,7 @@ class Import(BaseModel):
 
 
 class ProgressTracker:
-    """What is told of one import. That the store can't be told just now stops nothing."""
+    """Writes the progress of one import. Transient database errors are ignored, so they never stop the import."""
 
     def __init__(self, pool: DbPool) -> None:
         self.pool, self.id, self.stage = pool, uuid4(), Stage.CHECKING
@@ -92,7 +95,7 @@ class ProgressTracker:
 
 @asynccontextmanager
 async def track_import(pool: DbPool, evaluation: UUID, account: UUID, file: str) -> AsyncIterator[ProgressTracker]:
-    """Within it a file is imported. Raises ImportUnderWay where that is being done already."""
+    """Track a file's import while the block runs. Raises ImportUnderWay if the same file is already being imported."""
     tracker = ProgressTracker(pool)
     if await pool.fetchval(START_IMPORT_SQL, tracker.id, evaluation, account, file) is None:
         raise ImportUnderWay(file=file)
@@ -111,6 +114,6 @@ async def track_import(pool: DbPool, evaluation: UUID, account: UUID, file: str)
 
 
 async def list_recent_imports(pool: DbPool, evaluation: UUID, account: UUID | None, language: Language) -> list[Import]:
-    """An evaluation's newest imports: this account's, or everybody's."""
+    """Return an evaluation's most recent imports by this account, or by all accounts for None."""
     records = await pool.fetch(LIST_IMPORTS_SQL, evaluation, account)
     return [Import(**r, title=display_name("imports", r["stage"], language)) for r in records]

@@ -1,6 +1,6 @@
-"""What a good row is checked for beside its cells: whom the file may be about, and what its earlier rows say.
+"""Checks on a parsed import row: whether its organisation is allowed, and whether it agrees with earlier rows.
 
-An organisation may have several rows, if they describe it alike and report no fact twice.
+An organisation may have several rows if they describe it identically and report no fact twice.
 """
 
 from typing import NamedTuple
@@ -13,13 +13,13 @@ from shared.tables.rows import Row
 
 
 class AllowedOrganisations(NamedTuple):
-    """Organisations of this kind, the one that the part of the sheet is about; of these BINs alone, unless None."""
+    """The organisations that an import may cover: those of this `kind` and, unless `bins` is None, with these BINs."""
 
     kind: str
     bins: tuple[str, ...] | None = None
 
     def check_row(self, organisation: Organisation, row: Row) -> None:
-        """Refuse in the row what is about another organisation."""
+        """Add an error to the row if its organisation is not allowed."""
         if self.bins is not None and organisation.bin not in self.bins:
             row.add_error("bin", NotYourOrganisation(organisation=organisation.bin))
         if organisation.kind != self.kind:
@@ -27,8 +27,10 @@ class AllowedOrganisations(NamedTuple):
 
 
 class _SeenOrganisation(NamedTuple):
-    """What is kept of an organisation, so that a hundred thousand stay small: where it was first, a hash of how it was
-    described, and a bit for each fact reported."""
+    """Compact record of an organisation in earlier rows, small enough to keep for 100,000 of them.
+
+    It holds the first cell, a hash of the description, and one bit for each reported fact.
+    """
 
     first_cell: str
     description_hash: int
@@ -36,7 +38,7 @@ class _SeenOrganisation(NamedTuple):
 
 
 class EarlierRows:
-    """The organisations of the rows so far."""
+    """The organisations seen in the rows of a file so far."""
 
     def __init__(self) -> None:
         self._seen: dict[str, _SeenOrganisation] = {}
@@ -46,8 +48,9 @@ class EarlierRows:
         return len(self._seen)
 
     def check_row(self, organisation: Organisation, row: Row) -> None:
-        """Refuse in the row what an earlier one of this organisation says otherwise, or says already; then it counts among
-        them."""
+        """Add an error to the row if it contradicts or repeats an earlier row of the organisation, then remember the
+        row.
+        """
         description_hash = hash((organisation.name, organisation.kind, organisation.region))
         fact_bits = sum({1 << self._get_bit_index(fact.key) for fact in organisation.facts})
         seen = self._seen.setdefault(

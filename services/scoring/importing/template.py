@@ -1,4 +1,4 @@
-"""An empty table of facts to fill in."""
+"""The empty XLSX template for importing facts."""
 
 from functools import cache
 
@@ -15,7 +15,7 @@ _SHEET_TITLE = Names(kk="Мәліметтер", ru="Сведения", en="Facts
 
 @cache
 def build_template(language: Language) -> bytes:
-    """The XLSX template."""
+    """Return the XLSX import template with headings in this language."""
     choices = {
         reads: [load_table_format().get_preferred_words(code)[language] for code in codes]
         for reads, codes in _CHOICES.items()

@@ -1,7 +1,7 @@
-"""A file of facts, taken in parts: checked as a whole before, so that nothing of a wrong one is used.
+"""Import a file of facts: validate all of it first, so that an invalid file changes nothing, then save it in batches.
 
-Each part is a command of its own, so a file of any size needs the memory of one part. What breaks off is gone on with by
-sending the same file again; until then the evaluation can't be closed.
+Each batch is a separate command, so memory use does not depend on the file's size. An interrupted import is resumed by
+sending the same file again; until then the evaluation cannot be closed.
 """
 
 import asyncio
@@ -33,18 +33,18 @@ from shared.web.commands import ActorContext
 from shared.web.table_uploads import save_upload
 
 ROWS_PER_BATCH = 20
-"""Rows a command: with 50, requests beside it waited 0.3 s (p99), with 20 0.04 s, and the whole took no longer."""
+"""Rows saved per command. With 50, concurrent requests waited 0.3 s (p99); with 20, 0.04 s, at the same total time."""
 
 
 class Imported(FileTaken):
-    """What became of a file."""
+    """Result of importing a file."""
 
     again: bool = Field(False, description="The file was taken whole before, and nothing was changed this time")
 
 
 @dataclass(frozen=True)
 class Upload:
-    """One sending of a file."""
+    """One upload of a file of facts, with its caller and idempotency key."""
 
     node: Node
     who: EventActor
@@ -53,16 +53,16 @@ class Upload:
     key: IdempotencyKey
 
     async def import_file(self, uploaded: UploadFile) -> Imported:
-        """Check the file, then take it part by part; at the end its answer is kept under its key.
+        """Validate the file, import it in batches, and store the result under the idempotency key.
 
-        Raises WrongTable, ImportUnderWay, KeyReused, Stale, CheckFailed, and what reporting refuses with.
+        Raises WrongTable, ImportUnderWay, KeyReused, Stale, CheckFailed, or any error of reporting facts.
         """
         if stored_result := await find_previous_result(self.node.store, self.key):
             return Imported.model_validate_json(stored_result.result)
         evaluation = await load_evaluation(await self.node.begin_work(self.who), self.evaluation)
         reporting_side = get_reporting_side(resolve_reporting_actor(self.acting, evaluation))
         with TemporaryDirectory(prefix="reglament-import-") as folder:
-            file = Path(folder) / "table.xlsx"  # openpyxl asks for the name
+            file = Path(folder) / "table.xlsx"  # openpyxl needs the .xlsx extension.
             file_digest = await asyncio.to_thread(save_upload, uploaded.file, file)
             await uploaded.close()
             if earlier := evaluation.imported_files.get((reporting_side, file_digest)):
@@ -90,7 +90,7 @@ class Upload:
         return AllowedOrganisations(evaluation.kind, get_reportable_organisations(self.acting.caller, evaluation.body))
 
     async def _import_batches(self, file: str, checked: CheckedTable, rows: Path, tracker: ProgressTracker) -> set[str]:
-        """The BINs of whom the file said something new."""
+        """Import the validated rows in batches, and return the BINs of the organisations with new data."""
         new: set[str] = set()
         done = 0
         await tracker.report_imported(done, checked.rows)

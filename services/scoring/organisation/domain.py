@@ -1,6 +1,6 @@
-"""What is reported of one organisation in one evaluation: facts beside their sources, old values kept by the log."""
+"""ManagedOrganisation aggregate: the facts reported about one organisation in one evaluation, with their sources."""
 
-# ruff: noqa: ARG002 (an event says more than its aggregate has to remember)
+# ruff: noqa: ARG002 (events carry more fields than the aggregate stores)
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -41,21 +41,23 @@ class ManagedOrganisation(Aggregate):
         at: datetime
 
     class FactSettled(Aggregate.Event):
-        """By the authority: this fact alone counts, in place of all that was or will be reported of the same, until it is
-        settled otherwise; `reason`: why."""
+        """The authority chose the one version of a fact that counts, and gave a reason.
+
+        It overrides all earlier and later reports of that fact, until the authority settles it again.
+        """
 
         fact: StoredFact
         reason: str
         at: datetime
 
     class Excluded(Aggregate.Event):
-        """By the authority: the body doesn't manage it after all; it counts no more, whatever is reported of it."""
+        """The authority excluded the organisation because the body does not manage it. Its facts no longer count."""
 
         reason: str
         at: datetime
 
     class Reincluded(Aggregate.Event):
-        """By the authority: it was left out wrongly."""
+        """The authority reversed a mistaken exclusion of the organisation."""
 
         reason: str
         at: datetime
@@ -86,14 +88,14 @@ class ManagedOrganisation(Aggregate):
     # -- rules
 
     def update_details(self, name: str, kind: OrganisationKind, region: str, at: datetime) -> None:
-        """What it is called and where it is; raises OtherKindOfOrganisation."""
+        """Update the organisation's name and region. Raises OtherKindOfOrganisation if the kind differs."""
         if kind != self.kind:
             raise OtherKindOfOrganisation(organisation=self.bin, kind=self.kind)
         if (name, region) != (self.name, self.region):
             self._details_changed(name, region, at)
 
     def report(self, facts: Iterable[Fact], by: Side, at: datetime) -> None:
-        """Only what says something else than before is taken. Raises SaidTwice."""
+        """Record the facts that differ from what was reported before. Raises SaidTwice if two of them conflict."""
         incoming: dict[tuple[str, ...], Fact] = {}
         for fact in facts:
             if is_same_report(incoming.setdefault(get_report_slot(fact, by), fact), fact):
@@ -106,7 +108,7 @@ class ManagedOrganisation(Aggregate):
             self._reported(tuple(new), by, at)
 
     def settle(self, fact: Fact, reason: str, at: datetime) -> None:
-        """Settled so before: nothing changes."""
+        """Set the one version of a fact that counts. Repeating the same settlement changes nothing."""
         current = self.settlements.get(fact.key)
         if current is None or not is_same_report(current, fact):
             self._settled(fact, reason, at)
@@ -123,7 +125,7 @@ class ManagedOrganisation(Aggregate):
 
     @property
     def scoring_input(self) -> sheet.Organisation:
-        """What the calculation takes: facts in the order of what they are about."""
+        """The organisation as input for the calculation: settlements replace reports, and facts are sorted by key."""
         unsettled = {slot: fact for slot, fact in self.reports.items() if fact.key not in self.settlements}
         effective = unsettled | {(key,): fact for key, fact in self.settlements.items()}
         facts = tuple(fact for _, fact in sorted(effective.items()))
@@ -131,7 +133,7 @@ class ManagedOrganisation(Aggregate):
 
     @property
     def overruled_facts(self) -> list[Fact]:
-        """What was reported, before or since, and says otherwise than the settlement that stands in its place."""
+        """Reports, earlier or later, that contradict the settlement of the same fact."""
         settled = ((self.settlements.get(fact.key), fact) for _, fact in sorted(self.reports.items()))
         return [fact for settlement, fact in settled if settlement and settlement.content != fact.content]
 

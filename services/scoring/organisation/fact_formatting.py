@@ -1,4 +1,4 @@
-"""What a fact says, for people: each of its columns in words."""
+"""Format reported facts as translated text."""
 
 from datetime import date
 from decimal import Decimal
@@ -15,7 +15,7 @@ from shared.texts.texts import load_display_names
 
 
 def format_fact(fact: Fact, fact_columns: FactColumns, language: Language) -> str:
-    """Where several columns make it, each under its heading."""
+    """Format a fact's value. If the fact spans several columns, each value follows its column heading."""
     texts = format_fact_columns(fact, fact_columns, language)
     if len(fact_columns.columns) == 1:
         return next(iter(texts.values()))
@@ -24,14 +24,14 @@ def format_fact(fact: Fact, fact_columns: FactColumns, language: Language) -> st
 
 
 def format_fact_columns(fact: Fact, fact_columns: FactColumns, language: Language) -> dict[str, str]:
-    """By the codes of the columns."""
+    """Return the formatted value of each column of a fact, by column code."""
     values = [(column, getattr(fact, column.field)) for column in fact_columns.columns]
     present = [(column, value) for column, value in values if value is not None or not column.optional]
     return {column.code: _format_value(column.field, value, language) for column, value in present}
 
 
 def format_source(fact: Fact, language: Language) -> str:
-    """Where it stands, or why it was assumed."""
+    """Format a fact's source, or the reason for assuming the fact."""
     if fact.source is None:
         return _translate("assumed", language, reason=str(fact.assumed))
     return f"{load_table_format().get_preferred_words(fact.source.kind)[language]}: {fact.source.reference}"
@@ -48,7 +48,7 @@ def _format_value(field: str, value: Any, language: Language) -> str:
 
 
 def _format_list_item(item: BaseModel, language: Language) -> str:
-    """One of several: an audit, a payment."""
+    """Format one item of a list value, such as an audit or a payment."""
     if isinstance(item, Submission):
         code = "given" if item.given_on else "not-given"
     else:
@@ -57,7 +57,7 @@ def _format_list_item(item: BaseModel, language: Language) -> str:
 
 
 def _format_scalar(value: Any, language: Language) -> str | date:
-    """Days are told by the sentence that they stand in."""
+    """Format a number or string. A date is returned unchanged, because the message template formats it."""
     if isinstance(value, int | Decimal):
         pattern = "#,##0" if value == int(value) else "#,##0.00####"
         return format_decimal(value, pattern, locale=BABEL_LOCALES[language])

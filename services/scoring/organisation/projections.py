@@ -1,6 +1,6 @@
-"""How every organisation stands in every row of its evaluation: the sheet is counted from here.
+"""Read model of each organisation's standing in every row of its evaluation. Sheets are counted from it.
 
-A row also names the version of the organisation's stream that it was folded from, and a digest over the facts.
+Each record also stores the stream version that it was projected from and a digest of the organisation's facts.
 """
 
 import hashlib
@@ -87,7 +87,7 @@ DIGEST_PAGE_SIZE = 5000
 
 
 class OrganisationLine(BaseModel):
-    """An organisation with the rows that it costs points in, and those that wait for its facts."""
+    """An organisation in a list, with the rows in which it costs points (`against`) or lacks facts (`missing`)."""
 
     bin: str
     name: str
@@ -105,8 +105,11 @@ class OrganisationLine(BaseModel):
 
 
 class OrganisationFilter(NamedTuple):
-    """Which organisations to list. `own`: of these BINs (None: any); `set_aside`: of which something was reported otherwise than
-    it was settled; `named`: words that stand in the name or BIN."""
+    """Filter for listing organisations.
+
+    `bins` limits the list to these BINs (None for all). `set_aside` keeps only organisations with overruled reports.
+    `search_text` holds words that must occur in the name or BIN.
+    """
 
     bins: list[str] | None
     standing: StandingFilter | None
@@ -116,7 +119,7 @@ class OrganisationFilter(NamedTuple):
 
 
 async def load_editions_for_rows(store: EventStore, _: Vault, rows: Sequence[EventRow]) -> dict[str, ScaleEdition]:
-    """The editions that these organisations are evaluated under, by digest."""
+    """Load the editions under which these organisations are evaluated, by digest."""
     digests = [json.loads(row.data)["edition"] for row in rows if row.version == 1]
     return await load_editions(store, digests)
 
@@ -146,7 +149,7 @@ def project_organisation(subject: str, rows: list[EventRow], editions: dict[str,
 
 
 def hash_organisation(scoring_input: Organisation) -> str:
-    """Over everything that is known of an organisation, sources and reporters included: SHA-256 of its canonical JSON."""
+    """Return the SHA-256 of an organisation's canonical JSON, including sources and reporters."""
     return digest_of(canonical(scoring_input.model_dump(mode="json")))
 
 
@@ -172,7 +175,7 @@ async def list_organisations(
     cursor: str | None,
     limit: int,
 ) -> Page[OrganisationLine]:
-    """By BIN, with how they stand in the part's rows."""
+    """Return one page of an evaluation's organisations in BIN order, with their standing in the part's rows."""
     numbers, compared_rows = [row.number for row in part], await find_rows_needing_last_year(pool, evaluation, part)
     after = decode_cursor(cursor, tuple[str])[0] if cursor else ""
     standings = build_standings_pattern(numbers, filters.standing, filters.row, compared_rows)
@@ -191,19 +194,28 @@ async def list_organisations(
 
 
 def _build_case_insensitive_patterns(search_text: str) -> list[str]:
-    """A regular expression for each word: whether the store knows Kazakh capitals depends on its locale."""
+    """Return a case-insensitive regex for each word.
+
+    PostgreSQL's own handling of Kazakh capitals depends on its locale.
+    """
     return ["".join(f"[{sign}{sign.swapcase()}]" for sign in word) for word in re.findall(r"\w+", search_text)]
 
 
 async def check_for_missing_facts(connection: Queryable, evaluations: Sequence[UUID]) -> dict[UUID, bool]:
-    """Of those that have an organisation: whether a row waits for a fact, as `rows_compared` has it of last year's."""
+    """Return, for each evaluation that has organisations, whether any row lacks a fact.
+
+    Last year's facts count only in the rows that `find_rows_needing_last_year` would return.
+    """
     return {r["asked"]: r["lacks"] for r in await connection.fetch(HAS_MISSING_FACTS_SQL, evaluations)}
 
 
 async def count_standing_groups(
     connection: Queryable, evaluation: UUID, rows: Sequence[PartRow], max_listed: int
 ) -> dict[str, list[StandingGroup]]:
-    """How organisations stand in each of the part's rows, by its number. `shown`: how many are going to be named."""
+    """Return the organisations' standings, grouped and counted, by row number.
+
+    `max_listed` is how many organisations the caller will list per row.
+    """
     groups_by_row: dict[str, list[StandingGroup]] = {row.number: [] for row in rows}
     for row_index, *group in await connection.fetch(GROUP_STANDINGS_SQL, evaluation, len(rows), max_listed):
         groups_by_row[rows[row_index].number].append(StandingGroup(*group))
@@ -211,19 +223,22 @@ async def count_standing_groups(
 
 
 async def find_rows_needing_last_year(connection: Queryable, evaluation: UUID, rows: Sequence[PartRow]) -> set[str]:
-    """Numbers of the part's rows that wait for last year's facts too (`asks_of_last_year`), without counting anything."""
+    """Return the numbers of the rows that also need last year's facts.
+
+    It matches `needs_last_year` without counting.
+    """
     places = [row_index for row_index, row in enumerate(rows) if row.criterion.rule == "compared-with-last-year"]
     return {rows[r["place"]].number for r in await connection.fetch(ROWS_WITH_FAILURES_SQL, evaluation, places)}
 
 
 async def get_projected_version(connection: Queryable, organisation: str) -> int | None:
-    """Of the organisation's stream; None while the standings don't have it at all."""
+    """Return the organisation's stream version in the read model, or None if it is not projected yet."""
     version: int | None = await connection.fetchval(PROJECTED_VERSION_SQL, organisation)
     return version
 
 
 async def require_up_to_date(connection: Queryable, evaluation: UUID) -> None:
-    """Raises ViewBehind while facts were reported that the standings don't have, CantBeCounted for some that they never will."""
+    """Raise ViewBehind if reported facts are not projected yet, or CantBeCounted if their events are dead-lettered."""
     if dead_letters := await connection.fetch(DEAD_LETTERED_BINS_SQL, *_get_stream_range(evaluation)):
         raise CantBeCounted(organisations=[r["bin"] for r in dead_letters])
     if behind_count := await count_unprojected(connection, evaluation):
@@ -231,17 +246,17 @@ async def require_up_to_date(connection: Queryable, evaluation: UUID) -> None:
 
 
 async def count_unprojected(connection: Queryable, evaluation: UUID) -> int:
-    """Organisations of which facts were reported that the standings don't have yet."""
+    """Return the number of organisations with reported facts that the read model does not include yet."""
     return int(await connection.fetchval(COUNT_UNPROJECTED_SQL, *_get_stream_range(evaluation)))
 
 
 def _get_stream_range(evaluation: UUID) -> tuple[str, str]:
-    """Where the streams of its organisations begin and end."""
+    """Return the lower and upper bounds of the stream names of an evaluation's organisations."""
     return f"organisation:{evaluation}:", f"organisation:{evaluation};"
 
 
 async def hash_all_facts(connection: DbConnection, evaluation: UUID) -> str:
-    """One digest over those of all organisations' facts, in the order of their BINs; in pages, however many there are."""
+    """Return one SHA-256 over all organisations' fact digests in BIN order, reading them page by page."""
     hasher = hashlib.sha256()
     digests = await connection.cursor(FACT_DIGESTS_SQL, evaluation)
     while page := await digests.fetch(DIGEST_PAGE_SIZE):
@@ -252,12 +267,13 @@ async def hash_all_facts(connection: DbConnection, evaluation: UUID) -> str:
 async def fetch_first_in_groups(
     connection: Queryable, evaluation: UUID, row_index: int, listed_groups: Sequence[StandingGroup], max_listed: int
 ) -> list[Any]:
-    """The first organisations of these groups of a row, with what they lack.
+    """Return the first organisations, by BIN, in these groups of a row, with the facts that they lack.
 
-    Going through all by BIN soon finds some of many, but few of a million only at the end: those are found by their texts.
-    `GROUPS` tells the texts where that is the shorter way: n organisations are read then, else one in n / all until enough are
-    found, so up to n² = shown · all. `offset 0` has the planner go by BIN: it can't guess how many have these signs, and would
-    sort all."""
+    A scan in BIN order quickly finds members of a large group, but may read a million records for a small one. Small
+    groups are therefore looked up by their standing strings. For a group of n, the lookup reads n records and the scan
+    about max_listed * all / n, so `GROUP_STANDINGS_SQL` supplies the strings while n² <= max_listed * all. In the scan,
+    `offset 0` forces BIN order: the planner cannot estimate the matches and would sort everything.
+    """
     if not listed_groups:
         return []
     texts = [group.full_standings for group in listed_groups]

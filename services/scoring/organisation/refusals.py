@@ -1,57 +1,57 @@
-"""Why something can't be reported of an organisation."""
+"""Errors for reporting facts about an organisation."""
 
 from shared.refusal import Forbidden, Refused
 
 
 class OtherKindOfOrganisation(Refused):
-    """The part of the sheet is about organisations of one kind."""
+    """The organisation is not of the kind that this part of the sheet covers."""
 
     status = 422
     param_names = ("organisation", "kind")
 
 
 class SaidTwice(Refused):
-    """One report says two different things of the same from the same source."""
+    """One report gives two different values for the same fact from the same source."""
 
     status = 422
     param_names = ("organisation", "fact")
 
 
 class MisplacedFact(Refused):
-    """The fact is of another period than the evaluation, or says that the organisation didn't exist in this one."""
+    """The fact belongs to another period, or says that the organisation did not exist in the evaluated period."""
 
     status = 422
     param_names = ("organisation", "fact", "period")
 
 
 class AssumedByOthers(Forbidden):
-    """What is missing or contradictory is assumed by the evaluating authority alone."""
+    """Only the evaluating authority may assume a missing or contradictory fact."""
 
     param_names = ("organisation", "fact")
 
 
 class LeftOutCountsNowhere(Refused):
-    """The organisation was left out, so no fact of it changes anything in the sheet."""
+    """The organisation is excluded, so changing its facts cannot affect the sheet."""
 
     param_names = ("organisation",)
 
 
 class ImportUnderWay(Refused):
-    """This very file is being imported, since it was sent twice; the second sending hears what came of it by asking again."""
+    """The same file is already being imported. Retry later to get the result of that import."""
 
     param_names = ("file",)
     default_retry_after = 10
 
 
 class WrongFile(Refused):
-    """Rows of the file can't be imported; each is listed with its cell, and nothing of the file was taken."""
+    """The file has invalid rows, so nothing was imported. Each error is listed with its cell."""
 
     status = 422
     param_names = ("problems",)
 
 
 class WrongCells(Refused):
-    """Something that was typed into a form as into the table can't be read; each place is listed."""
+    """Some values entered in the form for an organisation are invalid. Each error is listed with its field."""
 
     status = 422
     field = "/cells"

@@ -1,4 +1,4 @@
-"""Facts as they stand in commands and in the log: the same models, the same strict form, as in a file of facts."""
+"""Facts inside commands and events. They use the same strict models as a JSON file of facts."""
 
 from typing import Annotated, Any, Literal
 
@@ -8,11 +8,14 @@ from pydantic_core import to_json
 from services.scoring.sheet.facts import FACT_ADAPTER, Fact, Reported
 
 Side = Literal["authority", "evaluated"]
-"""Who says something: the evaluating authority, or the side that it evaluates, a body and its organisations."""
+"""The side that reports a fact: the evaluating authority, or the evaluated body and its organisations."""
 
 
 def parse_fact(value: Any) -> Fact:
-    """What has been parsed from JSON is read again as JSON: only there a date may be a text."""
+    """Validate decoded JSON as a fact.
+
+    It is re-encoded first, because strict models accept date strings only in JSON.
+    """
     return FACT_ADAPTER.validate_json(to_json(value))
 
 
@@ -24,12 +27,14 @@ StoredFact = Annotated[Fact, WrapValidator(_coerce_fact)]
 
 
 def get_report_slot(fact: Fact, by: Side) -> tuple[str, ...]:
-    """Where a fact stands: a later report of the same by the same side from the same source takes its place; another source,
-    or what the other side reads in this one, stands beside."""
+    """Return the key under which a report is stored: the fact's key, its source and the reporting side.
+
+    A later report with the same key replaces the earlier one. Reports from another source or side are kept alongside.
+    """
     source_key = ("assumed",) if fact.source is None else (fact.source.kind, fact.source.reference)
     return fact.key, *source_key, by
 
 
 def is_same_report(first: Fact, second: Fact) -> bool:
-    """Whoever reports it."""
+    """Return True if two reports are identical apart from their reporter."""
     return first == second.model_copy(update={"reporter": first.reporter})

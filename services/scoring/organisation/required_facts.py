@@ -1,4 +1,4 @@
-"""The facts that a part of the sheet asks of an organisation: what people call them, and from whom they are to be had."""
+"""The facts that a part of the sheet requires of each organisation, with their titles and who can supply them."""
 
 from collections.abc import Container, Iterable
 from typing import NamedTuple
@@ -11,7 +11,7 @@ from shared.procedure.basics import Names
 
 
 class RequiredFact(NamedTuple):
-    """`rows`: the numbers of those that it answers; none for last year's, which is only compared with."""
+    """A required fact. `rows` are the sheet rows that it decides; last year's fact is only compared and has none."""
 
     columns: FactColumns
     supplier: Names
@@ -19,7 +19,7 @@ class RequiredFact(NamedTuple):
 
 
 def list_required_facts(edition: ScaleEdition, part: str, period: int) -> dict[str, RequiredFact]:
-    """By their keys, in the order of the table."""
+    """Return the facts that a part of the sheet requires, by fact key, in the order of the import table."""
     rows: dict[str, tuple[str, ...]] = {}
     for row in edition.rows(part):
         answer, *compared = list_fact_keys(row, period)
@@ -34,6 +34,8 @@ def list_required_facts(edition: ScaleEdition, part: str, period: int) -> dict[s
 
 
 def summarise_missing_facts(lacks: Iterable[tuple[str, FactGap]], compared_rows: Container[str]) -> dict[str, str]:
-    """Why facts can't be used, by their keys; `lacks`: each with the row that asks. Last year's are needed for the rows alone
-    that are `compared` with it."""
+    """Return the reason why each needed fact is unusable, by fact key. `lacks` pairs each gap with its row number.
+
+    Last year's facts are needed only for the rows in `compared_rows`.
+    """
     return {lack.fact: lack.why for row, lack in lacks if not lack.before or row in compared_rows}

@@ -1,4 +1,4 @@
-"""An organisation as it is shown: all that was reported of it, how it stands in each row, and how that came to be."""
+"""Response schemas for an organisation: its reported facts, its standing in each row and its history."""
 
 import json
 from collections.abc import Container, Sequence
@@ -25,7 +25,10 @@ from shared.texts.texts import display_name
 
 @published_as("services__scoring__organisation__reads__RowShown")
 class RowShown(BaseModel):
-    """How the organisation stands in a row; `lacks`: keys of the facts that are missing or contradict each other."""
+    """An organisation's standing in one row of the sheet.
+
+    `lacks` maps each missing or contradictory fact to the reason.
+    """
 
     number: str
     standing: Standing
@@ -36,7 +39,7 @@ class RowShown(BaseModel):
 
 @published_as("services__scoring__organisation__shown__FactShown")
 class FactShown(BaseModel):
-    """A fact that the part of the sheet asks of every organisation."""
+    """A fact that this part of the sheet requires of every organisation."""
 
     fact: str = Field(description="What it is about", examples=["audits:areas"])
     title: str = Field(examples=["Audits: areas"])
@@ -45,7 +48,7 @@ class FactShown(BaseModel):
 
 
 class ReportShown(BaseModel):
-    """What was reported of a fact, in words."""
+    """One report of a fact, as translated text."""
 
     fact: str
     told: str = Field(examples=["12 September 2022, violations: 0"])
@@ -55,7 +58,10 @@ class ReportShown(BaseModel):
 
 
 class Happened(BaseModel):
-    """Something that was reported, settled or left out, as it was said then. `recorded_at` is system time."""
+    """One entry in an organisation's history, such as a report, settlement or exclusion.
+
+    `recorded_at` is system time.
+    """
 
     version: int
     what: str = Field(examples=["organisation.facts-reported"])
@@ -68,8 +74,10 @@ class Happened(BaseModel):
 
 
 class OrganisationShown(BaseModel):
-    """One organisation: its facts, how it stands, and how that came to be, old values included. `facts` are those that count;
-    `set_aside`: what else was reported of the same, before or since the authority settled it; `reports`: both in words."""
+    """One organisation with its facts, its standing in each row and its history, including old values.
+
+    `facts` are those that count. `set_aside` are reports overruled by a settlement. `reports` gives both as text.
+    """
 
     bin: str
     name: str
@@ -104,7 +112,7 @@ def build_organisation_response(
     compared_rows: Container[str],
     language: Language,
 ) -> OrganisationShown:
-    """`compared`: the rows that wait for last year's facts too."""
+    """Build the response for one organisation. `compared_rows` are the rows that also need last year's facts."""
     scoring_input, set_aside = organisation.scoring_input, organisation.overruled_facts
     verdicts = {
         row.number: judge_organisation(row, scoring_input, organisation.period)

@@ -1,7 +1,7 @@
-"""How an organisation stands in all rows of a part, in one short text, so that a million are counted by one GROUP BY.
+"""Encode an organisation's standing in all rows as one short string, so that GROUP BY can count a million of them.
 
-Three signs for each row, in the part's order: how it stands now, how it stood the year before, and whether an assumed fact is
-among what that follows from.
+Each row of the part takes three characters: this year's standing, last year's standing, and whether an assumed fact was
+used.
 """
 
 from collections.abc import Container, Iterable, Sequence
@@ -16,7 +16,10 @@ NOT_ASSUMED_SIGN = "."
 SIGNS_PER_ROW = 3
 
 StandingFilter = Literal["against", "missing"]
-"""Organisations that cost points in a row, or whose facts aren't enough for it; of a row alone: both."""
+"""List filter: organisations that cost points in a row, or that lack facts for it.
+
+Filtering by row alone gives both.
+"""
 ALL_STANDING_FILTERS: tuple[StandingFilter, ...] = ("against", "missing")
 
 
@@ -28,7 +31,10 @@ def encode_standings(verdicts: Iterable[Verdict]) -> str:
 
 
 class StandingGroup(NamedTuple):
-    """So many organisations have these signs in a row. `texts`: what they have in all rows, told where they are few."""
+    """The number of organisations that have these three `signs` in one row.
+
+    `full_standings` holds their complete standing strings, but only if the group is small.
+    """
 
     signs: str
     organisations: int
@@ -51,14 +57,17 @@ class StandingGroup(NamedTuple):
 
 
 def tally_groups(groups: Iterable[StandingGroup]) -> Tally:
-    """The tally of a row, by its groups."""
+    """Add up the groups of one row into its tally."""
     return Tally.from_counts(group.standing_count for group in groups)
 
 
 def build_standings_pattern(
     numbers: Sequence[str], standing: StandingFilter | None, row: str | None, compared_rows: Container[str]
 ) -> str | None:
-    """A regular expression for standings: this sign in the row's place, or in any; of a row alone: either sign."""
+    """Return a regex that matches standing strings with the given standing in the given row, or in any row.
+
+    With a row but no standing, match both "against" and "missing". Return None if neither is given.
+    """
     if standing is None and row is None:
         return None
     wanted = [standing] if standing else ALL_STANDING_FILTERS

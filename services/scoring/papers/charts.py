@@ -1,6 +1,6 @@
-"""Charts as SVG, drawn by leather; a table with the same numbers stands beside each (page.py).
+"""SVG charts of an evaluation, rendered with leather. The HTML page shows the same numbers in a table next to each.
 
-The bar of what was given lies upon the bar of the most that could be; where facts are missing there is none.
+The bar of awarded points is drawn over the bar of the maximum. A row with missing facts has no bar.
 """
 
 from collections.abc import Iterator, Sequence
@@ -30,7 +30,7 @@ for _name, _value in _THEME.items():
 
 
 class PeriodTotal(NamedTuple):
-    """What a body's sheet of one part came to in a period; `total` is None while facts are missing."""
+    """A body's total in one part of the sheet for one period. `total` is None while facts are missing."""
 
     period: int
     total: int | None
@@ -38,7 +38,7 @@ class PeriodTotal(NamedTuple):
 
 
 def render_points_chart(form: SheetForm) -> str:
-    """A bar for each scored row: its points, of the most that it can have."""
+    """Render a bar chart of each scored row's points against its maximum."""
     rows = [row for line in form.lines if (row := line.scored)]
     chart, maximum = leather.Chart(form.label("by-criterion")), max(row.max for row in rows)
     names = form.label("max"), form.label("points")
@@ -51,7 +51,7 @@ def render_points_chart(form: SheetForm) -> str:
 
 
 def render_periods_chart(periods: Sequence[PeriodTotal], language: Language) -> str:
-    """A column for the total of each period, at least one, in order: of the most that it can be."""
+    """Render a column chart of each period's total against its maximum. `periods` must be ordered and not empty."""
     chart = leather.Chart(translate_label("by-period", language))
     names = translate_label("max", language), translate_label("sum", language)
     for name, color, values in _build_series(names, [(period.total, period.max) for period in periods]):
@@ -64,8 +64,10 @@ def render_periods_chart(periods: Sequence[PeriodTotal], language: Language) -> 
 def _build_series(
     names: tuple[str, str], scores: Sequence[tuple[int | None, int]]
 ) -> Iterator[tuple[str, str, list[int | None]]]:
-    """The most that could be, and over it what was given. Where that isn't known both are left out, but for the frame when
-    nothing at all is known: leather draws no series without a value."""
+    """Yield the series of maximums, then the series of points. Entries with unknown points are left out of both.
+
+    If no points are known at all, the maximums are kept, because leather cannot draw an empty series.
+    """
     has_points = any(points is not None for points, _ in scores)
     yield (
         names[0],
@@ -77,7 +79,7 @@ def _build_series(
 
 
 def _to_accessible_svg(chart: Any, language: Language, name: str, height: int) -> str:
-    """The drawing as one picture that scales, with a title and a description for whoever can't see it."""
+    """Render the chart as a scalable SVG with a title and description for screen readers."""
     svg: str = chart.to_svg(width=_WIDTH_PX, height=height)
     start, _, rest = svg.partition(">")
     attributes = (

@@ -1,4 +1,4 @@
-"""The sheet as a reader sees it: the order's form (annex 2) in one language, and beside it why each row came out so."""
+"""View model for sheet documents: the official form (order 47, annex 2) in one language, with each row's reasons."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -22,8 +22,12 @@ _LABELS_FILE = Path(__file__).with_name("words.yaml")
 
 @dataclass(frozen=True, slots=True)
 class SheetMetadata:
-    """Whose sheet it is. `drawn`: the legal day on which it was computed; `objections`: until when the body that was sent it
-    may object; `behind`: organisations whose newest facts aren't counted yet; the others once it is approved."""
+    """Metadata printed on a sheet.
+
+    `drawn` is the legal date of the computation, and `objections` the deadline for objections. `behind` counts the
+    organisations whose latest facts are not counted yet. `approved`, `digest` and `version` are set once the sheet is
+    approved.
+    """
 
     body: Names
     drawn: date
@@ -46,7 +50,7 @@ class FormLine:
 
 @dataclass(frozen=True, slots=True)
 class SheetForm:
-    """Everything that any of the papers shows, in one language. `notes`: what the sheet rests on, by name."""
+    """Everything that the PDF, XLSX and HTML documents show, in one language. `notes` are (label, value) footnotes."""
 
     language: Language
     body: str
@@ -66,17 +70,17 @@ class SheetForm:
         return paragraph_text(row.paragraph, self.language)
 
     def format_organisations(self, row: RowShown, limit: int) -> str:
-        """The BINs that decided a row, at most so many, and how many more there are."""
+        """Format up to `limit` BINs of the organisations that decided a row, and how many more there are."""
         listed, more = row.organisations[:limit], self.count_unlisted(row, limit)
         return ", ".join([*listed, self.label("others", count=more)] if more else listed)
 
     def count_unlisted(self, row: RowShown, limit: int) -> int:
-        """How many decided a row beside those that are named, at most so many."""
+        """Return how many organisations decided a row in addition to those listed, given the `limit`."""
         return row.decided - min(len(row.organisations), limit)
 
 
 def build_form(sheet: Sheet, part: Part, metadata: SheetMetadata, language: Language) -> SheetForm:
-    """The form of a sheet; `part` is the edition's, for its headings and titles."""
+    """Build the form of a sheet. `part` supplies the headings and titles of its edition."""
     rows = {row.number: row.to_response(language) for row in sheet.rows}
     placeholder = translate_label(_choose_placeholder_code(sheet), language)
     return SheetForm(
@@ -94,14 +98,14 @@ def build_form(sheet: Sheet, part: Part, metadata: SheetMetadata, language: Lang
 
 
 def _choose_placeholder_code(sheet: Sheet) -> str:
-    """What stands where points would: nobody evaluates the part, the body manages no such organisation, or facts are missing."""
+    """Return the code of the label shown instead of points: part not opened, no such organisation, or facts missing."""
     if not sheet.rows:
         return "not-opened"
     return "nobody" if {m.fact for m in sheet.missing} == {"organisation"} else "unknown"
 
 
 def translate_label(code: str, language: Language, **params: object) -> str:
-    """A word of words.yaml with its placeholders filled."""
+    """Return a label from words.yaml with its placeholders filled in."""
     return str(getattr(_load_labels()[code], language)).format(**params)
 
 

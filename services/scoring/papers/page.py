@@ -1,4 +1,4 @@
-"""The sheet as a page: the form and the charts, each with a table that says the same to whoever can't see it."""
+"""Render an evaluation sheet as an HTML page. Each chart has an equivalent table for screen readers."""
 
 from collections.abc import Iterable, Sequence
 from html import escape
@@ -17,7 +17,7 @@ figure{{margin:1rem 0}}svg{{max-width:100%;height:auto}}"""
 
 
 def render_page(form: SheetForm, periods: Sequence[PeriodTotal]) -> str:
-    """An HTML page that needs no script and nothing from elsewhere; `periods`: this body's totals, in order."""
+    """Render a self-contained HTML page without scripts. `periods` are the body's totals, in order."""
     title = escape(f"{form.label('sheet')}: {form.body}, {form.period}")
     return f"""<!doctype html>
 <html lang="{form.language}">
@@ -91,7 +91,7 @@ def _render_table(
     rows: Iterable[Sequence[str]],
     total: tuple[str, str] | None = None,
 ) -> str:
-    """A table whose first cell in each row names the row."""
+    """Render an HTML table in which the first cell of each row is the row's header."""
     columns = "".join(f'<th scope="col">{escape(form.label(head))}</th>' for head in heading_codes)
     body = "".join(_render_row(row) for row in rows)
     foot = "" if total is None else _render_footer(*total)

@@ -1,4 +1,4 @@
-"""The sheet as PDF: PDF/A-2a and PDF/UA-1, so that it can be kept and read aloud; the same sheet is the same bytes.
+"""Render an evaluation sheet as an archivable, accessible PDF (PDF/A-2a and PDF/UA-1). Output is deterministic.
 
 Why: docs/decisions/0021-render-with-typst-and-leather.md
 """
@@ -18,14 +18,16 @@ from shared.documents.fonts import load_fonts, replace_unprintable
 _TEMPLATE = Path(__file__).with_name("sheet.typ")
 _LABEL_CODES = ("form", "sheet", "body", "period", "number", "criterion", "points", "total", "max", "reasons", "paragraph",
          "because", "organisations", "missing", "row", "organisation", "what", "whom")  # fmt: skip
-# How many organisations of a row, and how many missing facts, are printed; the workbook has more.
 MAX_LISTED_ORGANISATIONS = 12
+"""How many organisations per row the PDF lists. The workbook lists more."""
 MAX_LISTED_MISSING_FACTS = 200
 
 
 def render_pdf(*forms: SheetForm) -> bytes:
-    """The form and the reasons as a PDF of a few pages; takes some 30 ms of CPU. Several forms are the parts of one sheet: of the
-    same body, period and language."""
+    """Render the form and its reasons as a PDF, which takes about 30 ms of CPU time.
+
+    Several forms must be parts of one sheet, with the same body, period and language.
+    """
     computed_on = datetime.combine(max(form.computed_on for form in forms), time(), UTC)
     inputs = {"sheet": json.dumps(replace_unprintable(_build_template_data(forms, computed_on)), ensure_ascii=False)}
     compiler = Compiler(_TEMPLATE, font_paths=load_fonts(), ignore_system_fonts=True, sys_inputs=inputs)

@@ -1,4 +1,6 @@
-"""The sheet as an XLSX workbook: the order's form, and on sheets of their own the reasons, organisations and missing facts."""
+"""Render an evaluation sheet as XLSX: the official form, plus worksheets for reasons, organisations and missing
+facts.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 
@@ -9,13 +11,15 @@ from services.scoring.papers.form import SheetForm
 from shared.tables.xlsx import new_workbook, set_column_widths, workbook_to_bytes, write_row
 
 MAX_LISTED_ORGANISATIONS = 5_000
-"""How many organisations of a row are listed; where more decided it, the last line says how many."""
+"""How many organisations per row are listed. If more decided the row, a last line gives their number."""
 RowValues = Sequence[str | int]
 
 
 def render_workbook(*forms: SheetForm) -> bytes:
-    """The form as XLSX; the same sheet is the same bytes. Several forms are the parts of one sheet: of the same body, period and
-    language."""
+    """Render the form as XLSX with deterministic output.
+
+    Several forms must be parts of one sheet, with the same body, period and language.
+    """
     book, first = new_workbook(), forms[0]
     book.properties.title, book.properties.language = first.label("sheet"), first.language
     book.properties.creator = "Reglament"
@@ -52,7 +56,7 @@ def _add_form_sheet(book: Workbook, forms: Sequence[SheetForm]) -> None:
 
 
 def _append_part(sheet: Worksheet, form: SheetForm) -> None:
-    """A part of the form with its own total, below whatever stands there."""
+    """Append one part of the form, with its total, below the worksheet's existing rows."""
     write_row(sheet, sheet.max_row + 1, ["", form.part], bold=True)
     write_row(sheet, sheet.max_row + 1, [form.label(w) for w in ("number", "criterion", "points")], bold=True)
     for line in form.lines:
@@ -61,7 +65,7 @@ def _append_part(sheet: Worksheet, form: SheetForm) -> None:
 
 
 def _add_detail_sheets(book: Workbook, form: SheetForm, title_prefix: str) -> None:
-    """Sheets for what a part's points rest on; `before`: what their names begin with."""
+    """Add the worksheets that explain a part's points: reasons, organisations and missing facts."""
     headings = [form.label(w) for w in ("number", "points", "max", "paragraph", "because")]
     _add_table_sheet(
         book, title_prefix + form.label("reasons"), headings, _build_reason_rows(form), (8, 14, 10, 22, 100)
@@ -79,7 +83,7 @@ def _add_detail_sheets(book: Workbook, form: SheetForm, title_prefix: str) -> No
 def _add_table_sheet(
     book: Workbook, title: str, headings: Sequence[str], lines: Iterable[RowValues], column_widths: Sequence[int]
 ) -> None:
-    sheet = book.create_sheet(title.partition(" (")[0])  # a name has 31 characters at most
+    sheet = book.create_sheet(title.partition(" (")[0])  # A worksheet's name is limited to 31 characters.
     set_column_widths(sheet, *column_widths)
     write_row(sheet, 1, headings, bold=True)
     sheet.freeze_panes = "A2"

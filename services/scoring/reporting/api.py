@@ -1,4 +1,4 @@
-"""Organisations of an evaluation over HTTP: reported one by one, listed, shown, supposed otherwise."""
+"""HTTP routes for an evaluation's organisations: report facts, list, show, and simulate a change."""
 
 from typing import Annotated
 from uuid import UUID

@@ -1,4 +1,4 @@
-"""What may be done about organisations: their facts asked for as the columns of the table, contradictions ended by one report."""
+"""Available commands for organisations: report facts in a form like the import table, settle, exclude, reinclude."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
@@ -17,7 +17,7 @@ from shared.texts.texts import load_display_names
 from shared.web.available_commands.offer import Offer
 
 EXAMPLE_BIN = "010140000004"
-"""A BIN that can be issued and is nobody's."""
+"""A valid BIN that belongs to no real organisation."""
 MONEY_FIELD = {"format": "money"}
 MULTILINE_FIELD = {"maxLength": 8000}
 FIELD_SCHEMA_BY_READER: Mapping[str, Mapping[str, Any]] = {
@@ -31,13 +31,16 @@ FIELD_SCHEMA_BY_READER: Mapping[str, Mapping[str, Any]] = {
     "submissions": MULTILINE_FIELD,
     "indicators": MULTILINE_FIELD,
 }
-"""How cells are typed that aren't a word or two, by what reads them."""
+"""JSON Schema additions for form fields that are not short text, by the name of the cell reader."""
 
 
 def build_enter_organisation_command(
     evaluation: Evaluation, edition: ScaleEdition, own_bins: Sequence[str] | None, today: date, language: Language
 ) -> Offer:
-    """`own`: the organisations that a reporter has; None: any."""
+    """Return the command for reporting a new organisation.
+
+    `own_bins` are a reporter's organisations, or None for any.
+    """
     fixed_bin = {"bin": own_bins[0]} if own_bins and len(own_bins) == 1 else {}
     return Offer(
         "enter-organisation",
@@ -72,13 +75,11 @@ def list_organisation_commands(
 def _list_settle_commands(
     organisation: ManagedOrganisation, path_params: Mapping[str, object], language: Language
 ) -> Iterator[Offer]:
-    """Where reports say different things: one of them."""
+    """Yield a command for each fact with conflicting reports, with which the evaluator chooses one of them."""
     columns = get_columns_by_fact_key(organisation.period)
     reports_by_key: dict[str, dict[str, Fact]] = {}
-    for fact in (
-        *organisation.overruled_facts,
-        *organisation.scoring_input.facts,
-    ):  # what stands is the last to be chosen
+    # The version that currently counts is listed last.
+    for fact in (*organisation.overruled_facts, *organisation.scoring_input.facts):
         reports_by_key.setdefault(fact.key, {}).setdefault(fact.content, fact)
     for key, reports in reports_by_key.items():
         options = [
@@ -103,7 +104,7 @@ def _list_settle_commands(
 def _build_facts_form_schema(
     evaluation: Evaluation, edition: ScaleEdition, current_facts: Mapping[str, Fact], today: date, language: Language
 ) -> dict[str, Any]:
-    """A field for each column that the part asks for. `known`: what was reported before."""
+    """Return a form with a field for each required column. Values in `current_facts` are shown as hints."""
     cells = {}
     for key, required in list_required_facts(edition, evaluation.part, evaluation.period).items():
         previous = format_fact_columns(current_facts[key], required.columns, language) if key in current_facts else {}

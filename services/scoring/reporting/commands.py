@@ -1,4 +1,4 @@
-"""What commands on an organisation bring."""
+"""Request models for commands on an organisation."""
 
 from datetime import date
 from typing import Annotated, Any
@@ -12,7 +12,7 @@ from shared.web.commands import Command
 
 
 def _discard_reporter(value: Any, handler: Any) -> Any:
-    """Who sends a fact is its reporter, whatever the body says."""
+    """Replace the `reporter` in a request with a placeholder. The handler records the caller as the reporter."""
     return handler({**value, "reporter": "-"} if isinstance(value, dict) else value)
 
 
@@ -29,7 +29,7 @@ class ReportFacts(Command):
 
 
 class ReportRow(Command):
-    """What a row of the table tells of an organisation."""
+    """Facts about one organisation, entered in the same format as a row of the import table."""
 
     bin: CheckedBin
     name: ShortText
@@ -50,4 +50,6 @@ class SettleFact(Command):
 
 
 class Supposed(Command):
+    """A hypothetical fact for a what-if simulation."""
+
     fact: SubmittedFact

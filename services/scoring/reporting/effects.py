@@ -1,4 +1,4 @@
-"""What a change of one fact would change in the sheet: one organisation's verdicts moved, nothing counted again."""
+"""What-if simulation: how one changed fact would alter the sheet. It adjusts the tallies instead of recounting."""
 
 from uuid import UUID
 
@@ -17,14 +17,14 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 class CameOut(BaseModel):
-    """None: not enough data."""
+    """A row's outcome and points. Both are null if there is not enough data."""
 
     outcome: str | None
     points: int | None
 
 
 class Changed(BaseModel):
-    """A row that would come out otherwise."""
+    """A row whose outcome or points would change."""
 
     row: str = Field(examples=["7.2"])
     before: CameOut
@@ -32,8 +32,11 @@ class Changed(BaseModel):
 
 
 async def simulate_fact_change(work: UnitOfWork, evaluation: UUID, bin: str, supposed: Supposed) -> list[Changed]:
-    """If this fact stood in place of all that was reported of the same. Raises MisplacedFact, LeftOutCountsNowhere, and
-    ViewBehind while the count has other facts of the organisation than those that it would be moved from."""
+    """Return the rows that would change if this fact replaced all reports of the same fact.
+
+    Raises MisplacedFact or LeftOutCountsNowhere, or ViewBehind while the read model lacks the organisation's latest
+    facts.
+    """
     aggregate = await load_evaluation(work, evaluation)
     require_fact_in_period(aggregate, bin, supposed.fact)
     organisation = await load_organisation(work, evaluation, bin)

@@ -1,4 +1,4 @@
-"""Facts come one organisation at a time by form, or many at a time from a file: load, decide, save."""
+"""Command handlers for reporting facts, either for one organisation from a form or for a batch from a file."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -26,7 +26,7 @@ from shared.web.etag import require_expected_version
 
 
 async def report_facts(work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: ReportFacts) -> str:
-    """All that is said of one organisation."""
+    """Record an organisation's details and facts, and return its BIN."""
     aggregate = await _load_for_reporting(work, acting, evaluation, bin)
     reported = sheet.Organisation(
         bin=Bin(bin), name=command.name, kind=command.kind, region=command.region, facts=command.facts
@@ -35,7 +35,7 @@ async def report_facts(work: UnitOfWork, acting: ActorContext, evaluation: UUID,
 
 
 async def report_row(work: UnitOfWork, acting: ActorContext, evaluation: UUID, command: ReportRow) -> str:
-    """The same as a row of the table. Raises WrongTable."""
+    """Record an organisation from values in the import table's format, and return its BIN. Raises WrongTable."""
     aggregate = await _load_for_reporting(work, acting, evaluation, command.bin)
     source = f"{command.source.kind}: {command.source.reference}"
     identity = {"bin": command.bin, "name": command.name, "kind": aggregate.kind, "region": command.region}
@@ -54,7 +54,7 @@ async def _report_single_organisation(
 
 
 async def settle_fact(work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: SettleFact) -> str:
-    """One fact in place of all that was reported of the same, contradictions ended."""
+    """Overrule all reports of a fact with one version, which ends any contradiction."""
     aggregate, organisation = await _load_existing_organisation(work, acting, evaluation, bin)
     _require_reportable(get_reporting_side(work.actor), aggregate, bin, command.fact)
     organisation.settle(_with_caller_as_reporter(acting, command.fact), command.reason, work.now)
@@ -80,8 +80,10 @@ async def reinclude_organisation(
 async def import_batch(
     work: UnitOfWork, acting: ActorContext, evaluation: UUID, file: str, rows: int, batch: Sequence[sheet.Organisation]
 ) -> str:
-    """A part of a file of so many rows; returns the BINs of whom it says something new. A file that was taken whole has
-    nothing more to say."""
+    """Import one batch of a file that has `rows` rows. Return the BINs with new data, separated by spaces.
+
+    A file that was already fully imported changes nothing.
+    """
     streams = [ManagedOrganisation.create_id(evaluation, o.bin) for o in batch]
     await work.prefetch([], [Evaluation.create_id(evaluation), *streams])
     aggregate = await _load_for_reporting(work, acting, evaluation, *[o.bin for o in batch])
@@ -101,7 +103,7 @@ async def import_batch(
 
 
 async def complete_import(work: UnitOfWork, acting: ActorContext, evaluation: UUID, taken: FileTaken) -> str:
-    """The file was taken whole; returns what it brought, when it first was."""
+    """Mark a file as fully imported, and return the summary of its first import as JSON."""
     aggregate = await _load_for_reporting(work, acting, evaluation)
     first = aggregate.complete_import(taken, get_reporting_side(work.actor), work.now)
     work.save(aggregate)
@@ -109,7 +111,7 @@ async def complete_import(work: UnitOfWork, acting: ActorContext, evaluation: UU
 
 
 async def _load_for_reporting(work: UnitOfWork, acting: ActorContext, evaluation: UUID, *bins: str) -> Evaluation:
-    """The evaluation, for one who may report these organisations, while it takes facts."""
+    """Load an evaluation, checking that it is open and that the caller may report these organisations."""
     aggregate = await load_evaluation(work, evaluation)
     for bin in bins:
         find_reporting_grant(acting.caller, aggregate.body, bin)
@@ -121,7 +123,7 @@ async def _load_for_reporting(work: UnitOfWork, acting: ActorContext, evaluation
 async def _load_existing_organisation(
     work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str
 ) -> tuple[Evaluation, ManagedOrganisation]:
-    """An organisation that was reported already, in an evaluation that takes facts. Raises UnknownOrganisation, Stale."""
+    """Load an open evaluation and an organisation already reported in it. Raises UnknownOrganisation or Stale."""
     aggregate = await _load_for_reporting(work, acting, evaluation, bin)
     organisation = await load_organisation(work, evaluation, bin)
     acting.require_current_version(organisation)
@@ -142,7 +144,7 @@ async def _apply_report(
 
 
 def _require_matching_kind(reported: sheet.Organisation, evaluation: Evaluation) -> None:
-    """Raises OtherKindOfOrganisation."""
+    """Raise OtherKindOfOrganisation unless the organisation is of the kind that the evaluation covers."""
     if reported.kind != evaluation.kind:
         raise OtherKindOfOrganisation(organisation=reported.bin, kind=evaluation.kind)
 
@@ -156,13 +158,15 @@ def _enrol_organisation(evaluation: Evaluation, reported: sheet.Organisation, at
 
 
 def require_fact_in_period(evaluation: Evaluation, bin: str, fact: Fact) -> None:
-    """Raises MisplacedFact."""
+    """Raise MisplacedFact unless the fact belongs to the evaluation's period."""
     if find_misplacement(fact, evaluation.period):
         raise MisplacedFact(organisation=bin, fact=fact.fact, period=evaluation.period)
 
 
 def _require_reportable(by: Side, evaluation: Evaluation, bin: str, fact: Fact) -> None:
-    """Raises MisplacedFact for a fact of another period, AssumedByOthers unless the authority assumes it."""
+    """Raise MisplacedFact for a fact of another period, or AssumedByOthers if anyone but the authority assumes a
+    fact.
+    """
     require_fact_in_period(evaluation, bin, fact)
     if fact.assumed and by != "authority":
         raise AssumedByOthers(organisation=bin, fact=fact.fact)
@@ -173,13 +177,13 @@ def get_reporting_side(who: EventActor) -> Side:
 
 
 def resolve_reporting_actor(acting: ActorContext, evaluation: Evaluation, bin: str | None = None) -> EventActor:
-    """The caller in the role that opened this evaluation, or this organisation in it, to them."""
+    """Return the caller as an actor in the role that lets them report for this evaluation or organisation."""
     grant = find_reporting_grant(acting.caller, evaluation.body, bin)
     return EventActor(acting.account, grant.role, grant.provider)
 
 
 def _with_caller_as_reporter(acting: ActorContext, fact: Fact) -> Fact:
-    """Who sends a fact is its reporter, whatever a form or a file says: an account, no person's name."""
+    """Return the fact with the caller's account id as reporter, so that no name from a form or file is stored."""
     return fact.model_copy(update={"reporter": str(acting.account)})
 
 

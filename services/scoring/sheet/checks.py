@@ -1,4 +1,4 @@
-"""What the data of an evaluation must hold together in, beyond each word being known."""
+"""Consistency checks for the scoring rules (scale and parts), beyond what the file format validates."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
@@ -44,7 +44,7 @@ def validate_part(part: Part, scale: Scale) -> Iterator[Fault]:
 
 
 def _check_numbering(name: str, entries: Iterable[Heading], heading_count: int) -> Iterator[Fault]:
-    """Each number once, at its own paragraph, and 3.1 under a 3."""
+    """Check that each row number is unique, matches its paragraph, and has a parent (3.1 needs a 3)."""
     listed = list(entries)
     occurrences = Counter(entry.number for entry in listed)
     for i, entry in enumerate(listed):
@@ -67,7 +67,7 @@ def _check_choices(scale: Scale) -> Iterator[Fault]:
 
 
 def _check_contradictions(scale: Scale, headings: Iterable[Heading]) -> Iterator[Fault]:
-    """A reading is in use only where criteria or rows follow it."""
+    """Check that the reading in use for each contradiction is the one that the criteria and rows follow."""
     followed: dict[str, set[str]] = {}
     for entry in headings:
         for code, reading in entry.follows.items():

@@ -1,4 +1,4 @@
-"""From facts to the sheet: for organisations in memory, or from tallies that a database counted."""
+"""Compute an evaluation sheet, from organisations in memory or from tallies counted by the database."""
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -17,15 +17,18 @@ from shared.texts.languages import LANGUAGES, Language
 from shared.texts.paragraphs import paragraph_text
 
 DecidingBinsLookup = Callable[[PartRow, Outcome], Iterable[str]]
-"""BINs of the organisations that an outcome was decided by (see `Outcome.decided_by`), in order."""
+"""Function that returns, in order, the BINs of the organisations that decided a row's outcome."""
 MissingFactsLookup = Callable[[PartRow], Iterable[tuple[str, FactGap]]]
-"""Every lack of a row with the organisation's BIN, in order."""
+"""Function that returns, in order, each missing fact of a row with the organisation's BIN."""
 Verdicts = Mapping[str, Mapping[str, Verdict]]
-"""By the row's number, then by BIN."""
+"""Verdicts by row number, then by BIN."""
 
 
 def score_part(edition: ScaleEdition, part: str, facts: Facts) -> Sheet:
-    """The sheet of a part from organisations in memory; those of another kind belong to other parts. Raises NoPart."""
+    """Compute one part of the sheet from organisations in memory, ignoring other kinds of organisation.
+
+    Raises PartNotFound.
+    """
     verdicts_by_row = judge_organisations(edition, part, facts)
 
     def list_deciding_bins(row: PartRow, row_outcome: Outcome) -> Iterator[str]:
@@ -42,12 +45,12 @@ def score_part(edition: ScaleEdition, part: str, facts: Facts) -> Sheet:
 
 
 def tally_verdicts(verdicts_by_row: Verdicts) -> dict[str, Tally]:
-    """The count of each row's verdicts, by the row's number."""
+    """Return the tally of each row's verdicts, by row number."""
     return {number: _tally_row(verdicts.values()) for number, verdicts in verdicts_by_row.items()}
 
 
 def judge_organisations(edition: ScaleEdition, part: str, facts: Facts) -> Verdicts:
-    """How each organisation of the part's kind stands in each row, by BIN in order. Raises NoPart."""
+    """Return the verdict of each organisation of the part's kind in each row, in BIN order. Raises PartNotFound."""
     kind, rows = edition.part(part).kind, edition.rows(part)
     verdicts_by_row: dict[str, dict[str, Verdict]] = {row.number: {} for row in rows}
     for organisation in sorted(merge_by_bin(facts.organisations), key=lambda o: o.bin):
@@ -61,7 +64,7 @@ def judge_organisations(edition: ScaleEdition, part: str, facts: Facts) -> Verdi
 
 
 def merge_by_bin(organisations: Iterable[Organisation]) -> list[Organisation]:
-    """Each organisation once, with everything that was reported of it anywhere."""
+    """Merge entries with the same BIN into one organisation that has all their facts."""
     by_bin: dict[str, Organisation] = {}
     for organisation in organisations:
         earlier = by_bin.get(organisation.bin)
@@ -78,7 +81,10 @@ def build_sheet(
     get_deciding_bins: DecidingBinsLookup,
     get_missing_facts: MissingFactsLookup,
 ) -> Sheet:
-    """The sheet of a part from the tally of each row (by number; one that isn't there is empty). Raises NoPart."""
+    """Build one part of the sheet from the tallies by row number. A missing tally counts as empty.
+
+    Raises PartNotFound.
+    """
     scale = edition.evaluation.scale
     rows: list[SheetRow] = []
     missing: list[MissingFact] = []
@@ -144,7 +150,10 @@ def _explain_row(row: PartRow, tally: Tally, scored: ScaleOutcome | None, scale:
 def _list_missing_facts(
     row: PartRow, tally: Tally, get_missing_facts: MissingFactsLookup, scale: Scale
 ) -> Iterator[MissingFact]:
-    """The facts that a row waits for; no organisation at all, or none that the row concerns."""
+    """Yield the facts that an unscored row needs.
+
+    Also report if there is no organisation, or none that it applies to.
+    """
     asks = row.criterion.question.asks
     if not tally.count_missing(needs_last_year(tally)):
         fact_name: Literal["organisation"] | FactKind = asks if tally.organisations else "organisation"

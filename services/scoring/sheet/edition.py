@@ -1,6 +1,6 @@
-"""Editions of an evaluation: act, scale and parts as canonical JSON, named by the SHA-256 digest of that text.
+"""Editions of the scoring rules: act, scale and parts as canonical JSON, identified by its SHA-256 digest.
 
-Folders are only where an edition is imported from; a sheet names the digest of the text that it was scored by.
+Folders are only the source for importing an edition. A sheet refers to the digest of the edition that scored it.
 """
 
 from collections.abc import Iterable, Mapping
@@ -20,7 +20,7 @@ from shared.texts import strict_yaml
 
 
 class EditionNotFound(LookupError):
-    """No evaluation at hand was in force at the end of that period."""
+    """No installed edition of the scoring rules was in force at the end of the period."""
 
 
 class PartNotFound(LookupError):
@@ -28,7 +28,7 @@ class PartNotFound(LookupError):
 
 
 class EvaluationRules(RegulationModel):
-    """What a sheet is scored by, as it was published."""
+    """The published rules by which a sheet is scored: the act, its scale and the parts of the sheet."""
 
     act: Act
     scale: Scale
@@ -37,7 +37,9 @@ class EvaluationRules(RegulationModel):
 
 @dataclass(frozen=True)
 class PartRow:
-    """A scored row of a part: its number and title there, the criterion that gives its points, and the choices in use."""
+    """A scored row of one part of the sheet, with the criterion that awards its points and the interpretations in
+    use.
+    """
 
     line: PartLine
     criterion: Criterion
@@ -54,14 +56,14 @@ class PartRow:
 
 @dataclass(frozen=True)
 class ScaleEdition:
-    """An evaluation with the text that is its identity."""
+    """One edition of the scoring rules, with its canonical text and the digest that identifies it."""
 
     digest: str
     text: str
     evaluation: EvaluationRules
 
     def part(self, code: str) -> Part:
-        """Raises NoPart."""
+        """Return the part with this code. Raises PartNotFound."""
         found = next((part for part in self.evaluation.parts if part.code == code), None)
         if found is None:
             raise PartNotFound(
@@ -70,7 +72,7 @@ class ScaleEdition:
         return found
 
     def rows(self, code: str) -> tuple[PartRow, ...]:
-        """The scored rows of a part, in their order. Raises NoPart."""
+        """Return the scored rows of a part, in order. Raises PartNotFound."""
         return self._rows[self.part(code).code]
 
     @cached_property
@@ -87,25 +89,27 @@ class ScaleEdition:
 
 
 def create_edition(evaluation: EvaluationRules) -> ScaleEdition:
-    """The canonical text (as written: defaults are left out, keys sorted) and its digest."""
+    """Create an edition from the rules' canonical JSON, with sorted keys and without unset defaults."""
     data = evaluation.model_dump(mode="json", exclude_unset=True)
     return parse_edition(canonical(data))
 
 
 @lru_cache(maxsize=16)
 def parse_edition(text: str) -> ScaleEdition:
-    """The edition in a canonical text. The text, not the model, is what the digest names."""
+    """Parse an edition from its canonical text. The digest is taken of the text, not of the parsed model."""
     return ScaleEdition(digest_of(text), text, EvaluationRules.model_validate_json(text))
 
 
 def load_installed_editions() -> list[ScaleEdition]:
-    """Every evaluation among the acts at hand. Raises InvalidRegulation."""
+    """Load the scoring rules of every installed evaluation act. Raises InvalidRegulation."""
     return [load_edition_from_folder(folder) for folder in find_all_act_folders() if get_scale_path(folder).is_file()]
 
 
 def find_edition_for_period(period: int, candidates: Iterable[ScaleEdition] | None = None) -> ScaleEdition:
-    """The edition in force on the last day of a calendar year (assumed: no text says which edition a period has).
-    Raises NoEdition, InvalidRegulation."""
+    """Return the edition in force on the last day of the year. Raises EditionNotFound or InvalidRegulation.
+
+    This rule is an assumption: no act says which edition applies to a period.
+    """
     last = date(period, 12, 31)
     found = [
         e
@@ -118,12 +122,12 @@ def find_edition_for_period(period: int, candidates: Iterable[ScaleEdition] | No
 
 
 def get_scale_path(folder: Path) -> Path:
-    """The file that makes an act's folder one of an evaluation."""
+    """Return the path of an act's scale.yaml. An act is an evaluation act if this file exists."""
     return folder / "evaluation" / "scale.yaml"
 
 
 def load_edition_from_folder(folder: Path) -> ScaleEdition:
-    """The evaluation in an act's folder. Raises InvalidRegulation."""
+    """Load and validate the scoring rules in an act's folder. Raises InvalidRegulation."""
     scale = read_file(get_scale_path(folder), Scale)
     files = {code: get_scale_path(folder).parent / "parts" / f"{code}.yaml" for code in scale.parts}
     parts = {code: read_file(path, Part) for code, path in files.items()}

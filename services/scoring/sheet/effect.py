@@ -1,4 +1,4 @@
-"""What a change of one fact would change: one organisation's verdicts moved in the tallies, nothing counted again."""
+"""What-if calculation: move one organisation's verdicts within the tallies, without recounting the others."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
@@ -10,12 +10,12 @@ from services.scoring.sheet.rules import decide_outcome
 from services.scoring.sheet.tally import Tally
 
 RowScore = tuple[str | None, int | None]
-"""An outcome's code with its points; None for not enough data."""
+"""A row's outcome code and points. Both are None if there is not enough data."""
 
 
 @dataclass(frozen=True, slots=True)
 class RowChange:
-    """A row that would come out differently."""
+    """A row whose outcome or points would change."""
 
     row: str
     before: RowScore
@@ -23,7 +23,7 @@ class RowChange:
 
 
 def replace_fact(organisation: Organisation, fact: Fact) -> Organisation:
-    """The organisation with this fact in place of every report of the same."""
+    """Return the organisation with this fact in place of all reports of the same fact."""
     other_facts = tuple(existing for existing in organisation.facts if existing.key != fact.key)
     return organisation.model_copy(update={"facts": (*other_facts, fact)})
 
@@ -31,7 +31,7 @@ def replace_fact(organisation: Organisation, fact: Fact) -> Organisation:
 def find_row_changes(
     edition: ScaleEdition, part: str, period: int, tallies: Mapping[str, Tally], old: Organisation, new: Organisation
 ) -> tuple[RowChange, ...]:
-    """The rows that change if `old`, which the tallies hold, becomes `new`. Raises NoPart."""
+    """Return the rows that change if organisation `old`, counted in the tallies, becomes `new`. Raises PartNotFound."""
 
     def iter_changes() -> Iterator[RowChange]:
         for row in edition.rows(part):

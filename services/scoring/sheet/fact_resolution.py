@@ -1,8 +1,8 @@
-"""Which of several reports of one fact counts.
+"""Resolve several reports of the same fact into the one that counts.
 
-Reports that say the same are one. Reports that contradict each other settle nothing, whichever came last: a correction
-replaces the wrong report. An assumption stands in only for what is missing or contradictory. Two facts contradict each other
-too: a plan that sets no key indicator (annex 1 §7.1) sets none that can be measured or is tied to the strategic plan (§6).
+Identical reports count as one. Conflicting reports leave the fact unresolved, whichever came last; a correction must
+replace the wrong report. An assumption applies only to a missing or contradictory fact. Two different facts can
+conflict too: a plan without key indicators (annex 1 §7.1) cannot have measurable or strategy-linked ones (§6).
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -10,13 +10,13 @@ from collections.abc import Iterable, Mapping, Sequence
 from services.scoring.sheet.facts import Fact, Indicators, PlanQuality
 
 EffectiveFacts = Mapping[str, Fact | None]
-"""What is known by the facts' keys; None for a contradiction that is to be settled."""
+"""The fact that counts for each key, or None where reports conflict and must be settled."""
 PLAN_QUALITY_KEY = "plan-quality"
 INDICATORS_KEY = "indicators"
 
 
 def resolve_facts(facts: Iterable[Fact]) -> EffectiveFacts:
-    """Every key that something was reported of, in any order, with the fact that counts."""
+    """Return the fact that counts for each reported key. The order of the reports does not matter."""
     by_key: dict[str, list[Fact]] = {}
     for fact in facts:
         by_key.setdefault(fact.key, []).append(fact)
@@ -35,13 +35,13 @@ def _resolve_reports(reports: Sequence[Fact]) -> Fact | None:
 
 
 def _get_unanimous_report(reports: Iterable[Fact]) -> Fact | None:
-    """The fact in these reports, if they all say the same; the last of them."""
+    """Return the last report if all reports agree, otherwise None."""
     by_content = {fact.content: fact for fact in reports}
     return next(iter(by_content.values())) if len(by_content) == 1 else None
 
 
 def _has_plan_conflict(effective: EffectiveFacts) -> bool:
-    """Whether indicators of a quality are reported of a plan that sets none."""
+    """Return True if a plan is reported to have measurable or tied indicators, but also to have no indicators."""
     quality, indicators = effective.get(PLAN_QUALITY_KEY), effective.get(INDICATORS_KEY)
     if not isinstance(quality, PlanQuality) or not isinstance(indicators, Indicators):
         return False

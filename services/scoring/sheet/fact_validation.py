@@ -1,4 +1,4 @@
-"""Facts that can't be of this period or of this organisation, however well they are written."""
+"""Find facts that are well-formed but impossible for the reporting period or the organisation."""
 
 from collections.abc import Iterable, Iterator
 from datetime import date
@@ -17,14 +17,14 @@ MESSAGE_BY_REASON: dict[MisplacementReason, str] = {
 
 
 class Misplacement(NamedTuple):
-    """Why a fact can't be reported in a period, and the field that says so."""
+    """The reason why a fact does not fit a period, and the field at fault."""
 
     reason: MisplacementReason
     field: str
 
 
 def find_misplacement(fact: Fact, period: int) -> Misplacement | None:
-    """None for a fact that can be of this period."""
+    """Return the reason why a fact cannot belong to this period, or None if it can."""
     if isinstance(fact, NetResult) and fact.year not in (period, period - 1):
         return Misplacement("other-year", "year")
     if isinstance(fact, NetResult) and fact.year == period and fact.amount is None:
@@ -39,7 +39,7 @@ def find_misplacement(fact: Fact, period: int) -> Misplacement | None:
 
 
 def validate_facts(facts: Facts) -> Iterator[Fault]:
-    """Every fact out of its period, and every organisation that is there twice as two different ones."""
+    """Yield a fault for each fact outside its period, and for each BIN listed twice with different details."""
     first: dict[str, Organisation] = {}
     for i, organisation in enumerate(facts.organisations):
         earlier = first.setdefault(organisation.bin, organisation)
@@ -58,7 +58,7 @@ def validate_fact(fact: Fact, period: int, *location: str | int) -> Iterator[Fau
 
 
 def _list_period_dates(fact: Fact) -> Iterable[tuple[str, list[date]]]:
-    """The days, by field, that make a fact one of a period: when it was audited, or when something was due."""
+    """Yield, by field, the dates that must lie within the period: audit dates and deadlines."""
     match fact:
         case Audits():
             yield "audits", [audit.on for audit in fact.audits]
@@ -69,7 +69,7 @@ def _list_period_dates(fact: Fact) -> Iterable[tuple[str, list[date]]]:
 
 
 def _list_action_dates(fact: Fact) -> Iterable[tuple[str, list[date]]]:
-    """The days, by field, on which something was done."""
+    """Yield, by field, the dates on which something was done. None may be later than the fact's own date."""
     match fact:
         case Audits():
             yield "audits", [audit.on for audit in fact.audits]

@@ -1,8 +1,8 @@
-"""FACTS: what is known of the organisations that a state body manages, as it was reported.
+"""Models of the facts reported about the organisations that a state body manages.
 
-Nobody reports a score. A fact says what is so of one organisation in one reporting period (a calendar year), where that
-stands, of which day it is and who reported it. `key` names what a fact is about: two facts of one organisation with the
-same key and different `said` contradict each other.
+Scores are never reported. A fact describes one organisation in one reporting period (a calendar year), with its source,
+date and reporter. Two facts of an organisation contradict each other if they have the same `key` but different
+`content`.
 """
 
 from datetime import date
@@ -27,23 +27,23 @@ from services.scoring.sheet.numbers import format_decimal_canonically, make_deci
 from shared.identity.number import TWELVE_DIGITS_PATTERN, Bin, parse_bin
 
 OrganisationKind = Literal["state-institution", "state-enterprise", "joint-stock-company", "llp"]
-"""State institution or enterprise; joint-stock company or limited-liability partnership that the state controls."""
+"""Legal form: state institution or enterprise, or a state-controlled joint-stock company or partnership (LLP)."""
 Norm = Literal["areas", "cars", "telephones-furniture", "special-vehicles"]
-"""A norm whose keeping the state financial control bodies audit; which act states it depends on the organisation's kind."""
+"""A norm that the state financial control bodies audit. The act that defines it depends on the organisation's kind."""
 
 TENGE_PATTERN = r"^-?(0|[1-9][0-9]{0,17})(\.[0-9]{1,2})?$"
 MEASURE_PATTERN = r"^-?(0|[1-9][0-9]{0,17})(\.[0-9]{1,6})?$"
 CheckedBin = Annotated[
     Bin, AfterValidator(parse_bin), WithJsonSchema({"type": "string", "pattern": TWELVE_DIGITS_PATTERN})
 ]
-"""BIN: twelve digits, the last of which checks the others."""
+"""A business identification number (BIN): twelve digits, of which the last is a check digit."""
 Tenge = Annotated[
     Decimal,
     BeforeValidator(make_decimal_parser(TENGE_PATTERN)),
     PlainSerializer(format_decimal_canonically),
     WithJsonSchema({"type": "string", "pattern": TENGE_PATTERN}),
 ]
-"""An exact amount in tenge, a decimal string: never a floating-point number."""
+"""An exact amount in tenge, written as a decimal string and never as a floating-point number."""
 NonNegativeTenge = Annotated[
     Decimal,
     BeforeValidator(make_decimal_parser(TENGE_PATTERN.replace("-?", ""))),
@@ -57,7 +57,7 @@ Measure = Annotated[
     PlainSerializer(format_decimal_canonically),
     WithJsonSchema({"type": "string", "pattern": MEASURE_PATTERN}),
 ]
-"""A value of an indicator in its own unit, a decimal string."""
+"""The value of a performance indicator in its own unit, written as a decimal string."""
 ShortText = Annotated[
     str, StringConstraints(strip_whitespace=True, min_length=1, max_length=500, pattern=r"^[^\x00]*$")
 ]
@@ -65,12 +65,12 @@ Count = Annotated[int, Field(ge=0, le=1_000_000_000)]
 
 
 def _sort_canonically(items: tuple[Any, ...]) -> tuple[Any, ...]:
-    """A list whose order says nothing, always in the same order."""
+    """Sort a list whose order has no meaning, so that equal lists serialise identically."""
     return tuple(sorted(items, key=lambda item: item.model_dump_json()))
 
 
 def _require_field_schema(name: str, kind: str) -> dict[str, Any]:
-    """JSON Schema for a field that is given."""
+    """Return a JSON Schema that requires one field of the given type."""
     return {"required": [name], "properties": {name: {"type": kind}}}
 
 
@@ -79,16 +79,16 @@ class StrictData(BaseModel):
 
 
 class Source(StrictData):
-    """Where a fact is to be read: a document, a register or an audit, with its number or place there."""
+    """The source of a fact: a document, register or audit, with its number or location."""
 
     kind: Literal["document", "register", "audit"]
     reference: ShortText
 
 
 class Reported(StrictData):
-    """What all facts have: source, the day of the fact, the reporter (an account or position, no person's name).
+    """Fields common to all facts: source, date and reporter (an account or position, never a person's name).
 
-    `assumed`: the reason for which the fact was assumed where it is missing or contradictory; only then it may lack a source.
+    `assumed` is the reason for assuming a missing or contradictory fact. Only an assumed fact may lack a source.
     """
 
     model_config = ConfigDict(
@@ -110,18 +110,20 @@ class Reported(StrictData):
 
     @property
     def key(self) -> str:
-        """What the fact is about."""
+        """Identifier of what the fact is about, such as `solvency` or `net-result:2022`."""
         return str(self.model_dump(include={"fact"})["fact"])
 
     @property
     def content(self) -> str:
-        """What the fact says, apart from where it stands and who reported it; equal texts say the same."""
+        """The fact's values as JSON, without source, date and reporter. Reports with equal content agree."""
         return self.model_dump_json(exclude=set(Reported.model_fields))
 
 
 class NetResult(Reported):
-    """The net result of a year in tenge, negative for a loss; null, for the year before alone: the
-    organisation didn't exist then."""
+    """The net financial result of a year in tenge, negative for a loss.
+
+    Null is allowed only for the previous year, and means that the organisation did not exist then.
+    """
 
     fact: Literal["net-result"]
     year: int = Field(ge=1991, le=9998)
@@ -133,16 +135,17 @@ class NetResult(Reported):
 
 
 class Payment(StrictData):
-    """One payment into the budget."""
+    """One payment into the state budget."""
 
     on: date
     amount: NonNegativeTenge
 
 
 class Transfer(Reported):
-    """The share of net income, or the dividends (income) on the state's shares or interest, that was due in the period.
+    """The share of net income, or the dividends on the state's stake, that was due to the budget in the period.
 
-    `due`: tenge, 0 where nothing was due. `due_by`: the last day, in the period. `payments`: what was paid, when; any order.
+    `due` is in tenge, and 0 if nothing was due. `due_by` is the deadline, within the period. `payments` may be in any
+    order.
     """
 
     fact: Literal["transfer"]
@@ -158,14 +161,14 @@ class Transfer(Reported):
 
 
 class Audit(StrictData):
-    """One audit by a state financial control body: its day and how many violations of the norm it established."""
+    """One audit by a state financial control body: its date and the number of violations of the norm it found."""
 
     on: date
     violations: Count
 
 
 class Audits(Reported):
-    """All audits of one norm in the period (in its year); an empty list says that there was none."""
+    """All audits of one norm in the period. An empty list means that there was no audit."""
 
     fact: Literal["audits"]
     norm: Norm
@@ -177,7 +180,9 @@ class Audits(Reported):
 
 
 class Objects(Reported):
-    """How many objects on the balance still had to be inventoried, passported or revalued at the period's end."""
+    """Numbers of assets that still needed an inventory, a technical passport or a revaluation at the end of the
+    period.
+    """
 
     fact: Literal["objects"]
     inventory: Count
@@ -186,29 +191,34 @@ class Objects(Reported):
 
 
 class Submission(StrictData):
-    """A plan or report to be given to the register of state property: the last day, and when it was given (null: never)."""
+    """A plan or report owed to the state property register: its deadline and its submission date (null if never)."""
 
     due_by: date
     given_on: date | None
 
 
 class Plans(Reported):
-    """Approved development plans, corrected ones too, to be given to the register in the period; empty: none was due."""
+    """Approved or amended development plans owed to the register in the period.
+
+    An empty list means that none was due.
+    """
 
     fact: Literal["plans"]
     submissions: Annotated[tuple[Submission, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
 
 
 class Reports(Reported):
-    """Reports on the plans' execution to be given to the register in the period; empty: none was due."""
+    """Reports on the plans' execution owed to the register in the period. An empty list means that none was due."""
 
     fact: Literal["reports"]
     submissions: Annotated[tuple[Submission, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
 
 
 class PlanQuality(Reported):
-    """Whether the approved plan sets key indicators that can be measured and are tied to the state body's strategic plan
-    (territorial development plan). Without an approved plan both are false."""
+    """Whether the approved plan's key indicators are measurable, and tied to the body's strategic or territorial plan.
+
+    Without an approved plan, both are false.
+    """
 
     fact: Literal["plan-quality"]
     measurable: bool
@@ -216,8 +226,10 @@ class PlanQuality(Reported):
 
 
 class Indicator(StrictData):
-    """One key indicator of the development plan: planned and reached; `better`: whether more or less of it is better, which
-    no default may say."""
+    """One key indicator of the development plan, with its planned and reached values.
+
+    `better` says whether more or less is better. It has no default, so that it is never guessed.
+    """
 
     name: ShortText
     planned: Measure
@@ -226,7 +238,7 @@ class Indicator(StrictData):
 
 
 class Indicators(Reported):
-    """The key indicators of the period; empty: the plan sets none, and then none is measurable or tied."""
+    """The key indicators of the period. An empty list means that the plan sets none, so none is measurable or tied."""
 
     fact: Literal["indicators"]
     indicators: Annotated[tuple[Indicator, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
@@ -243,12 +255,15 @@ Fact = Annotated[
     NetResult | Transfer | Audits | Objects | Plans | Reports | PlanQuality | Indicators | Solvency,
     Field(discriminator="fact"),
 ]
-"""What is reported of an organisation."""
+"""Any fact that can be reported about an organisation."""
 FACT_ADAPTER: TypeAdapter[Fact] = TypeAdapter(Fact)
 
 
 class Organisation(StrictData):
-    """A managed organisation with everything reported of it in one period. `name`: the official one; `region`: its code."""
+    """A managed organisation with all its facts for one period.
+
+    `name` is its official name and `region` a region code.
+    """
 
     bin: CheckedBin
     name: ShortText

@@ -1,4 +1,4 @@
-"""FACTS as JSON Schema, for whoever writes them by a program."""
+"""Generate facts.schema.json, the JSON Schema for programs that write files of facts."""
 
 import json
 from pathlib import Path
@@ -11,6 +11,6 @@ SCHEMA_PATH = BUILT_IN_ACTS_DIR / "evaluation-2022" / "facts.schema.json"
 
 
 def generate_schema_files() -> dict[Path, str]:
-    """The published file with the text that it has to have."""
+    """Return the expected content of the published schema file, by path."""
     schema = {"$schema": DIALECT, **Facts.model_json_schema(mode="validation")}
     return {SCHEMA_PATH: json.dumps(schema, ensure_ascii=False, indent=2) + "\n"}

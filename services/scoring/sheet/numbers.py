@@ -1,4 +1,4 @@
-"""Exact numbers as decimal strings."""
+"""Parse and format exact numbers as decimal strings."""
 
 import re
 from collections.abc import Callable
@@ -10,7 +10,10 @@ NOT_DECIMAL_ERROR_TYPE = "no_decimal_text"
 
 
 def make_decimal_parser(pattern: str) -> Callable[[object], Decimal]:
-    """A reader of decimal strings of this form; ValueError for anything else, floating-point numbers too."""
+    """Return a parser for decimal strings that match the pattern.
+
+    It raises ValueError for anything else, even floats.
+    """
 
     def parse(value: object) -> Decimal:
         if isinstance(value, Decimal):
@@ -25,6 +28,6 @@ def make_decimal_parser(pattern: str) -> Callable[[object], Decimal]:
 
 
 def format_decimal_canonically(value: Decimal) -> str:
-    """Always the same text for the same number: no exponent, no zeros that say nothing."""
+    """Format a number in one canonical way, without an exponent or trailing zeros."""
     text = format(value, "f")
     return (text.rstrip("0").rstrip(".") if "." in text else text) if value else "0"

@@ -1,6 +1,6 @@
-"""What a row asks of one organisation: does it keep what the criterion wants, by the facts reported of it?
+"""Decide from its facts whether one organisation meets the criterion of a row.
 
-Each question is a pure function of the fact that answers it; `verdict` finds that fact and says what is missing.
+Each question is a pure function of one fact. `judge_organisation` finds that fact, or reports it as missing.
 """
 
 from collections.abc import Callable, Mapping
@@ -30,14 +30,14 @@ Choices = Mapping[str, str]
 
 
 def judge_net_result(fact: NetResult, _: Choices) -> Standing:
-    """A result below zero fails; a year in which the organisation didn't exist is no result."""
+    """Fail a negative result. A year in which the organisation did not exist is not applicable."""
     if fact.amount is None:
         return "apart"
     return "against" if fact.amount < 0 else "for"
 
 
 def judge_transfer(fact: Transfer, _: Choices) -> Standing:
-    """On time and in full: what was paid by the last day is at least what was due."""
+    """Pass if the payments made by the deadline cover the amount due."""
     if not fact.due or fact.due_by is None:
         return "apart"
     in_time = sum(payment.amount for payment in fact.payments if payment.on <= fact.due_by)
@@ -100,12 +100,12 @@ JUDGE_BY_FACT: dict[FactKind, Callable[[Any, Choices], Standing]] = {
 
 
 def judge_organisation(row: PartRow, organisation: Organisation, period: int) -> Verdict:
-    """How an organisation stands in a row, by its facts alone."""
+    """Return an organisation's verdict in one row, based only on its own facts."""
     return judge_effective_facts(row, resolve_facts(organisation.facts), period)
 
 
 def judge_effective_facts(row: PartRow, effective_facts: EffectiveFacts, period: int) -> Verdict:
-    """The same, where it is known which facts count: for all rows of one organisation."""
+    """Return the verdict in one row from facts already resolved, so that all rows of an organisation can share them."""
     now = _judge_year(row, effective_facts, period, before=False)
     if row.criterion.rule != "compared-with-last-year":
         return now
@@ -128,13 +128,13 @@ def _judge_year(row: PartRow, effective_facts: EffectiveFacts, year: int, *, bef
 
 
 def get_fact_key(question: Question, year: int) -> str:
-    """The key of the fact that answers a question."""
+    """Return the key of the fact that answers a question."""
     if question.asks == "net-result":
         return f"{question.asks}:{year}"
     return f"{question.asks}:{question.norm}" if question.norm else question.asks
 
 
 def list_fact_keys(row: PartRow, period: int) -> tuple[str, ...]:
-    """The keys of all facts that a row may ask for, its own answer first."""
+    """Return the keys of all facts that a row may need: this year's first, then last year's if it is compared."""
     years = (period, period - 1) if row.criterion.rule == "compared-with-last-year" else (period,)
     return tuple(get_fact_key(row.criterion.question, year) for year in years)

@@ -1,4 +1,4 @@
-"""The sheet as it is computed: a row for each scored indicator of a part, its total, and what is missing."""
+"""The computed sheet: one row for each scored criterion of a part, the total, and the missing facts."""
 
 from dataclasses import dataclass
 from typing import Literal
@@ -10,8 +10,11 @@ from shared.texts.languages import Language
 
 @dataclass(frozen=True, slots=True)
 class MissingFact:
-    """A fact that a row can't be scored without: of which organisation (BIN; None: there is none at all), which fact (its key),
-    whether it is missing or contradictory (to be settled), and who has it."""
+    """A fact that must be reported or settled before a row can be scored.
+
+    `organisation` is a BIN, or None if there is no organisation at all. `fact` is the fact's key, and `whom` names who
+    can supply it.
+    """
 
     row: str
     organisation: str | None
@@ -29,9 +32,11 @@ class MissingFact:
 
 @dataclass(frozen=True, slots=True)
 class SheetRow:
-    """One scored row. `outcome` and `points` are None where the facts aren't enough. `paragraph`: of the scale, annex 1.
-    `organisations`: how many decided it; `named`: the BINs of the first of them, in order; `assumed`: how many stand by an
-    assumed fact."""
+    """One scored row. `outcome` and `points` are None if facts are missing. `paragraph` refers to the scale (annex 1).
+
+    `organisations` counts those that decided the outcome, and `named` holds the first of their BINs. `assumed` counts
+    those with an assumed fact.
+    """
 
     number: str
     criterion: Names
@@ -45,7 +50,7 @@ class SheetRow:
     assumed: int
 
     def to_response(self, language: Language, max_listed: int | None = None) -> RowShown:
-        """`most`: how many organisations are named, if not all that are known."""
+        """Return the row in one language. `max_listed` limits the number of BINs included."""
         return RowShown(
             number=self.number,
             criterion=getattr(self.criterion, language),
@@ -62,7 +67,7 @@ class SheetRow:
 
 @dataclass(frozen=True, slots=True)
 class Sheet:
-    """The evaluation sheet of one part and period under one edition (its digest). `total` is None while something is missing."""
+    """One part of the evaluation sheet for a period. `edition` is a digest; `total` is None while facts are missing."""
 
     edition: str
     part: str

@@ -1,6 +1,6 @@
-"""What follows from the count: a small set of named, pure functions, chosen by the data.
+"""Scoring rules: pure functions that turn a row's tally into its outcome. The scale's data selects them by name.
 
-None of them asks how many organisations there are in all, so a body with a million costs what one with ten does.
+They use only the counts, so a body with a million organisations takes no longer than one with ten.
 """
 
 from collections.abc import Callable
@@ -16,7 +16,7 @@ NOT_APPLICABLE: frozenset[Standing] = frozenset({"apart"})
 
 
 def score_share_of_organisations(row: PartRow, tally: Tally) -> Outcome | None:
-    """The first outcome whose bound isn't passed by the share of those that failed among those concerned."""
+    """Return the first outcome whose limit covers the share of failing organisations among those the row applies to."""
     if _is_unscorable_as_nothing_due(row, tally):
         return None
     failed, passed = tally.count_this_year("against"), tally.count_this_year("for")
@@ -32,13 +32,16 @@ def score_all_or_nothing(row: PartRow, tally: Tally) -> Outcome | None:
 
 
 def _is_unscorable_as_nothing_due(row: PartRow, tally: Tally) -> bool:
-    """Whether nothing was due from any organisation, and that is no answer."""
+    """Return True if nothing was due from any organisation and the scale treats that as not enough data."""
     applies_to_none = 0 < tally.organisations == tally.count_this_year("apart")
     return applies_to_none and row.choices["nothing-due"] == "not-enough-data"
 
 
 def score_against_last_year(row: PartRow, tally: Tally) -> Outcome | None:
-    """None, fewer than the year before, or not fewer; without last year's answers only “none” can be told."""
+    """Return whether no organisations failed, fewer than last year, or not fewer.
+
+    Without last year's facts, only "none" can be decided.
+    """
     failed = tally.count_this_year("against")
     if not failed:
         return Outcome("none", NOT_FAILING)
@@ -67,7 +70,10 @@ RULES: dict[ScoringRule, Callable[[PartRow, Tally], Outcome | None]] = {
 
 
 def decide_outcome(row: PartRow, tally: Tally) -> Outcome | None:
-    """The outcome of a row; None where the facts aren't enough: one organisation without them is enough for that."""
+    """Return a row's outcome, or None if there is not enough data.
+
+    One organisation with a missing fact blocks the row.
+    """
     if tally.count_this_year("missing") or (
         not tally.organisations and row.choices["no-organisation"] == "not-enough-data"
     ):
@@ -76,5 +82,5 @@ def decide_outcome(row: PartRow, tally: Tally) -> Outcome | None:
 
 
 def needs_last_year(tally: Tally) -> bool:
-    """Whether what is missing of the year before is needed: only a negative result is compared."""
+    """Return True if last year's facts are needed, which is only when an organisation fails this year."""
     return tally.count_this_year("against") > 0

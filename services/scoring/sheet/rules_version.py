@@ -1,4 +1,4 @@
-"""The name of the rules: where verdicts are kept, they are made anew once it is another."""
+"""Version of the calculation code. When it changes, the read model of stored verdicts is rebuilt."""
 
 import hashlib
 from functools import cache
@@ -7,8 +7,10 @@ from pathlib import Path
 
 @cache
 def compute_rules_version(folder: Path = Path(__file__).parent) -> str:
-    """SHA-256 over the source of the calculation, but for how it is shown. Data are named apart from it, by the digest of their
-    edition."""
+    """Return a SHA-256 of this package's source files, except the response schemas.
+
+    The scale's data is versioned separately, by the digest of its edition.
+    """
     hasher = hashlib.sha256()
     for path in sorted(set(folder.glob("*.py")) - {folder / "schemas.py"}):
         hasher.update(hashlib.sha256(path.read_bytes()).digest())

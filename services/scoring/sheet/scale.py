@@ -1,4 +1,4 @@
-"""The format of an evaluation's data: the scale (annex 1) and the parts of the sheet (annex 2), row by row."""
+"""File format of the scoring rules: the scale (order 47, annex 1) and the parts of the sheet (annex 2)."""
 
 from decimal import Decimal
 from typing import Annotated, Literal, Self
@@ -12,11 +12,11 @@ from shared.procedure.format import Contradiction
 FactKind = Literal[
     "net-result", "transfer", "audits", "objects", "plans", "reports", "plan-quality", "indicators", "solvency"
 ]
-"""What a criterion asks of each organisation, named as the fact that answers it."""
+"""The kind of fact that a criterion requires of each organisation."""
 ScoringRule = Literal[
     "share-of-organisations", "all-or-nothing", "compared-with-last-year", "violated-none-or-not-audited"
 ]
-"""How the outcome follows from the count of the answers."""
+"""Name of the rule that turns the organisations' verdicts into a row's outcome."""
 RowNumber = Annotated[str, StringConstraints(pattern=r"^[1-9]\d?(\.[1-9]\d?)?$")]
 
 OUTCOMES_BY_RULE: dict[ScoringRule, tuple[str, ...]] = {
@@ -24,7 +24,7 @@ OUTCOMES_BY_RULE: dict[ScoringRule, tuple[str, ...]] = {
     "compared-with-last-year": ("none", "fewer", "not-fewer"),
     "violated-none-or-not-audited": ("none", "not-audited", "violated"),
 }
-"""The outcomes that a rule can have, best first. A share has as many as the data say."""
+"""The possible outcomes of each rule, best first. The outcomes of a share rule are defined in the data."""
 ALLOWED_CHOICES: dict[str, frozenset[str]] = {
     "no-organisation": frozenset({"not-enough-data", "as-counted"}),
     "last-year-unknown": frozenset({"not-enough-data", "as-not-negative"}),
@@ -34,9 +34,9 @@ ALLOWED_CHOICES: dict[str, frozenset[str]] = {
     "nothing-due": frozenset({"none-failed", "not-enough-data"}),
     "equal-counts": frozenset({"not-fewer", "fewer"}),
 }
-"""What the calculation has to know beside the criteria, and the answers that it understands."""
+"""Questions of interpretation that the scale must answer, with the answers that the calculation supports."""
 REASON_PLACEHOLDERS = ("outcome", "paragraph", "against", "kept", "apart", "missing", "before", "all")
-"""What a reason may have filled in."""
+"""Placeholders allowed in the text that explains a row's score."""
 
 
 class Question(RegulationModel):
@@ -51,8 +51,11 @@ class Question(RegulationModel):
 
 
 class ScaleOutcome(RegulationModel):
-    """An outcome with its points, as printed; `read_as`: what it must mean where the print can't be meant.
-    `at_most`: the greatest share of organisations that failed, for a rule of shares."""
+    """An outcome of a criterion with its points, as printed in the act.
+
+    `read_as` is the intended meaning if the printed text is evidently wrong. `at_most` is the highest share of failing
+    organisations, for a share rule.
+    """
 
     code: Code
     points: int = Field(ge=0, le=100)
@@ -62,7 +65,10 @@ class ScaleOutcome(RegulationModel):
 
 
 class Heading(RegulationModel):
-    """A numbered line. `follows`: the contradictions of the text that it is written by, each with the reading that it follows."""
+    """A numbered line of the scale or sheet.
+
+    `follows` maps each contradiction that affects it to the reading it uses.
+    """
 
     number: RowNumber
     paragraph: Paragraph
@@ -71,7 +77,7 @@ class Heading(RegulationModel):
 
 
 class Criterion(Heading):
-    """A criterion of annex 1: question, rule, and the outcomes best first. `cites`: the norm that it rests on."""
+    """A criterion of annex 1: its question, rule and outcomes, best first. `cites` is the legal norm behind it."""
 
     cites: Names | None = None
     question: Question
@@ -113,15 +119,19 @@ class Criterion(Heading):
 
 
 class FactWords(RegulationModel):
-    """What a fact is called, and from whom it is to be had."""
+    """The name of a kind of fact (`what`) and who can supply it (`whom`)."""
 
     what: Names
     whom: Names
 
 
 class Scale(RegulationModel):
-    """Annex 1, with what the text leaves open. `facts`: by the fact's name, and `organisation` for one at all. `choices`: what
-    the calculation asks; `contradictions`: what criteria and rows are written by."""
+    """The scoring scale of annex 1, with the interpretations that its text leaves open.
+
+    `facts` describes each kind of fact; its `organisation` entry is used when there is no organisation at all.
+    `choices` are interpretations that the calculation reads. `contradictions` are those that the criteria and rows were
+    written to follow.
+    """
 
     parts: tuple[Code, ...] = Field(min_length=1)
     facts: dict[FactKind | Literal["organisation"], FactWords]
@@ -133,7 +143,7 @@ class Scale(RegulationModel):
 
     @property
     def choices_in_use(self) -> dict[str, str]:
-        """The answer in use for each choice."""
+        """The selected answer for each question of interpretation, by its code."""
         return {choice.code: choice.in_use for choice in self.choices}
 
     def criterion(self, number: str) -> Criterion:
@@ -141,14 +151,14 @@ class Scale(RegulationModel):
 
 
 class PartLine(Heading):
-    """A row of the sheet. `scored_by`: the number of the criterion that gives its points; a heading has none."""
+    """A row of the sheet. `scored_by` is the number of the criterion that awards its points, or None for a heading."""
 
     scored_by: RowNumber | None = None
     cites: Names | None = None
 
 
 class Part(RegulationModel):
-    """A part of the sheet, over the organisations of one kind. `max`: the greatest total."""
+    """A part of the sheet, covering one kind of organisation. `max` is the highest possible total."""
 
     code: Code
     kind: OrganisationKind

@@ -1,4 +1,4 @@
-"""A sheet's rows, and the facts that it waits for, as a reader sees them: in one language."""
+"""Response schemas for a sheet's rows and its missing facts, in one language."""
 
 from pydantic import BaseModel, Field
 
@@ -7,8 +7,10 @@ from shared.contracts.schema_names import published_as
 
 @published_as("services__scoring__evaluation__sheet_reads__RowShown")
 class RowShown(BaseModel):
-    """A scored row, in the caller's language. `organisations`: the first of those that decided it, by BIN; `decided`: how
-    many those are; `outcome` and `points` are absent where there isn't enough data."""
+    """A scored row in the caller's language. `outcome` and `points` are null if there is not enough data.
+
+    `decided` counts the organisations that decided the outcome, and `organisations` holds the first of their BINs.
+    """
 
     number: str
     criterion: str
@@ -23,7 +25,7 @@ class RowShown(BaseModel):
 
 
 class MissingShown(BaseModel):
-    """A fact that a row waits for: of whom, and who has it."""
+    """A fact that a row still needs: the organisation that it concerns and who can supply it."""
 
     row: str
     organisation: str | None

@@ -1,6 +1,6 @@
-"""What one organisation's facts say to a row, and the count of it over all organisations.
+"""An organisation's verdict in a row of the sheet, and the tally of all organisations' verdicts.
 
-Verdicts are kept per organisation, so that a row's tally is a GROUP BY (standing, before) over them.
+Verdicts are stored per organisation, so a row's tally is a GROUP BY over this year's and last year's standing.
 """
 
 from collections import Counter
@@ -9,14 +9,19 @@ from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
 Standing = Literal["for", "against", "apart", "missing"]
-"""An organisation keeps what the row asks for, or fails it; the row doesn't concern it (not audited, nothing was due); or its
-facts aren't enough to say."""
+"""An organisation's result in a row.
+
+"for": it meets the criterion. "against": it fails. "apart": the row does not apply (not audited, nothing due).
+"missing": its facts are insufficient.
+"""
 Counts = Mapping[tuple[Standing, Standing | None], int]
 
 
 class FactGap(NamedTuple):
-    """A fact that is needed, by its key, and why it can't be used: nobody reported it, or reports contradict each other.
-    `before`: it is of the year before, and only needed where that is compared."""
+    """A needed fact, by key, that is unusable because it was not reported or its reports conflict.
+
+    `before` marks last year's fact, which is needed only when years are compared.
+    """
 
     fact: str
     why: Literal["not-reported", "contradictory"]
@@ -24,8 +29,10 @@ class FactGap(NamedTuple):
 
 
 class Verdict(NamedTuple):
-    """How an organisation stands in a row. `before`: how it stood the year before, where the row compares years.
-    `lacks`: what is missing, of this year and of the one before. `assumed`: keys of assumed facts that it rests on."""
+    """An organisation's standing in one row. `before` is last year's standing, if the row compares years.
+
+    `lacks` are the unusable facts of both years. `assumed` are the keys of the assumed facts that were used.
+    """
 
     standing: Standing
     before: Standing | None = None
@@ -34,7 +41,9 @@ class Verdict(NamedTuple):
 
 
 class StandingCount(NamedTuple):
-    """A line of the GROUP BY: how many organisations stand so, and how many of them by an assumed fact."""
+    """One GROUP BY result: how many organisations have these standings, and how many of them rely on an assumed
+    fact.
+    """
 
     standing: Standing
     before: Standing | None
@@ -44,7 +53,7 @@ class StandingCount(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Tally:
-    """The verdicts of all organisations of a part in one row."""
+    """Counts of all organisations' verdicts in one row of the sheet."""
 
     counts: Counts
     assumed: int = 0
@@ -59,7 +68,7 @@ class Tally:
         return cls(counts, assumed)
 
     def replace_verdict(self, old: Verdict, new: Verdict) -> "Tally":
-        """The tally once an organisation that stood so stands otherwise."""
+        """Return the tally after one organisation's verdict changes from `old` to `new`."""
         counts = Counter(self.counts)
         counts[old.standing, old.before] -= 1
         counts[new.standing, new.before] += 1
@@ -76,7 +85,7 @@ class Tally:
         return sum(n for (_, before), n in self.counts.items() if before == standing)
 
     def count_missing(self, last_year_too: bool) -> int:
-        """How many organisations lack a fact of this year, or of the year before where that is needed."""
+        """Return how many organisations lack this year's fact or, if `last_year_too`, last year's."""
         return sum(
             n for (now, before), n in self.counts.items() if now == "missing" or (last_year_too and before == "missing")
         )
@@ -84,16 +93,16 @@ class Tally:
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """The outcome of a row by its code in the scale, and the standings, now or before, of whose facts decided it."""
+    """A row's outcome code, with the standings of this year (`now`) and last year (`before`) that decided it."""
 
     code: str
     now: frozenset[Standing]
     before: frozenset[Standing] = frozenset()
 
     def is_decided_by(self, standing: Standing, before: Standing | None) -> bool:
-        """Whether an organisation that stands so is one of those whose fact decided it."""
+        """Return True if an organisation with these standings is among those that decided the outcome."""
         return standing in self.now or before in self.before
 
     def count_deciding(self, tally: Tally) -> int:
-        """How many of them decided it."""
+        """Return how many organisations in the tally decided this outcome."""
         return sum(n for (now, before), n in tally.counts.items() if self.is_decided_by(now, before))

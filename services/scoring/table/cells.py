@@ -1,6 +1,6 @@
-"""What a cell says of facts: one function for each `reads` of columns.yaml, beside those that any table has.
+"""Cell readers for the import table, in addition to the shared ones. columns.yaml selects them by function name.
 
-What a cell can't be read as is refused, never guessed.
+An unreadable cell is rejected, never guessed.
 """
 
 import re
@@ -18,21 +18,22 @@ from shared.tables.cells import Cell, count, day, parse_date_text, parse_decimal
 from shared.tables.columns import normalize_heading
 from shared.tables.refusals import NotAnAmount
 
-# Of how many cells what they say is remembered, and how long those are at most.
 CACHE_SIZE = 4096
 MAX_CACHED_LENGTH = 100
+
 _BIN_WITHOUT_LEADING_ZEROS_PATTERN = re.compile(r"([1-9]?(0[1-9]|1[0-2])|[1-9])[4-6][0-9]{7}")
-"""A BIN of 2000 to 2009 once a program took it for a number: year, month, kind of body, and seven digits more."""
+"""A BIN from 2000 to 2009 whose leading zeros a spreadsheet dropped: year, month, entity type and seven more digits."""
 _NUMBER_PATTERN = re.compile(r"[-\u2212]?[0-9][0-9\s.,]*")
 ORGANISATION_KINDS: tuple[str, ...] = get_args(OrganisationKind)
 
 
 def number(cell: Cell) -> Bin:
-    """A BIN; its check digit tells whether zeros were rightly put back."""
+    """Read a BIN, restoring dropped leading zeros. The check digit confirms that they were restored correctly."""
     return parse_bin(cells.read_id_digits(cell, _BIN_WITHOUT_LEADING_ZEROS_PATTERN))
 
 
 def kind(cell: Cell) -> str:
+    """Read the organisation's kind (legal form), written in any language."""
     return parse_keyword(cell, ORGANISATION_KINDS)
 
 
@@ -45,7 +46,7 @@ def tenge_or_none(cell: Cell) -> Decimal | None:
 
 
 def tenge_due(cell: Cell) -> Decimal:
-    """An amount that isn't negative."""
+    """Read an amount in tenge that must not be negative."""
     amount_due = tenge(cell)
     if amount_due < 0:
         raise NotAnAmount
@@ -53,7 +54,7 @@ def tenge_due(cell: Cell) -> Decimal:
 
 
 def source(cell: Cell) -> dict[str, str]:
-    """`document: No. 5 of 2022-12-31`."""
+    """Read a source written as `kind: reference`, such as `document: No. 5 of 2022-12-31`."""
     name, colon, reference = text(cell).partition(":")
     if not colon or not reference.strip():
         raise refusals.UnclearSource
@@ -61,17 +62,20 @@ def source(cell: Cell) -> dict[str, str]:
 
 
 def payments(cell: Cell) -> list[dict[str, Any]]:
-    """`2022-04-10: 1500000; 2022-04-14: 250000.50`, or none."""
+    """Read payments written as `2022-04-10: 1500000; 2022-04-14: 250000.50`, or `none`."""
     return [{"on": parse_date_text(on), "amount": tenge_due(amount)} for on, amount in _split_pairs(cell)]
 
 
 def audits(cell: Cell) -> list[dict[str, Any]]:
-    """`2022-10-03: 0`, the day and how many violations, or none."""
+    """Read audits written as date and number of violations, such as `2022-10-03: 0`, or `none`."""
     return [{"on": parse_date_text(on), "violations": count(violations)} for on, violations in _split_pairs(cell)]
 
 
 def submissions(cell: Cell) -> list[dict[str, Any]]:
-    """`2022-05-01: 2022-04-28`, the last day and the day given; `2022-05-01: none` for what wasn't given; or none."""
+    """Read submissions written as deadline and submission date, such as `2022-05-01: 2022-04-28`, or `none`.
+
+    `2022-05-01: none` means that it was never submitted.
+    """
     return [
         {"due_by": parse_date_text(due), "given_on": None if is_none(submitted) else parse_date_text(submitted)}
         for due, submitted in _split_pairs(cell)
@@ -79,12 +83,18 @@ def submissions(cell: Cell) -> list[dict[str, Any]]:
 
 
 def indicators(cell: Cell) -> list[dict[str, Any]]:
-    """`Patients: 100: 104: more is better; Waiting days: 9: 8: less is better`, or none. Which is better is never guessed."""
+    """Read indicators written as `Patients: 100: 104: more is better; Waiting days: 9: 8: less is better`, or `none`.
+
+    The direction is required and never guessed.
+    """
     return [_parse_indicator(parts) for parts in _split_items(cell)]
 
 
 def parse_keyword(cell: Cell, codes: tuple[str, ...]) -> str:
-    """The code of the word that stands there, in any of the languages or as code."""
+    """Return which of the `codes` the cell holds, as the code itself or as a word in any language.
+
+    Raises UnknownWord.
+    """
     normalised = normalize_heading(text(cell))
     for code in codes:
         if normalised in get_accepted_spellings(code):
@@ -94,12 +104,12 @@ def parse_keyword(cell: Cell, codes: tuple[str, ...]) -> str:
 
 
 def is_none(cell: Cell) -> bool:
-    """Whether the cell says that there is nothing."""
+    """Return True if the cell holds the word "none" in any language."""
     return isinstance(cell, str) and normalize_heading(cell) in get_accepted_spellings("none")
 
 
 def _with_cache(read: Callable[[Cell], Any]) -> Callable[[Cell], Any]:
-    """Most columns say the same few short things over and over."""
+    """Cache a cell reader's results for short values, since most columns repeat a few of them."""
     cached = lru_cache(maxsize=CACHE_SIZE, typed=True)(read)
     return lambda cell: (read if isinstance(cell, str) and len(cell) > MAX_CACHED_LENGTH else cached)(cell)
 
@@ -136,9 +146,8 @@ def _parse_indicator(parts: list[str]) -> dict[str, Any]:
     *name, planned, reached = parts[:-1]
     if not any(name):
         raise refusals.NotInParts
-    if any(
-        _NUMBER_PATTERN.fullmatch(part) for part in name[1:]
-    ):  # 8:1 or 2:30: which numbers belong together isn't clear
+    # With values such as 8:1 or 2:30, it is unclear which numbers belong together.
+    if any(_NUMBER_PATTERN.fullmatch(part) for part in name[1:]):
         raise refusals.NoMeasure
     return {
         "name": ": ".join(name),

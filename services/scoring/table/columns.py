@@ -1,4 +1,4 @@
-"""The format of the table, read from columns.yaml: which columns there are, what they are called, which facts they make."""
+"""Format of the import table, loaded from columns.yaml: its columns, their headings and the facts they produce."""
 
 from collections.abc import Mapping
 from functools import cache
@@ -18,8 +18,11 @@ _COLUMNS_FILE = Path(__file__).with_name("columns.yaml")
 
 
 class Column(tables.Column):
-    """One column. `makes`: what is fixed of the fact that it belongs to; `field`: what it fills in there; `optional`: the
-    fact may lack this field; `year`: 0 the reporting year, -1 the one before."""
+    """One column of the import table.
+
+    `makes` holds the fixed values of the column's fact, and `field` is the fact's field that the column fills.
+    `optional` allows that field to be empty. `year` is 0 for the reporting year and -1 for the year before.
+    """
 
     makes: dict[str, str] = Field(default_factory=dict)
     year: int | None = None
@@ -27,14 +30,14 @@ class Column(tables.Column):
 
 
 class ColumnGroup(RegulationModel):
-    """Columns whose facts have one source."""
+    """A group of columns whose facts share one source column."""
 
     title: Names
     columns: tuple[Column, ...]
 
 
 class TableFormat(RegulationModel):
-    """All of it: the words that stand for values, and the columns in the order of the template."""
+    """The import table's format: the words accepted for each value, and the columns in template order."""
 
     words: dict[str, dict[Language, tuple[str, ...]]]
     organisation: tuple[Column, ...]
@@ -43,11 +46,11 @@ class TableFormat(RegulationModel):
 
     @property
     def common_source(self) -> Column:
-        """The column for the source of all facts of a row that have none of their own."""
+        """The column that gives the source for all facts of a row that have no source of their own."""
         return next(column for column in self.report if column.reads == "source")
 
     def build_source_column(self, group: ColumnGroup) -> Column:
-        """The column for the source of a group's facts, called after the group."""
+        """Return the source column of a group, with a heading derived from the group's title."""
         common = self.common_source
         headings = {
             language: f"{getattr(group.title, language)}: {_lowercase_heading(common, language)}"
@@ -57,12 +60,12 @@ class TableFormat(RegulationModel):
         return common.model_copy(update={"code": code, "field": "source", "heading": Names(**headings)})
 
     def get_preferred_words(self, code: str) -> Mapping[Language, str]:
-        """The word for a value that the template shows, by language."""
+        """Return the word that the template shows for a value, by language."""
         return {language: words[0] for language, words in self.words[code].items()}
 
 
 class FactColumns(NamedTuple):
-    """The columns that make one fact, and the one for its source; what people call it."""
+    """The columns that together produce one fact, with its source column and its title."""
 
     columns: tuple[Column, ...]
     source: Column
@@ -74,20 +77,20 @@ class FactColumns(NamedTuple):
         return cast("FactKind", self.columns[0].makes["fact"])
 
     def key(self, period: int) -> str:
-        """Of the fact that they make for this period, as the fact itself has it."""
+        """Return the key of the fact that these columns produce for a period. It equals that fact's own `key`."""
         first = self.columns[0]
         return ":".join([*first.makes.values(), *([str(period + first.year)] if first.year is not None else [])])
 
 
 @cache
 def load_table_format() -> TableFormat:
-    """The format as columns.yaml has it."""
+    """Load the import table's format from columns.yaml."""
     return TableFormat.model_validate(yaml.safe_load(_COLUMNS_FILE.read_text(encoding="utf-8")))
 
 
 @cache
 def list_columns() -> tuple[Column, ...]:
-    """All columns in the order of the template."""
+    """Return all columns in template order."""
     table_format = load_table_format()
     grouped = (
         column for group in table_format.groups for column in (*group.columns, table_format.build_source_column(group))
@@ -97,7 +100,7 @@ def list_columns() -> tuple[Column, ...]:
 
 @cache
 def list_fact_columns() -> tuple[FactColumns, ...]:
-    """Every fact that a row can make."""
+    """Return the columns of every fact that a table row can hold."""
     facts: dict[tuple[Any, ...], FactColumns] = {}
     for group in load_table_format().groups:
         source = load_table_format().build_source_column(group)
@@ -111,13 +114,13 @@ def list_fact_columns() -> tuple[FactColumns, ...]:
 
 @cache
 def get_columns_by_fact_key(period: int) -> Mapping[str, FactColumns]:
-    """The columns by the key of the fact that they make for this period, in the order of the table."""
+    """Return each fact's columns by the fact's key for this period, in table order."""
     return {fact_columns.key(period): fact_columns for fact_columns in list_fact_columns()}
 
 
 @cache
 def get_accepted_spellings(code: str) -> frozenset[str]:
-    """Every way to write a word, as `plain` gives it."""
+    """Return every accepted spelling of a value, normalised for comparison."""
     return frozenset(
         normalize_heading(w)
         for w in (code, *(w for spellings in load_table_format().words[code].values() for w in spellings))

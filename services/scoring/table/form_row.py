@@ -1,4 +1,4 @@
-"""An organisation as it is typed into a form: a row of the table, whose cells are known by the codes of their columns."""
+"""Parse an organisation entered in a web form as a row of the import table, with cells keyed by column code."""
 
 from collections.abc import Mapping
 
@@ -20,7 +20,7 @@ class _FormRow(Row):
         )
 
     def has_column(self, column: Column) -> bool:
-        """A form doesn't send what was left empty."""
+        """Return True for any known column, because a form omits its empty fields."""
         return get_table_spec().find_column(column.code) is not None
 
     def address(self, code: str) -> str:
@@ -28,7 +28,7 @@ class _FormRow(Row):
 
 
 def parse_organisation_form(cells: Mapping[str, str], period: int) -> Organisation:
-    """Raises WrongTable, each problem with its column's code in place of a cell."""
+    """Parse form values into an organisation. Raises WrongTable, with column codes in place of cell addresses."""
     row = _FormRow(cells)
     for code in cells:
         if get_table_spec().find_column(code) is None:

@@ -1,52 +1,52 @@
-"""Why a table of facts can't be imported, beside what may be wrong with any table."""
+"""Errors specific to the import table of facts. Errors common to all tables are in shared.tables."""
 
 from shared.tables.refusals import Unimportable
 
 
 class NoHeadings(Unimportable):
-    """A visible sheet with something in it, or the file, has no row of headings with the BIN among them near its top."""
+    """The file, or one of its visible non-empty sheets, has no heading row with a BIN column near the top."""
 
 
 class NothingToImport(Unimportable):
-    """There are headings and nothing below them."""
+    """The table has headings but no data rows."""
 
 
 class NoMeasure(Unimportable):
-    """What was planned or reached isn't a number with at most six digits after the point."""
+    """An indicator's planned or reached value is not a number with at most six decimal places."""
 
 
 class UnknownWord(Unimportable):
-    """The cell takes one of a few words."""
+    """The cell does not hold one of the expected words."""
 
     param_names = ("expected",)
 
 
 class UnclearSource(Unimportable):
-    """A source is a document, register or audit, and after a colon its number or place there."""
+    """A source must be written as document, register or audit, then a colon and its reference."""
 
 
 class NoSource(Unimportable):
-    """A fact has no source: neither its own column nor the row's names one."""
+    """A fact has no source: both its own source column and the row's source column are empty."""
 
 
 class NotInParts(Unimportable):
-    """An item of a list doesn't have the parts, separated by colons, that the heading asks for."""
+    """A list item does not have the colon-separated parts that the column requires."""
 
 
 class OutsidePeriod(Unimportable):
-    """A day that has to lie in the reporting year doesn't."""
+    """A date must be within the reporting year but is not."""
 
     param_names = ("period",)
 
 
 class AfterItsDate(Unimportable):
-    """A day lies after the date of the facts, which nobody could know then."""
+    """A date in a fact is later than the date as of which the facts are reported."""
 
     param_names = ("date",)
 
 
 class ReportedTwice(Unimportable):
-    """The same fact of the same organisation stands in an earlier row too."""
+    """An earlier row already reports the same fact for the same organisation."""
 
     param_names = ("earlier",)
 

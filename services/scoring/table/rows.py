@@ -1,4 +1,4 @@
-"""One row of a table: the organisation that it speaks of, with the facts that it reports."""
+"""Parse one row of the import table into an organisation with its facts."""
 
 from collections.abc import Mapping
 from functools import cache
@@ -19,12 +19,12 @@ _ORGANISATION_ADAPTER = TypeAdapter(Organisation)
 
 @cache
 def get_table_spec() -> Table:
-    """What every table of facts has."""
+    """Return the import table's specification: its columns, cell readers and errors."""
     return Table(list_columns(), CELL_READERS, refusals.NoHeadings, refusals.NothingToImport)
 
 
 def parse_organisation_row(row: Row, period: int) -> Organisation | None:
-    """The organisation that a row describes with its facts of this period; None when anything in the row is wrong."""
+    """Return the organisation and facts in a row, or None if the row has errors. Errors are recorded on the row."""
     fields = row.read_values(load_table_format().organisation)
     report = row.read_values(load_table_format().report)
     facts = [_parse_fact(row, fact_columns, report, period) for fact_columns in list_fact_columns()]
@@ -35,7 +35,7 @@ def parse_organisation_row(row: Row, period: int) -> Organisation | None:
 
 
 def _parse_fact(row: Row, fact_columns: FactColumns, report: Mapping[str, Any], period: int) -> Fact | None:
-    """The fact that these columns make; None where all of them are empty, or something is wrong."""
+    """Return the fact in these columns, or None if they are all empty or invalid."""
     if not any(column.code in row.cells for column in fact_columns.columns):
         return None
     error_count, values = len(row.errors), row.read_values((*fact_columns.columns, fact_columns.source))

@@ -1,4 +1,4 @@
-"""How far those who read a log have come."""
+"""Wait for a subscription to catch up with the event store."""
 
 import asyncio
 
@@ -15,7 +15,7 @@ async def wait_until_caught_up(
     event_filter: str = PUBLIC_EVENTS_FILTER,
     timeout_seconds: float = CATCH_UP_TIMEOUT_SECONDS,
 ) -> bool:
-    """Whether the reader of such facts comes, within so many seconds, to what is there now."""
+    """Return True if the subscription reaches the newest event that matches the filter before the timeout."""
     head = await store.get_head_position(event_filter)
     for _ in range(round(timeout_seconds / POLL_INTERVAL_SECONDS)):
         if (checkpoint := await find_checkpoint(store, subscription)) is not None and checkpoint >= head:

@@ -1,5 +1,8 @@
-"""What a service waits for, since when: sources not heard of, readers behind, versions that stay missing, transactions;
-and what it lacks since it was restored."""
+"""Find what a service is waiting for, and since when.
+
+This covers silent sources, lagging subscriptions, gaps in copied streams, open transactions, and events that were lost
+by a restore.
+"""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -15,7 +18,7 @@ from shared.kernel.store.restore_guard import COUNT_MISSING_EVENTS_SQL
 from shared.kernel.subscriptions.subscription import find_checkpoint
 
 DELAY_THRESHOLD = timedelta(seconds=5)
-"""What is younger is under way."""
+"""A shorter delay is normal and is not reported."""
 SELECT_NEXT_EVENT_TIME_SQL = (
     "select at from events where (tx, position) > ($1, $2) and tx < pg_snapshot_xmin(pg_current_snapshot())"
     f" and {PUBLIC_EVENTS_FILTER} order by tx, position limit 1"
@@ -25,7 +28,7 @@ SELECT_VERSION_GAPS_SQL = """select stream, version, before, at, subject from (
     select stream, version, subject, at, lag(version, 1, 0) over (partition by stream order by version) as before
     from events where origin is not null
   ) f where version > before + 1 and at < $1 order by at limit 1000"""
-# The one that holds back every reader of this cluster: nothing younger than it is read.
+# This transaction delays every subscription in the cluster: no event that is newer than it can be read.
 SELECT_OLDEST_TRANSACTION_SQL = """select pid, usename as role, application_name as application, xact_start as since, state
   from pg_stat_activity where backend_xid is not null and pid <> pg_backend_pid()
   order by age(backend_xid) desc limit 1"""
@@ -33,8 +36,11 @@ SELECT_OLDEST_TRANSACTION_SQL = """select pid, usename as role, application_name
 
 @dataclass(frozen=True, slots=True)
 class Late:
-    """Something that doesn't come or doesn't go on: a source not heard of, a reader behind, a version that is missing, or
-    facts of its own that a restored log lacks (`name` says how many), so that no command is taken."""
+    """A delay in a service.
+
+    `kind` is `source` (another service is silent), `reader` (a subscription lags), `gap` (a stream version is missing)
+    or `log` (a restored event store lacks its own events and accepts no commands; `name` says how many).
+    """
 
     kind: Annotated[str, Field(examples=["source", "reader", "gap", "log"])]
     name: str
@@ -44,7 +50,7 @@ class Late:
 
 @dataclass(frozen=True, slots=True)
 class Transaction:
-    """The oldest open writing transaction of the cluster: readers see nothing that is younger."""
+    """The oldest open writing transaction in the PostgreSQL cluster. Subscriptions cannot see events newer than it."""
 
     pid: int
     role: str | None
@@ -54,7 +60,7 @@ class Transaction:
 
 
 async def find_delays(store: EventStore, subscriptions: Iterable[str]) -> list[Late]:
-    """Everything that is late by more than PATIENCE."""
+    """Return every delay that is longer than DELAY_THRESHOLD."""
     limit = datetime.now(UTC) - DELAY_THRESHOLD
     delays = [
         *await _find_restore_loss(store),
@@ -66,13 +72,17 @@ async def find_delays(store: EventStore, subscriptions: Iterable[str]) -> list[L
 
 
 async def find_oldest_transaction(store: EventStore) -> Transaction | None:
-    """`since` and `state` are known of the service's own sessions alone, unless its role may read others'."""
+    """Return the oldest open writing transaction, if any.
+
+    `since` and `state` are known only for the service's own sessions, unless its role may read other sessions'
+    statistics.
+    """
     row = await store.pool.fetchrow(SELECT_OLDEST_TRANSACTION_SQL)
     return Transaction(row["pid"], row["role"], row["application"], row["since"], row["state"]) if row else None
 
 
 async def _find_restore_loss(store: EventStore) -> list[Late]:
-    """How many facts of its own only neighbours have."""
+    """Report how many of the service's own events exist only as copies in other services."""
     missing = await store.pool.fetchval(COUNT_MISSING_EVENTS_SQL)
     return [Late("log", str(missing), None, None)] if missing else []
 
@@ -87,7 +97,7 @@ async def _list_source_delays(store: EventStore) -> list[Late]:
 
 
 async def _find_subscription_delay(store: EventStore, name: str) -> Late | None:
-    """By the first fact that it hasn't read."""
+    """Return the subscription's delay, measured by the first event that it has not read."""
     row = await store.pool.fetchrow(SELECT_NEXT_EVENT_TIME_SQL, *(await find_checkpoint(store, name) or START_POSITION))
     return Late("reader", name, None, row["at"]) if row else None
 

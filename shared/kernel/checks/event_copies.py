@@ -1,4 +1,4 @@
-"""Public facts in pages, each with a digest over everything in it, so that two services' pages can be compared."""
+"""Read integration events in pages with a digest, so that two services' copies can be compared."""
 
 import hashlib
 from dataclasses import dataclass
@@ -6,9 +6,10 @@ from typing import NamedTuple
 
 from shared.kernel.store.event_store import EventStore
 
-# Everything that its receivers keep of a fact.
+# Hashes every column that a receiving service stores for an event.
 EVENT_DIGEST_SQL = r"sha256(convert_to(concat_ws(E'\x1f', id, stream, version, subject, type, data, meta, extract(epoch from at)), 'UTF8'))"
-# The key alone is walked and stopped at: with another condition the planner may sort a source's whole log for a page.
+# The inner query filters by the index key only. With any other condition, the planner may sort all of a source's events
+# to return one page.
 SELECT_DIGESTS_PAGE_SQL = f"""select stream, version, id, encode({EVENT_DIGEST_SQL}, 'hex') as digest,
     subject is not null and origin is not distinct from $6 as counts
   from (
@@ -18,13 +19,15 @@ SELECT_DIGESTS_PAGE_SQL = f"""select stream, version, id, encode({EVENT_DIGEST_S
 
 
 class StreamVersion(NamedTuple):
-    """A version of a stream."""
+    """A stream name and a version in that stream, used as a page boundary."""
 
     stream: str = ""
     version: int = 0
 
 
 class Fact(NamedTuple):
+    """An event's identity and a digest of its stored content."""
+
     stream: str
     version: int
     id: str
@@ -33,7 +36,10 @@ class Fact(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class EventRange:
-    """The facts behind one place up to another; `until` None: to the end."""
+    """The events after one stream version, up to and including `until`.
+
+    If `until` is None, the range runs to the end.
+    """
 
     events: list[Fact]
     until: StreamVersion | None
@@ -46,7 +52,10 @@ class EventRange:
 async def read_event_range(
     store: EventStore, source: str, after: StreamVersion, until: StreamVersion | None, limit: int
 ) -> EventRange:
-    """Facts of the source as this service has them: its own, or copies. With `until` there is no other limit."""
+    """Return a range of the source's integration events as this service stores them, as originals or as copies.
+
+    If `until` is given, `limit` is ignored.
+    """
     begin, end = after if after.stream else StreamVersion(f"{source}:"), until or StreamVersion(f"{source};")
     origin = None if source == store.service else source
     rows = await store.pool.fetch(SELECT_DIGESTS_PAGE_SQL, *begin, *end, None if until else limit, origin)

@@ -1,4 +1,4 @@
-"""What a check finds wrong."""
+"""The result type and the timeout that all consistency checks share."""
 
 from dataclasses import dataclass
 from typing import Annotated
@@ -6,12 +6,12 @@ from typing import Annotated
 from pydantic import Field
 
 CHECK_TIMEOUT_SECONDS = 600.0
-"""Seconds that a check may take for an answer: some look through a whole log."""
+"""How long a check may take to respond. Some checks scan the whole event store."""
 
 
 @dataclass(frozen=True, slots=True)
 class Wrong:
-    """Something that isn't as it has to be."""
+    """An inconsistency that a check found: the name of the check, the affected item and a description."""
 
     check: Annotated[str, Field(examples=["stream"])]
     subject: Annotated[str, Field(examples=["intake:0f8fad5b-d9cb-469f-a165-70867728950e@3"])]

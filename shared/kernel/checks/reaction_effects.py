@@ -1,4 +1,4 @@
-"""Every reaction's effect there once: none written twice, none that is still to be written."""
+"""Check that every reaction took effect exactly once: no effect was written twice and none is missing."""
 
 import asyncio
 from collections.abc import AsyncIterator, Iterable, Sequence
@@ -16,7 +16,7 @@ from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore
 from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, DependencyMissing, find_checkpoint
 
-# A reaction writes all that it writes in one transaction.
+# A reaction writes all of its events in one transaction.
 SELECT_DUPLICATE_EFFECTS_SQL = """select cause, count(distinct tx) as times from (
     select tx, meta::jsonb ->> 'cause' as cause from events where origin is null and meta like '%"cause"%'
   ) written group by cause having count(distinct tx) > 1 order by cause limit 1000"""
@@ -26,9 +26,10 @@ RECHECK_DELAY_SECONDS = 0.5
 
 
 async def find_duplicate_effects(store: EventStore) -> list[Wrong]:
-    """The facts that were reacted to more than once.
+    """Report the events that were reacted to more than once.
 
-    A restored log has forgotten which facts were written in one transaction: of what is older, nothing is found.
+    A restored event store no longer knows which events shared a transaction, so duplicates from before a restore are
+    not found.
     """
     async with store.pool.acquire() as connection, connection.transaction():
         await connection.execute(DISABLE_TRANSACTION_TIMEOUT_SQL)
@@ -38,9 +39,10 @@ async def find_duplicate_effects(store: EventStore) -> list[Wrong]:
 
 
 async def find_missing_effects(node: Node, after: str, limit: int) -> tuple[list[Wrong], str | None]:
-    """What reactions to the next subjects' facts have still to write, and where to go on; None at the end.
+    """Report reactions that still have something to write for the next page of subjects.
 
-    A reaction that is asked again, on a store that takes nothing, has nothing to do once its effect is there.
+    Each reaction runs again on a read-only store. It writes nothing if its effect already exists. Also return the
+    cursor of the next page, or None after the last page.
     """
     reactor = node.reactor.name
     subjects = (
@@ -60,7 +62,7 @@ async def find_missing_effects(node: Node, after: str, limit: int) -> tuple[list
         )
         for _ in range(RECHECK_ATTEMPTS):
             if problems:
-                await asyncio.sleep(RECHECK_DELAY_SECONDS)  # it may be about to happen
+                await asyncio.sleep(RECHECK_DELAY_SECONDS)  # the reaction may be just about to run
                 problems = await _find_pending_by_subject(node, read_only_store, sorted(problems))
     return [*await _report_dead_letters(node, subjects), *(d for wrong in problems.values() for d in wrong)], last
 
@@ -80,7 +82,10 @@ async def _find_pending_by_subject(node: Node, store: EventStore, subjects: Iter
 
 
 async def _rerun_reactions(node: Node, store: EventStore, subject: str) -> list[Wrong]:
-    """Each reaction with the last fact that it takes: what it does depends on the case as it stands."""
+    """Run each reaction again with the last event that it handles.
+
+    Its effect depends on the current state of the case.
+    """
     rows = sorted(await store.read_subjects([subject]), key=lambda r: r.global_position)
     if rows and rows[-1].global_position > (await find_checkpoint(store, node.reactor.name) or START_POSITION):
         return []
@@ -94,7 +99,7 @@ async def _describe_pending_effect(node: Node, store: EventStore, row: EventRow)
     try:
         await node.reactions[row.type](work, row)
     except asyncpg.ReadOnlySQLTransactionError:
-        return ""  # it deletes bytes, and can't be asked without doing so
+        return ""  # the reaction deletes documents, so it cannot run without writing
     except TRANSIENT_ERRORS:
         raise
     except DependencyMissing:
@@ -108,7 +113,7 @@ async def _describe_pending_effect(node: Node, store: EventStore, row: EventRow)
 
 @asynccontextmanager
 async def _open_read_only_store(node: Node) -> AsyncIterator[EventStore]:
-    """The service's log over connections that can't write."""
+    """Open the service's event store over read-only connections."""
     separator = "&" if "?" in node.store.dsn else "?"
     store = await EventStore(
         node.store.service, f"{node.store.dsn}{separator}default_transaction_read_only=on", pool_size=2

@@ -1,4 +1,4 @@
-"""Read models equal to what their facts say now: live rows beside a fresh fold, subject by subject."""
+"""Check that read models match their events: compare the stored rows with a fresh fold, subject by subject."""
 
 import asyncio
 from collections.abc import Sequence
@@ -20,7 +20,10 @@ RECHECK_DELAY_SECONDS = 0.2
 
 
 async def check_read_model(projector: Projector, after: str, limit: int) -> tuple[list[Wrong], str | None]:
-    """What differs among the next subjects, and where to go on; None at the end."""
+    """Check the next page of subjects.
+
+    Return the differences and the cursor of the next page, or None after the last.
+    """
     pool, view = projector.store.pool, projector.projection.name
     stored_subjects = await projector.list_subjects(after, limit)
     last = stored_subjects[-1] if len(stored_subjects) == limit else None
@@ -31,7 +34,7 @@ async def check_read_model(projector: Projector, after: str, limit: int) -> tupl
     for _ in range(RECHECK_ATTEMPTS):
         if not differences:
             break
-        await asyncio.sleep(RECHECK_DELAY_SECONDS)  # what was being caught up is no difference
+        await asyncio.sleep(RECHECK_DELAY_SECONDS)  # the projection may only be catching up
         if not await wait_until_caught_up(projector.store, view, projector.projection.event_filter):
             return [Wrong("view", view, "it is behind its log")], None
         differences = await _find_differences(projector, sorted(differences))
@@ -39,7 +42,10 @@ async def check_read_model(projector: Projector, after: str, limit: int) -> tupl
 
 
 async def _find_differences(projector: Projector, subjects: Sequence[str]) -> dict[str, str]:
-    """By subject, what is wrong. One that waits for a fact keeps what it had."""
+    """Return a description of the difference for each subject that has one.
+
+    A subject that waits for an event keeps its old rows, which does not count as a difference.
+    """
     json_rows, holds = await projector.read_and_fold(subjects)
     query = SELECT_DIFFERING_SUBJECTS_SQL.format(view=projector.projection.name)
     differing_rows = await projector.store.pool.fetch(query, f"[{','.join(json_rows)}]", list(subjects))

@@ -1,4 +1,4 @@
-"""Every paper there that somebody signed, unless it was their own and they were erased."""
+"""Check that the file of every signed document exists, unless the document's owner was erased."""
 
 from shared.kernel.checks.finding import CHECK_TIMEOUT_SECONDS, Wrong
 from shared.kernel.store.event_store import EventStore
@@ -14,7 +14,10 @@ SELECT_MISSING_FILES_SQL = """select place, owner from (
 async def find_missing_documents(
     store: EventStore, vault: Vault, after: str, limit: int
 ) -> tuple[list[Wrong], str | None]:
-    """Of the next papers whose file isn't there, and where to go on; None at the end."""
+    """Report the next page of documents whose file is missing.
+
+    Also return the next cursor, or None after the last page.
+    """
     async with store.pool.acquire() as connection:
         rows = await connection.fetch(SELECT_MISSING_FILES_SQL, after, limit, timeout=CHECK_TIMEOUT_SECONDS)
     owner_keys = await vault.load_keys(row["owner"] for row in rows)

@@ -1,4 +1,8 @@
-"""Streams whole: own ones without gaps and in the log's order, and the chain of hashes unbroken, copies included."""
+"""Check the integrity of streams.
+
+The service's own streams must have no version gaps and must follow the store's order. The hash chain must be unbroken
+in all streams, including copies from other services.
+"""
 
 import json
 from collections.abc import Iterable, Iterator
@@ -13,7 +17,10 @@ SELECT_EVENTS_PAGE_SQL = f"select tx, position, {EVENT_COLUMNS} from events wher
 
 
 class ChainLink(NamedTuple):
-    """The last fact looked at: what the next one of its stream is chained to, and stands behind in the log."""
+    """The last event that was checked.
+
+    The next event of its stream must chain to its hash and come later in the store.
+    """
 
     stream: str = ""
     version: int = 0
@@ -23,14 +30,17 @@ class ChainLink(NamedTuple):
 
 
 async def check_streams(store: EventStore, after: ChainLink, limit: int) -> tuple[list[Wrong], ChainLink | None]:
-    """What is wrong with the next facts by stream and version, and where to go on; None at the end."""
+    """Check the next page of events, ordered by stream and version.
+
+    Return the problems found and the cursor of the next page, or None after the last page.
+    """
     rows = await store.pool.fetch(SELECT_EVENTS_PAGE_SQL, after.stream, after.version, limit)
     problems = list(find_stream_problems(rows, after))
     return problems, _build_link(rows[-1]) if len(rows) == limit else None
 
 
 def find_stream_problems(rows: Iterable[EventRow], last: ChainLink | None = None) -> Iterator[Wrong]:
-    """What is wrong with facts that come by stream and version; `last` stood before the first of them."""
+    """Yield the problems in events that are sorted by stream and version. `last` is the event before the first row."""
     last = last or ChainLink()
     for row in rows:
         before = last if last.stream == row.stream else ChainLink(row.stream)

@@ -1,6 +1,6 @@
-"""Private facts: an aggregate's own events, by eventsourcing's domain layer, as frozen pydantic models.
+"""Aggregates and their domain events: frozen pydantic models on the domain layer of the `eventsourcing` library.
 
-Ids, instants and who acted are not in an event: the unit of work writes them beside it.
+An event does not contain its id, time or actor. The unit of work stores these next to it.
 """
 
 import json
@@ -19,7 +19,10 @@ PLACEHOLDER_TIMESTAMP = datetime(1970, 1, 1, tzinfo=UTC)
 
 
 class DomainEvent(BaseModel, CanMutateAggregate[str]):
-    """A private fact. When its fields change, raise `class_version` and add `upcast_v1_v2(data)`."""
+    """An event that is private to one service.
+
+    When its fields change, increase `class_version` and add `upcast_v1_v2(data)`.
+    """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -38,12 +41,16 @@ class DomainEvent(BaseModel, CanMutateAggregate[str]):
 
 
 class Aggregate(BaseAggregate[str]):
-    """Facts and rules of one thing. Its id is its stream: `<kind>:<id>`, made by the subclass's `create_id`.
+    """Base class of aggregates. The id is the stream name, `<kind>:<id>`, built by the subclass's `create_id`.
 
-    `stood_on`: commands that write elsewhere rest on it (`UnitOfWork.stand_on`), so its own writers wait for them.
-    `kept`: many commands read it, so a process keeps it and replays only newer facts. What changes in its state must be dicts,
-    lists, sets and dataclasses, none in two places or inside something frozen: each command gets copies of those.
-    It is kept as the last command left it: its state comes from its events alone, and `created_on`, `modified_on` say nothing."""
+    Set `is_lockable` if commands that write to other streams depend on this aggregate (`UnitOfWork.lock_version`). Its
+    own writers then wait for those commands.
+
+    Set `is_cached` if many commands read the aggregate. The process then caches it and replays only newer events. Each
+    command gets a copy of the mutable state. That state must consist of dicts, lists, sets and dataclasses, and none of
+    them may be referenced twice or sit inside a frozen object. The cache holds the aggregate as the last command left
+    it, so its state must come from its events only. `created_on` and `modified_on` are meaningless.
+    """
 
     is_lockable = False
     is_cached = False
@@ -59,7 +66,7 @@ A = TypeVar("A", bound=Aggregate)
 
 
 class EventRegistry:
-    """The names under which private facts are stored; never an import path, so that classes may move."""
+    """Maps domain event classes to their stored names. The names are not import paths, so the classes can move."""
 
     def __init__(self, *tables: Mapping[str, type[Any]]) -> None:
         self.classes: dict[str, type[DomainEvent]] = {name: cls for table in tables for name, cls in table.items()}
@@ -77,7 +84,7 @@ class EventRegistry:
 
 
 def replay_events(_: type[A], events: Iterable[DomainEvent], snapshot: Aggregate | None = None) -> A | None:
-    """The aggregate as its events leave it; None when there are none. `before`: as earlier ones have left it."""
+    """Apply the events to `snapshot`, or build the aggregate from them. Return None if there is neither."""
     aggregate: Any = snapshot
     for event in events:
         aggregate = event.mutate(aggregate)
@@ -85,6 +92,6 @@ def replay_events(_: type[A], events: Iterable[DomainEvent], snapshot: Aggregate
 
 
 def build_envelope(cls: type[Aggregate], stream: str, version: int, at: datetime) -> dict[str, Any]:
-    """What eventsourcing needs beside the data of an event to replay it."""
+    """Return the fields that the `eventsourcing` library needs, besides the event's data, to replay an event."""
     created = {"originator_topic": get_topic(cls)} if version == 1 else {}
     return {"originator_id": stream, "originator_version": version, "timestamp": at, **created}

@@ -1,7 +1,8 @@
-"""Facts that were read lately, and aggregates read or written: what stands in a log never changes, so it is validated once.
+"""In-process cache of events and aggregates. Stored events are immutable, so each is validated once.
 
-What is personal in one was opened, and is given only to who holds the same keys now: of somebody erased nobody reads anything.
-All are forgotten at the news of an erasure, and what nobody reads within a minute, whatever news reaches a process.
+Cached entries contain decrypted personal data. An entry is returned only to a caller that currently holds the same
+keys, so an erased person's data cannot be read. The cache is cleared when an erasure is announced. Entries that are not
+read for a minute expire, even if the announcement is lost.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -18,28 +19,30 @@ from shared.kernel.store.event_store import EventRow, NewEventRow
 from shared.kernel.store.vault import KeyRing, extract_person_ids
 
 T = TypeVar("T")
-# Seconds, and facts (of some 13 KB), after which what is kept is old; twice as much and it is gone.
 GENERATION_SECONDS = 30.0
+"""How often the cache starts a new generation. An unread entry is dropped after two generations."""
 MAX_GENERATION_SIZE = 1_000
+"""A new generation also starts at this many entries. An event takes about 13 KB."""
+
 NO_KEYS = KeyRing({})
 BYPASS_CACHE = ContextVar("once", default=False)
-"""Whether each fact is read once here, as a rebuild does: none is kept, nor takes the place of those that others read."""
+"""True where each event is read only once, as in a rebuild. Such reads are not cached, so they evict nothing."""
 
 
 class _CachedEvent(NamedTuple):
-    """`keys`: what it was opened with."""
+    """A validated event and the keys that decrypted it."""
 
     keys: KeyRing
     event: Any
 
 
-# Facts by their ids, aggregates by their streams.
 _current_generation = dict[UUID | str, Any]()
+"""Cached events by id, and aggregate snapshots by stream."""
 _previous_generation = dict[UUID | str, Any]()
 
 
 def get_or_validate_event(row: EventRow, keys: KeyRing | None, validate: Callable[[], T]) -> T:
-    """The fact in this row; `validate` makes it of what is written there. All readers share it, so nobody may change it."""
+    """Return the row's event from the cache, or build it with `validate`. The event is shared, so do not modify it."""
     if BYPASS_CACHE.get():
         return validate()
     caller_keys, cached = keys or NO_KEYS, _get_cached_event(row)
@@ -54,7 +57,7 @@ def get_or_validate_event(row: EventRow, keys: KeyRing | None, validate: Callabl
 
 
 def find_person_ids(rows: Iterable[EventRow]) -> set[UUID]:
-    """Everyone whose sealed values stand in these facts."""
+    """Return the ids of all persons whose encrypted data appears in these events."""
     person_ids, texts = set[UUID](), []
     for row in rows:
         if cached := _get_cached_event(row):
@@ -75,7 +78,10 @@ def build_aggregate(
     keys: KeyRing,
     parse_event: Callable[[EventRow], DomainEvent],
 ) -> A | None:
-    """As these rows leave it, the caller's to change: all of its stream, or those that the `kept` one goes on with."""
+    """Replay the rows and return an aggregate that the caller may modify.
+
+    `rows` is the whole stream or, if there is a snapshot, the stream from the snapshot's last event on.
+    """
     if not (cls.is_cached and rows) or (BYPASS_CACHE.get() and not snapshot):
         return replay_events(cls, map(parse_event, rows))
     if snapshot is None or len(rows) > 1:
@@ -94,7 +100,7 @@ def build_aggregate(
 
 
 def store_committed_aggregate(aggregate: Aggregate, rows: Sequence[NewEventRow], keys: KeyRing) -> None:
-    """These facts have made it so, and are in the log: the next command goes on with it. Nobody may change it any more."""
+    """Cache an aggregate whose new events were just committed, for the next command. Do not modify it afterwards."""
     snapshot, person_ids = get_snapshot(aggregate.id), extract_person_ids(row.data for row in rows)
     if snapshot and snapshot.aggregate.version == rows[0].version - 1:
         person_ids |= snapshot.persons
@@ -114,7 +120,7 @@ def clear_cache() -> None:
 
 
 def rotate_generations() -> None:
-    """What wasn't read since the last time is forgotten."""
+    """Start a new generation, and drop the entries that were not read since the previous rotation."""
     global _current_generation, _previous_generation
     _current_generation, _previous_generation = {}, _current_generation
 
@@ -132,7 +138,10 @@ def _put_entry(cache_key: UUID | str, entry: _CachedEvent | AggregateSnapshot) -
 
 @cache
 def _start_rotation_thread() -> Thread:
-    """A thread, since there are processes without a loop, or with several."""
+    """Start the thread that expires entries, once.
+
+    It is a thread because a process may have no event loop, or several.
+    """
 
     def rotate_forever() -> None:
         while True:

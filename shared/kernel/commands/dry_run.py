@@ -1,4 +1,4 @@
-"""A command that is only tried: read, checked and decided as ever, over connections and a vault that can't write."""
+"""Dry runs: a command reads, validates and decides as usual, but on read-only connections and a read-only vault."""
 
 import asyncio
 from collections.abc import Iterable
@@ -13,14 +13,17 @@ DRY_RUN_POOL_SIZE = 4
 
 
 class DryRunSucceeded(Exception):
-    """The command was only tried, and would be taken. `changes`: whether it would change anything."""
+    """Signals that a dry run ended and the command would be accepted.
+
+    `would_write` says whether it would change anything.
+    """
 
     def __init__(self, would_write: bool) -> None:
         self.would_write = would_write
 
 
 class DryRunStores:
-    """What a service's commands are tried on; opened by the first trial."""
+    """The read-only event store and vault for a service's dry runs. The first dry run opens them."""
 
     def __init__(self, store: EventStore, vault: Vault) -> None:
         self._writable_store, self._vault = store, ReadOnlyVault(vault)
@@ -28,7 +31,7 @@ class DryRunStores:
         self._read_only_store: EventStore | None = None
 
     async def get_stores(self) -> tuple[EventStore, Vault]:
-        """Where the store can't be reached, the next trial tries again."""
+        """Return the read-only event store and vault. If connecting fails, the next dry run tries again."""
         async with self._open_lock:
             if self._read_only_store is None:
                 read_only_store = EventStore(self._writable_store.service, self._writable_store.dsn, DRY_RUN_POOL_SIZE)
@@ -42,7 +45,7 @@ class DryRunStores:
 
 
 class ReadOnlyVault(Vault):
-    """The keys, as they are: none is made, none forgotten."""
+    """A vault that reads keys but refuses to create or delete them."""
 
     def __init__(self, vault: Vault) -> None:
         self._vault = vault

@@ -1,4 +1,4 @@
-"""What commands were answered, by the Idempotency-Keys that they came with: whoever repeats one is answered the same."""
+"""Idempotency records: a command that is repeated with the same Idempotency-Key gets its first result again."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -13,26 +13,31 @@ DELETE_EXPIRED_RECORDS_SQL = "delete from answers where at < now() - interval '1
 
 @dataclass(frozen=True)
 class IdempotencyKey:
-    """One command of one caller. Same scope and key with another `body_digest` is a misuse (KeyReused)."""
+    """Identifies one command of one caller.
+
+    Reusing the same scope and key with a different `body_digest` raises KeyReused.
+    """
 
     scope: str
-    """Account (`-` for nobody), method and path: a key of one account or route says nothing about another."""
+    """The account (`-` if anonymous), HTTP method and path. Keys of different accounts or routes never collide."""
     key: str
-    """Keyed digest: callers make keys of people's numbers too."""
+    """A keyed digest of the header value, because callers sometimes build keys from personal identification numbers."""
     body_digest: str
-    """Keyed, so that a stored row tells nothing about the body."""
+    """A keyed digest of the request body, so that the stored row reveals nothing about the body."""
 
 
 @dataclass(frozen=True, slots=True)
 class CommandResult:
-    """What a command did: the id of its result, and the token by which the cabinet waits for it."""
+    """The result of a command: the id of the affected resource, and the read-your-writes token that the cabinet waits
+    for.
+    """
 
     result: str
     token: str
 
 
 class DuplicateCommand(Exception):
-    """The command was done before, and did this."""
+    """A command with this idempotency key has already run. The exception carries its original result."""
 
     def __init__(self, command_result: CommandResult) -> None:
         self.command_result = command_result
@@ -41,7 +46,10 @@ class DuplicateCommand(Exception):
 async def read_unless_duplicate(
     store: EventStore, key: IdempotencyKey | None, subjects: Sequence[str], streams: Mapping[str, int]
 ) -> dict[str, list[EventRow]]:
-    """What `Log.together` reads, unless a command came under this key before. Raises Repeated, KeyReused."""
+    """Read the events of these subjects and streams, and check the idempotency key in the same query.
+
+    Raises DuplicateCommand if the command has already run, or KeyReused if the key came with a different body.
+    """
     rows, record = await store.read_for_command(ReadRequest(subjects, streams, (key.scope, key.key) if key else None))
     if key and record:
         raise DuplicateCommand(_parse_stored_result(key, record.body_digest, record.result))
@@ -49,7 +57,7 @@ async def read_unless_duplicate(
 
 
 async def find_previous_result(store: EventStore, key: IdempotencyKey) -> CommandResult | None:
-    """What the command did that came under this key before; None when none did. Raises KeyReused."""
+    """Return the result stored for this idempotency key, or None. Raises KeyReused if the request body differs."""
     row = await store.pool.fetchrow(SELECT_IDEMPOTENCY_RECORD_SQL, key.scope, key.key)
     return _parse_stored_result(key, row["body"], row["result"]) if row else None
 
@@ -61,7 +69,7 @@ def _parse_stored_result(key: IdempotencyKey, body_digest: str, result: str) -> 
 
 
 def build_idempotency_record(key: IdempotencyKey, command_result: CommandResult) -> IdempotencyRecord:
-    """To be kept with what the command writes."""
+    """Build the idempotency record that is committed together with the command's events."""
     return IdempotencyRecord(
         key.scope,
         key.key,
@@ -72,5 +80,5 @@ def build_idempotency_record(key: IdempotencyKey, command_result: CommandResult)
 
 
 async def delete_expired_records(store: EventStore) -> None:
-    """Nobody repeats a command a day later."""
+    """Delete idempotency records older than one day. Clients do not retry a command that late."""
     await store.pool.execute(DELETE_EXPIRED_RECORDS_SQL)

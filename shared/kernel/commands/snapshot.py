@@ -1,4 +1,4 @@
-"""An aggregate as one of its facts left it: who needs it again reads its stream from that fact on."""
+"""In-memory snapshots of aggregates. The next load reads the stream only from the snapshot's last event on."""
 
 from collections.abc import Sequence, Set
 from dataclasses import is_dataclass
@@ -12,7 +12,10 @@ from shared.kernel.store.vault import KeyRing
 
 
 class AggregateSnapshot(NamedTuple):
-    """`last`: the id of that fact. `persons`: whose sealed values stand in its facts; `keys`: those that there were of them."""
+    """An aggregate's state after the event `last_event_id`.
+
+    `persons` have encrypted data in its events. `keys` are those of their keys that existed at the time.
+    """
 
     aggregate: Aggregate
     last_event_id: UUID
@@ -20,20 +23,27 @@ class AggregateSnapshot(NamedTuple):
     keys: KeyRing
 
     def is_valid_for(self, rows: Sequence[EventRow], keys: KeyRing) -> bool:
-        """Not where somebody was erased since, nor in a store that was brought back from before that fact."""
+        """Return True if the rows continue this snapshot.
+
+        They do not if a person has since been erased, or if the store was restored to a point before the snapshot's
+        last event.
+        """
         return bool(rows) and rows[0].id == self.last_event_id and keys.subset(self.persons) == self.keys
 
     def copy(self) -> Aggregate:
-        """To decide on: whatever is done to it, this one stays what the log says."""
+        """Return a copy of the aggregate that a command may modify without affecting the snapshot."""
         clone = object.__new__(type(self.aggregate))
         clone.__dict__ = _copy_mutable(vars(self.aggregate))
         return clone
 
 
 def _copy_mutable(value: Any) -> Any:
-    """What can't change is shared: `deepcopy` would cost more than the replay."""
+    """Copy the mutable parts of a value and share the immutable ones.
+
+    `deepcopy` would cost more than replaying the events.
+    """
     if isinstance(value, dict) and not any(map(_is_mutable_type, set(map(type, value.values())))):
-        return value.copy()  # a body's sittings by the hundred
+        return value.copy()  # fast path, for example for a body's hundreds of sittings
     if isinstance(value, dict):
         return value | {key: _copy_mutable(part) for key, part in value.items() if _is_mutable_type(part.__class__)}
     if isinstance(value, set):

@@ -1,7 +1,7 @@
-"""The unit of work of one command or reaction: everything is read before anything is written, all in one commit.
+"""The unit of work of one command or reaction. It reads first, then writes everything in one commit.
 
-Handlers load, decide and save; what is saved is translated into public facts by the service's `publish` and written in
-the same transaction.
+Handlers load aggregates, decide and save. The service's `publish` function translates the saved domain events into
+integration events, which are written in the same transaction.
 """
 
 import json
@@ -38,7 +38,7 @@ P = TypeVar("P", bound=PublicFact)
 
 @dataclass(frozen=True, slots=True)
 class EventActor:
-    """Who acts: account, in which role, for which provider, on behalf of whom. Written beside every fact."""
+    """The actor recorded with every event: the account, its role and provider, and the person it acts for, if any."""
 
     account: UUID | None
     role: Role
@@ -50,11 +50,13 @@ SYSTEM_ACTOR = EventActor(None, Role.SYSTEM)
 
 
 class SubjectNotRead(Exception):
-    """A fact was recorded about a subject as if it were new, but it isn't."""
+    """An event was recorded about an existing subject whose events had not been read first."""
 
 
 class EventObserver(Protocol):
-    """Something read in this unit of work that wants to know what the unit of work itself records about its subject."""
+    """An object loaded in a unit of work that must be told about events that the same unit of work records for its
+    subject.
+    """
 
     def add_event(self, event_id: UUID, version: int, event: PublicFact) -> None: ...
 
@@ -64,7 +66,9 @@ EventTranslator = Callable[[DomainEvent, Any, "UnitOfWork"], Iterable[tuple[str,
 
 @dataclass(frozen=True, slots=True)
 class ServiceDefinition:
-    """What makes one service: its name, the stored names of its private facts, and how it translates them."""
+    """A service's name, its registry of domain events, and the function that translates them into integration
+    events.
+    """
 
     name: str
     event_registry: EventRegistry
@@ -73,8 +77,11 @@ class ServiceDefinition:
 
 @dataclass(slots=True)
 class UnitOfWork:
-    """`now`: legal time, read once. `cause`: the fact that is reacted to. `key`: the command's, until it was asked whether it
-    came before. `seen`: what was read, by subject."""
+    """Collects what one command or reaction reads and writes, and commits the writes atomically.
+
+    `now` is the legal time, read once. `cause` is the id of the event being reacted to. `idempotency_key` is set until
+    it has been checked for a duplicate. `loaded_subjects` holds the objects built from integration events, by subject.
+    """
 
     store: EventStore
     service: ServiceDefinition
@@ -101,7 +108,7 @@ class UnitOfWork:
     # -- reading
 
     async def find(self, cls: type[A], stream: str) -> A | None:
-        """The aggregate of this stream, or None when nothing has happened to it."""
+        """Return the aggregate of this stream, or None if the stream has no events."""
         if stream in self._aggregates:
             return cast("A | None", self._aggregates[stream])
         if stream not in self._prefetched:
@@ -117,14 +124,13 @@ class UnitOfWork:
         return aggregate
 
     async def load(self, cls: type[A], stream: str) -> A:
-        """The aggregate of this stream. Raises NotFound."""
+        """Return the aggregate of this stream. Raises NotFound if the stream has no events."""
         if (aggregate := await self.find(cls, stream)) is None:
             raise NotFound
         return aggregate
 
     async def prefetch(self, subjects: Iterable[str], streams: Iterable[str] = ()) -> None:
-        """Read the facts about these subjects, and these aggregates' own, at once: whoever asks for them next, one by one,
-        is given these."""
+        """Read the events of these subjects and streams in one query. Later loads of any of them use the result."""
         new_subjects = [
             subject for subject in subjects if subject not in self.loaded_subjects and subject not in self._prefetched
         ]
@@ -135,7 +141,10 @@ class UnitOfWork:
             await self._fetch(new_subjects, new_streams)
 
     async def require_not_duplicate(self) -> None:
-        """Raises Repeated, KeyReused. Who has read something was told then."""
+        """Raise DuplicateCommand or KeyReused if the idempotency key was used before.
+
+        Any earlier read has already checked it.
+        """
         if self.idempotency_key:
             await self._fetch([], [])
 
@@ -155,7 +164,10 @@ class UnitOfWork:
                 await self._fetch([], [stream])
 
     async def load_events(self, subject: str) -> list[EventRow]:
-        """Every public fact about the subject that this service knows; own ones can be added to at the version read."""
+        """Return every integration event about the subject that this service has.
+
+        This also fixes the version at which the service's own new events about the subject are appended.
+        """
         if subject not in self._prefetched:
             await self._fetch([subject], [])
         self._prefetch_hint.subjects.append(subject)
@@ -167,22 +179,25 @@ class UnitOfWork:
         return rows
 
     def parse_event(self, cls: type[P], row: EventRow) -> P:
-        """A public fact with its personal fields opened, as far as the vault has the keys."""
+        """Parse an integration event, and decrypt its personal fields if the vault has the keys."""
         return cache.get_or_validate_event(
             row, self._keys, lambda: cls.model_validate_json(row.data, context=self._keys)
         )
 
     async def prepare_to_record(self, subject: str) -> None:
-        """Something is to be recorded about this subject: it will stand behind what is known of it now."""
+        """Read an existing subject's events, so that new events about it are appended after them."""
         await self.load_events(subject)
 
     async def load_person_keys(self, persons: Iterable[UUID]) -> None:
-        """Read the keys of persons about whom something will be written for the first time here."""
+        """Load these persons' encryption keys.
+
+        Call this before writing about a person whose data has not been read here.
+        """
         if unknown := set(persons).difference(self._keys.persons):
             self._keys = self._keys.merge(await self.vault.load_keys(unknown))
 
     async def create_person_key(self, person: UUID) -> None:
-        """Somebody new gets a key, under which what is written here about them is sealed."""
+        """Create the key that encrypts this person's data."""
         self._keys = self._keys.merge(await self.vault.create_key(person))
 
     @property
@@ -192,12 +207,14 @@ class UnitOfWork:
     # -- writing
 
     def lock_version(self, aggregate: Aggregate) -> None:
-        """What is written here rests on this aggregate as it was read: it commits only if nobody has changed it meanwhile.
-        The aggregate is one whose writers wait (`stood_on`)."""
+        """Make the commit succeed only if this aggregate is still at the version that was read.
+
+        The aggregate's class must set `is_lockable`, so that its writers wait for the lock.
+        """
         self._stream_locks.add(StreamLock(aggregate.id, self._stream_heads[aggregate.id].version))
 
     def save(self, aggregate: Aggregate) -> None:
-        """Take the aggregate's new events, and the public facts that they mean."""
+        """Queue the aggregate's new domain events, and the integration events that they translate to."""
         self._aggregates[aggregate.id] = aggregate
         if aggregate.is_lockable and aggregate.pending_events:
             self._stream_locks.add(StreamLock(aggregate.id, None))
@@ -207,7 +224,10 @@ class UnitOfWork:
                 self.record(subject, stored_event)
 
     def record(self, subject: str, event: PublicFact) -> UUID:
-        """Write a public fact about the subject; returns its id. Unless the subject is new, its facts must have been read."""
+        """Queue an integration event about the subject and return its id.
+
+        An existing subject's events must be read first.
+        """
         stream = self._get_public_stream(subject)
         if stream not in self._stream_heads:
             self._assumed_new_streams.add(stream)
@@ -222,12 +242,18 @@ class UnitOfWork:
         return row.id
 
     def add_document(self, person: UUID, document: bytes) -> None:
-        """Of this person, kept before anything is written that names it. Nobody reads what is kept in vain, and it is deleted
-        with the person's others."""
+        """Queue a person's document, to be stored before the events that refer to it.
+
+        If the commit then fails, the unused document is never read, and it is deleted with the person's other
+        documents.
+        """
         self._pending_documents.append((person, document))
 
     async def commit(self, idempotency_record: IdempotencyRecord | None = None) -> None:
-        """All of it or nothing. Raises Conflict: run the handler again in a new unit of work."""
+        """Write everything atomically.
+
+        Raises Conflict, after which the handler must run again in a new unit of work.
+        """
         for person, document in self._pending_documents:
             await documents.store_document(self.store.pool, self._keys, person, document)
         cacheable = [aggregate for aggregate in self._aggregates.values() if aggregate and aggregate.is_cached]
@@ -244,14 +270,19 @@ class UnitOfWork:
                 cache.store_committed_aggregate(aggregate, rows, self._keys)
 
     async def require_subjects_read(self) -> None:
-        """Raises Unread where something was recorded as if about a new subject: to decide again wouldn't help."""
+        """Raise SubjectNotRead if an event was recorded about an existing subject as if it were new.
+
+        A retry would not help.
+        """
         if self._assumed_new_streams and (
             existing_stream := await self.store.find_existing_stream(self._assumed_new_streams)
         ):
             raise SubjectNotRead(f"{existing_stream} isn't new: `await work.about(subject)` before recording")
 
     def has_changes(self, row_count_before: int) -> bool:
-        """Whether anything was decided here since so many rows were written: saved, or done to what is loaded."""
+        """Return True if more than `row_count_before` events are queued, or if a loaded aggregate has unsaved
+        events.
+        """
         return len(self.pending_rows) > row_count_before or any(
             a.pending_events for a in self._aggregates.values() if a
         )
@@ -264,13 +295,15 @@ class UnitOfWork:
         )
 
     def build_consistency_token(self) -> str:
-        """The last public fact written, as `service:subject@version`; empty when there is none."""
+        """Return the last queued integration event as `service:subject@version`, or an empty string if there is
+        none.
+        """
         return next((f"{r.stream}@{r.version}" for r in reversed(self.pending_rows) if r.subject), "")
 
-    # -- inside
+    # -- internals
 
     def _take_prefetch_hint(self, stream: str) -> PrefetchHint:
-        """What is likely to be needed too, where this is the first that is read."""
+        """Return the prefetch hint if this is the first stream that is read, and an empty hint otherwise."""
         if self._first_stream:
             return PrefetchHint()
         self._first_stream = stream
@@ -293,7 +326,10 @@ class UnitOfWork:
         return registry.names[type(event)], registry.dump(event, self._keys), event.class_version
 
     def _remember_head(self, stream: str, rows: Sequence[EventRow]) -> None:
-        """The first reading counts: what is written goes behind what was decided on, or it is a conflict."""
+        """Remember the stream's head from the first read only.
+
+        New events must follow the state that the decision was based on.
+        """
         self._stream_heads.setdefault(stream, get_stream_head(rows))
 
     def _queue_row(
@@ -320,5 +356,5 @@ class UnitOfWork:
 
 
 def get_causal_dependencies(event: PublicFact) -> tuple[UUID, ...]:
-    """The facts that a fact counts with."""
+    """Return the ids of the events that this event depends on."""
     return event.grounds if isinstance(event, CaseFact) else ()

@@ -1,6 +1,6 @@
-"""Texts are sorted by their code points, whatever the collation of the operator's server: ranges of streams rely on it.
+"""Make text columns sort by code point, whatever the server's collation. Range queries on stream names depend on this.
 
-New databases sort so by themselves. In others, which an older release made, each column is told.
+New databases are created with that collation. In databases created by older releases, each column is altered.
 """
 
 from shared.kernel.postgres.pool import Queryable
@@ -16,7 +16,10 @@ SELECT_COLLATION_FIXES_SQL = """select format('alter table %s %s', attrelid::reg
 
 
 async def enforce_code_point_collation(connection: Queryable, schema: str, table: str | None = None) -> bool:
-    """Have every table of the schema, or this one, sorted so; whether any wasn't. Its owner may."""
+    """Switch one table, or all tables of the schema, to code point order. Return True if any had to change.
+
+    Only the tables' owner may do this.
+    """
     statements = await connection.fetch(SELECT_COLLATION_FIXES_SQL, schema, table)
     for row in statements:
         await connection.execute(row["statement"])

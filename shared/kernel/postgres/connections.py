@@ -1,4 +1,6 @@
-"""How services speak to PostgreSQL, whatever server the operator brings: nobody waits without end, nor makes others wait.
+"""Open PostgreSQL connections with settings that work on any server an operator provides.
+
+The timeouts ensure that a service neither waits forever nor blocks others forever.
 
 Why: docs/decisions/0024-disable-sequential-scans.md
 """
@@ -12,29 +14,29 @@ from shared.kernel.postgres.pool import Pool
 R = TypeVar("R", bound=asyncpg.Record)
 
 QUERY_TIMEOUT_SECONDS = 60.0
-"""Seconds that an answer is waited for: a host may vanish without a word."""
+"""How long to wait for a query's response. A host can disappear without closing the connection."""
 SESSION_SETTINGS = {
-    # An open writing transaction delays every reader of the logs in the cluster.
+    # An open writing transaction delays every subscription in the PostgreSQL cluster.
     "idle_in_transaction_session_timeout": "10s",
     "transaction_timeout": "60s",
-    # An operator's, if there are any, are for others.
+    # Override any timeouts that the operator has set for other applications.
     "statement_timeout": "0",
     "lock_timeout": "0",
     "idle_session_timeout": "0",
-    # What a service asks its stores for all the time has an index. The server keeps a plan for as long as it knows nothing
-    # new of a table, minutes: one made while the table was small would read all of it, again and again, while it grows.
+    # Every frequent query has an index. PostgreSQL keeps a plan until the table's statistics change, which takes
+    # minutes. A plan made while the table was small would keep scanning all of it as it grows.
     "enable_seqscan": "off",
 }
 DISABLE_TIMEOUTS_SQL = (
     "set idle_in_transaction_session_timeout = 0; set transaction_timeout = 0; set statement_timeout = 0"
 )
-"""For what may take long by its nature and runs while nobody waits."""
+"""Disables the timeouts for maintenance work that is slow by nature and blocks no user."""
 ALLOW_SEQSCAN_SQL = "set local enable_seqscan = on"
-"""For what looks at all of a table, within its transaction."""
+"""Allows sequential scans in the current transaction, for queries that read a whole table."""
 
 
 async def open_pool(dsn: str, size: int, record_class: type[R], **settings: str) -> Pool[R]:
-    """Raises at once where the server can't be reached."""
+    """Open a connection pool. The first connection is made at once, so an unreachable server raises here."""
 
     async def open_connection() -> "asyncpg.Connection[R]":
         return await asyncpg.connect(
@@ -50,7 +52,7 @@ async def open_pool(dsn: str, size: int, record_class: type[R], **settings: str)
 
 
 async def connect(dsn: str, **settings: str) -> "asyncpg.Connection[asyncpg.Record]":
-    """One session of its own, for locks and notices."""
+    """Open a dedicated connection outside the pool, for advisory locks and notifications."""
     return await asyncpg.connect(
         dsn, command_timeout=QUERY_TIMEOUT_SECONDS, server_settings={**SESSION_SETTINGS, **settings}
     )

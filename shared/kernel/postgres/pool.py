@@ -1,5 +1,7 @@
-"""Sessions that are handed from one user to the next. asyncpg's own pool makes a task and two timers for each use, which costs as
-much as a statement."""
+"""A minimal PostgreSQL connection pool.
+
+asyncpg's own pool creates a task and two timers for each use, which costs as much as a query.
+"""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable
@@ -12,13 +14,15 @@ import asyncpg
 
 R = TypeVar("R", bound=asyncpg.Record)
 
-# Seconds after which a session that nobody needed is ended, and for which the server's answer to that is waited for.
 MAX_IDLE_SECONDS = 300.0
 CLOSE_TIMEOUT_SECONDS = 10.0
 
 
 class Pool(Generic[R]):
-    """Up to `size` sessions, made when they are needed. One whose user was interrupted, or that was lost, is ended."""
+    """A pool of up to `size` connections, opened on demand.
+
+    A connection is closed if it was lost or its user was interrupted.
+    """
 
     def __init__(self, size: int, connect: "Callable[[], Awaitable[asyncpg.Connection[R]]]") -> None:
         self._size, self._connect = size, connect
@@ -29,7 +33,7 @@ class Pool(Generic[R]):
         self._closing = False
 
     def acquire(self) -> "_ConnectionLease[R]":
-        """`async with` gives a session that nobody else uses meanwhile."""
+        """Return an async context manager that lends a connection for exclusive use."""
         return _ConnectionLease(self)
 
     async def fetch(self, query: str, *args: object) -> list[R]:
@@ -56,7 +60,10 @@ class Pool(Generic[R]):
         return self._closing
 
     async def close(self) -> None:
-        """Whoever has a session finishes with it first; whoever waits for one is refused."""
+        """Wait for connections in use to be returned, then close all.
+
+        Callers that still wait for a connection get an error.
+        """
         self._closing = True
         for _ in range(self._size):
             await self._slots.acquire()
@@ -67,7 +74,7 @@ class Pool(Generic[R]):
             self._slots.release()
 
     def terminate(self) -> None:
-        """Every session falls, whatever it is doing."""
+        """Abort every connection immediately, even if it is in use."""
         self._closing = True
         for connection in (*self._in_use, *(c for _, c in self._idle)):
             connection.terminate()
@@ -83,7 +90,7 @@ class Pool(Generic[R]):
         return connection
 
     def release(self, connection: "asyncpg.Connection[R]", error: BaseException | None) -> None:
-        """Never waits, so that nothing can come between a session and its next user."""
+        """Return a connection to the pool. This never awaits, so a cancellation cannot interrupt it."""
         self._in_use.discard(connection)
         if isinstance(error, TimeoutError) or (isinstance(error, Exception) and connection.is_closed()):
             self._discard_idle_connections()
@@ -106,7 +113,7 @@ class Pool(Generic[R]):
             connection.terminate()
 
     def _pop_idle_connection(self) -> "asyncpg.Connection[R] | None":
-        """The session that was used last, while the server's caches are warm."""
+        """Return the most recently used idle connection, whose server-side caches are still warm."""
         if self._closing:
             raise asyncpg.InterfaceError("the pool is closed")
         while self._idle:
@@ -129,7 +136,7 @@ Queryable: TypeAlias = "DbPool | DbConnection"
 
 
 class _ConnectionLease(Generic[R]):
-    """A session from its taking to its return."""
+    """A context manager that takes a connection from the pool and returns it afterwards."""
 
     __slots__ = ("connection", "pool")
 
@@ -145,7 +152,10 @@ class _ConnectionLease(Generic[R]):
 
 
 def _is_reusable_after(error: BaseException | None) -> bool:
-    """After an interruption the server may still be at work on the statement."""
+    """Return True if a connection can be reused after this error.
+
+    After an interruption, its query may still be running.
+    """
     return error is None or (
         isinstance(error, Exception)
         and not isinstance(error, OSError | asyncpg.InterfaceError | asyncpg.InternalClientError)

@@ -1,4 +1,4 @@
-"""Folding subjects: pure, so that it may be done by several processes."""
+"""Fold a subject's events into read model rows. Folding is pure, so it can run in worker processes."""
 
 import gc
 import multiprocessing
@@ -20,15 +20,17 @@ from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, Dependenc
 
 ESCAPED_NUL = "\\u0000"
 WORKER_GC_THRESHOLD = 500_000
-"""Objects that a helper makes before it looks for garbage. Those of a chunk live until it is folded: looking earlier finds
-nothing, and took a seventh of the time."""
+"""How many objects a worker allocates before it collects garbage.
+
+A chunk's objects live until the chunk is folded. Collecting earlier frees nothing, and took a seventh of the time.
+"""
 
 JsonRows = list[str]
 FoldFunction = Callable[[str, list[EventRow], Any], list[dict[str, Any]]]
 
 
 class PicklableEventRow(namedtuple("Carried", ("tx", "position", *NewEventRow._fields))):  # type: ignore[misc]
-    """A fact in another process: reads as `Row` does, which can't leave its own."""
+    """An event row in a worker process. It has the same attributes as `EventRow`, which cannot be pickled."""
 
     __slots__ = ()
     global_position = EventRow.global_position
@@ -38,7 +40,7 @@ class PicklableEventRow(namedtuple("Carried", ("tx", "position", *NewEventRow._f
 def fold_subject(
     fold: FoldFunction, subject: str, rows: Sequence[EventRow], context: Any
 ) -> tuple[JsonRows, HoldRequest | None]:
-    """The rows of one subject as JSON, or why it can't be folded."""
+    """Return the subject's read model rows as JSON, or a hold request that says why the subject cannot be folded."""
     try:
         return _serialize_rows(fold(subject, sorted(rows, key=lambda r: (r.stream, r.version)), context)), None
     except DependencyMissing as waiting:
@@ -50,7 +52,7 @@ def fold_subject(
 
 
 def _serialize_rows(rows: Sequence[dict[str, Any]]) -> JsonRows:
-    """The rows as JSON that the database can keep. ValueError for what it can't."""
+    """Serialise rows to JSON. Raises ValueError if a text contains NUL, which PostgreSQL cannot store."""
     json_rows = [to_json(row, fallback=str).decode() for row in rows]
     if any(ESCAPED_NUL in text and ESCAPED_NUL in text.replace("\\\\", "") for text in json_rows):
         raise ValueError("a text with NUL can't be kept")
@@ -58,8 +60,10 @@ def _serialize_rows(rows: Sequence[dict[str, Any]]) -> JsonRows:
 
 
 def start_fold_workers(count: int) -> ProcessPoolExecutor:
-    """Processes that reckon and do nothing else: they have no connection and write nothing. Begun anew rather than forked,
-    since this one has threads and connections."""
+    """Create a pool of worker processes that only compute. They have no database connection and write nothing.
+
+    The workers are spawned, not forked, because this process has threads and open connections.
+    """
     return ProcessPoolExecutor(count, multiprocessing.get_context("spawn"), _initialize_worker)
 
 
@@ -70,7 +74,10 @@ def to_picklable(events_by_subject: Mapping[str, Sequence[EventRow]]) -> dict[st
 def fold_in_worker(
     fold: FoldFunction, events_by_subject: Mapping[str, Sequence[tuple[Any, ...]]], context: Any
 ) -> tuple[JsonRows, list[HoldRequest]]:
-    """What a helper does."""
+    """Fold several subjects inside a worker process.
+
+    Return their JSON rows and the hold requests of those that failed.
+    """
     json_rows: JsonRows = []
     holds: list[HoldRequest] = []
     for subject, rows in events_by_subject.items():
@@ -83,7 +90,7 @@ def fold_in_worker(
 
 
 def _initialize_worker() -> None:
-    """End with the process that it helps, however that ends; what is typed at the terminal is for that one."""
+    """Set up a fold worker: it ignores Ctrl-C, which is meant for the parent, and exits whenever the parent exits."""
     BYPASS_CACHE.set(True)
     gc.set_threshold(WORKER_GC_THRESHOLD)
     signal.signal(signal.SIGINT, signal.SIG_IGN)

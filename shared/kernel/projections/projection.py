@@ -1,4 +1,6 @@
-"""Read models: rows folded from all facts about a subject, dropped and rebuilt at any time from the service's own log.
+"""Projections: read model rows that are folded from all events about a subject.
+
+A read model can be dropped at any time and rebuilt from the service's own event store.
 
 Why: docs/decisions/0006-keep-read-models-in-a-separate-schema.md
 """
@@ -35,24 +37,29 @@ INSERT_ROWS_SQL = "insert into {table} select * from json_populate_recordset(nul
 
 ReadModelRows = list[dict[str, Any]]
 EventsBySubject = dict[str, list[EventRow]]
-"""Subjects with their facts."""
+
 ContextLoader = Callable[[EventStore, Vault, Sequence[EventRow]], Awaitable[Any]]
 
 
 async def prepare_nothing(_log: EventStore, _vault: Vault, _rows: Sequence[EventRow]) -> None:
-    """For folds that need the facts alone."""
+    """Load no context. Use this for a fold that needs only the events."""
 
 
 @dataclass(frozen=True, slots=True)
 class Projection:
-    """One read model.
+    """The definition of one read model.
 
-    `table`: its DDL, with {table} for the name and a column `subject`; {name} is for its indexes. `person`: the uuid column
-    that names whose data a row holds, if it holds any. `prepare` reads what folds need (keys, editions) once for many
-    subjects; `fold` is pure and may raise Waiting. `concerns`: which facts are about its subjects. `fold_version`: one
-    more whenever the fold says something else in the same columns; the next start then builds the view anew. So it does
-    when `made_with`, which names what else goes into the rows, says something else. `of`: where the subjects are a service's
-    own private streams, their kind (`organisation` for `organisation:…`).
+    `table_ddl` creates its table, which needs a `subject` column. Write {table} for the table's name and {name} in
+    index names. `person_column` is the uuid column that says whose personal data a row holds, if any.
+
+    `is_relevant` selects the events that belong to its subjects. `prepare` loads what the fold needs, such as keys and
+    editions, once for many subjects. `fold` is pure and may raise DependencyMissing.
+
+    Increase `fold_version` whenever the fold writes different values into the same columns; the next start then
+    rebuilds the read model. `inputs_version` identifies any other input of the rows, and a change in it also causes a
+    rebuild.
+
+    Set `stream_kind` if the subjects are the service's private streams: `organisation` for `organisation:…`.
     """
 
     name: str
@@ -67,25 +74,29 @@ class Projection:
 
     @property
     def event_filter(self) -> str:
-        """Which rows of the log its follower reads: of the private ones all, so that it never reads past them again."""
+        """The SQL filter for this projection's subscription.
+
+        A projection of private streams reads all domain events, so that its checkpoint moves past the irrelevant ones
+        too.
+        """
         return PRIVATE_EVENTS_FILTER if self.stream_kind else PUBLIC_EVENTS_FILTER
 
     def get_subject(self, row: EventRow) -> str:
-        """What the row is about; empty when it is nothing that this view has."""
+        """Return the event's subject in this projection, or an empty string if the event does not belong to it."""
         if self.stream_kind is None:
             return row.subject or ""
         return row.stream if row.subject is None and row.stream.startswith(f"{self.stream_kind}:") else ""
 
     @property
     def fingerprint(self) -> str:
-        """Names what the rows mean: rows of another form aren't shown."""
+        """A hash of the projection's definition. Rows that were built with another fingerprint are not served."""
         inputs_version = f"\n{self.inputs_version()}" if self.inputs_version else ""
         return hashlib.sha256(f"{self.fold_version}\n{self.table_ddl}{inputs_version}".encode()).hexdigest()
 
 
 @dataclass(frozen=True, slots=True)
 class FoldInput:
-    """Subjects with their facts, and what their folds need."""
+    """The input of a fold: the events of each subject, and the context that `prepare` loaded."""
 
     events_by_subject: EventsBySubject
     context: Any
@@ -93,27 +104,30 @@ class FoldInput:
 
 @dataclass(frozen=True, slots=True)
 class Projector:
-    """One view kept up to date in one service's store."""
+    """Reads, folds and writes one projection in one service's database."""
 
     projection: Projection
     store: EventStore
     vault: Vault
 
     async def write_rows(self, table: str, json_rows: JsonRows, holds: list[HoldRequest]) -> None:
-        """Put these rows into the table, and what couldn't be folded beside them."""
+        """Insert the rows into the table, and record the subjects that could not be folded."""
         async with self.store.pool.acquire() as connection, connection.transaction():
             await _insert_rows(connection, table, json_rows)
             await held_events.save_holds(connection, table, holds)
 
     async def list_subjects(self, after: str, limit: int) -> list[str]:
-        """The next subjects that the log knows, in their order."""
+        """Return the next page of subjects in the event store, in sorted order."""
         if (kind := self.projection.stream_kind) is None:
             return [r["subject"] for r in await self.store.pool.fetch(SELECT_SUBJECTS_PAGE_SQL, after, limit)]
         rows = await self.store.pool.fetch(SELECT_STREAMS_PAGE_SQL, max(after, f"{kind}:"), limit, f"{kind};")
         return [r["subject"] for r in rows]
 
     async def read_and_fold(self, subjects: Iterable[str]) -> tuple[JsonRows, list[HoldRequest]]:
-        """The rows of these subjects as JSON, from all their facts as they are now, and what can't be folded."""
+        """Fold these subjects from all their current events.
+
+        Return the JSON rows and hold requests for those that failed.
+        """
         return await self.fold(await self.load_fold_input(subjects))
 
     async def load_fold_input(self, subjects: Iterable[str]) -> FoldInput:
@@ -121,7 +135,7 @@ class Projector:
         return FoldInput(events_by_subject, await self.load_context(events_by_subject, self.projection.prepare))
 
     async def load_events(self, subjects: Iterable[str]) -> EventsBySubject:
-        """All facts about these subjects."""
+        """Load all events about these subjects."""
         events_by_subject: EventsBySubject = {}
         for row in await (
             self.store.read_streams(subjects) if self.projection.stream_kind else self.store.read_subjects(subjects)
@@ -130,7 +144,7 @@ class Projector:
         return events_by_subject
 
     def filter_relevant(self, stored_events: EventsBySubject) -> EventsBySubject:
-        """Those of the subjects that this view has."""
+        """Keep only the subjects that have at least one event that is relevant to this projection."""
         return {
             s: rows
             for s, rows in stored_events.items()
@@ -144,14 +158,14 @@ class Projector:
         json_rows: JsonRows = []
         holds: list[HoldRequest] = []
         for subject, rows in sorted(fold_input.events_by_subject.items()):
-            await asyncio.sleep(0)  # folding many takes seconds, and others wait for this loop
+            await asyncio.sleep(0)  # folding many subjects takes seconds, so let other tasks run
             subject_rows, hold = fold_subject(self.projection.fold, subject, rows, fold_input.context)
             json_rows += subject_rows
             holds += [hold] if hold else []
         return json_rows, holds
 
     async def find_erased_subjects(self, rows: Iterable[EventRow]) -> set[str]:
-        """The subjects that hold data of whoever was erased by these facts."""
+        """Return the subjects whose rows hold data of a person whom these events erase."""
         erased_ids = [r.subject for r in rows if r.type == ApplicantErased.name() and r.subject]
         if self.projection.person_column is None or not erased_ids:
             return set()

@@ -1,5 +1,7 @@
-"""Building a read model anew: by subject into a table beside the live one, which takes its place at the end, so that
-readers never see a half."""
+"""Rebuild a read model into a shadow table, subject by subject.
+
+The shadow table replaces the live one at the end, so readers never see a half-built read model.
+"""
 
 import asyncio
 import os
@@ -28,20 +30,20 @@ DELETE_HELD_SQL = "delete from held where reader = $1"
 REASSIGN_HELD_SQL = "update held set reader = $1 where reader = $2"
 SUBJECTS_PER_CHUNK = 200
 MAX_CONCURRENT_QUERIES = 3
-"""Questions to the database: whoever reads and writes meanwhile needs connections too."""
+"""Limits a rebuild's queries, so that connections remain for commands and readers."""
 WORKER_THRESHOLD_ROWS = 2_000
-"""Rows that are folded sooner than other processes have begun."""
+"""Worker processes start only after this many rows. Fewer rows are folded faster than the workers can start."""
 
 
 async def ensure_built(projector: Projector) -> None:
-    """Build the table where it is missing or has another form. Two at once: one waits."""
+    """Build the read model if its table is missing or its fingerprint has changed. Concurrent calls take turns."""
     async with _rebuild_lock(projector):
         if not await is_built(projector):
             await _build(projector)
 
 
 async def is_built(projector: Projector) -> bool:
-    """Whether the live table is there in this form."""
+    """Return True if the live table exists and was built with the projection's current fingerprint."""
     return bool(
         await projector.store.pool.fetchval(SELECT_FINGERPRINT_SQL, projector.projection.name)
         == projector.projection.fingerprint
@@ -49,13 +51,17 @@ async def is_built(projector: Projector) -> bool:
 
 
 async def rebuild_read_model(projector: Projector) -> int:
-    """Fold every subject anew beside the live table and switch; returns the number of rows."""
+    """Rebuild the read model in a shadow table and swap it in. Return the number of rows."""
     async with _rebuild_lock(projector):
         return await _build(projector)
 
 
 async def _build(projector: Projector) -> int:
-    """Beside the live table; what the follower does meanwhile, it does again from the head noted first."""
+    """Fill a shadow table and swap it in. Return the number of rows.
+
+    The checkpoint is reset to the position noted at the start, so the subscription replays the events that arrived
+    meanwhile.
+    """
     projection, store = projector.projection, projector.store
     name, shadow_table = projection.name, f"views_next.{projection.name}"
     head = await store.get_head_position()
@@ -64,7 +70,7 @@ async def _build(projector: Projector) -> int:
     await enforce_code_point_collation(store.pool, "views_next", name)
     await store.pool.execute(DELETE_HELD_SQL, shadow_table)
     count = await _fill_shadow_table(projector, shadow_table)
-    # else lists are planned as if it were empty, until the server looks by itself
+    # without statistics, queries are planned as if the table were empty until autovacuum runs
     await store.pool.execute(f"analyze {shadow_table}")
     async with store.pool.acquire() as connection, connection.transaction():
         await connection.execute(f"drop table if exists views.{name}")
@@ -78,8 +84,10 @@ async def _build(projector: Projector) -> int:
 
 
 async def _fill_shadow_table(projector: Projector, shadow_table: str) -> int:
-    """While some subjects are folded the database writes those before and reads those after them. Where there are many, other
-    processes fold."""
+    """Fold all subjects into the shadow table and return the number of rows.
+
+    Reading, folding and writing of different chunks overlap. Large read models are folded in worker processes.
+    """
     count, last, cores = 0, "", len(os.sched_getaffinity(0))
     query_slots, tasks = asyncio.Semaphore(MAX_CONCURRENT_QUERIES), deque[asyncio.Task[int]]()
     workers: ProcessPoolExecutor | None = None
@@ -107,7 +115,7 @@ async def _process_chunk(
     query_slots: asyncio.Semaphore,
     workers: ProcessPoolExecutor | None,
 ) -> int:
-    """Read, fold and write these, in a task of its own; returns the number of rows."""
+    """Read, fold and write one chunk of subjects. Return the number of rows. Each chunk runs in its own task."""
     BYPASS_CACHE.set(True)
     async with query_slots:
         fold_input = await projector.load_fold_input(subjects)
@@ -115,7 +123,7 @@ async def _process_chunk(
         future = workers.submit(
             fold_in_worker, projector.projection.fold, to_picklable(fold_input.events_by_subject), fold_input.context
         )
-        # Shielded, since a pool that breaks stumbles over what was cancelled.
+        # Shielded, because a process pool that breaks fails on cancelled futures.
         json_rows, holds = await asyncio.shield(asyncio.wrap_future(future))
     else:
         json_rows, holds = await projector.fold(fold_input)
@@ -126,10 +134,13 @@ async def _process_chunk(
 
 @asynccontextmanager
 async def _rebuild_lock(projector: Projector) -> AsyncIterator[None]:
-    """Nobody else builds this view meanwhile. The lock has a connection of its own and falls with it."""
+    """Hold the lock that prevents concurrent builds of this read model.
+
+    It is released when its own connection closes.
+    """
     connection = await connections.connect(projector.store.dsn)
     try:
-        while not await connection.fetchval(TRY_REBUILD_LOCK_SQL, projector.projection.name):  # noqa: ASYNC110 - a waiting statement is timed out
+        while not await connection.fetchval(TRY_REBUILD_LOCK_SQL, projector.projection.name):  # noqa: ASYNC110 - a blocking statement would time out
             await asyncio.sleep(0.1)
         yield
     finally:

@@ -1,5 +1,6 @@
-"""What follows a fact in a service, by one reading of it: first all read models are brought up to date, committed at once with
-their cursors, then come the reactions.
+"""Run a service's projections and reactions from a single read of the event store.
+
+All read models are updated first and committed together with their checkpoints. The reactions run afterwards.
 
 Why: docs/decisions/0026-share-one-subscription-per-service.md
 """
@@ -39,19 +40,22 @@ MOVE_CHECKPOINTS_SQL = """with ready as (
   delete from held using unnest($6::text[], $7::text[]) folded(reader, subject)
   where (held.reader, held.subject) = (folded.reader, folded.subject) and exists(select from moved)
 )"""
-"""All cursors or none, and then nothing else either. Whoever wrote these rows since this statement began has left another
-version of a cursor (`xmin`), if only with the same place in it."""
+"""Moves all checkpoints or none. If none moves, the rest of the statement writes nothing.
+
+A concurrent writer of the same read model rows always leaves a new row version (`xmin`) of a checkpoint, even at the
+same position.
+"""
 REPLACE_ROWS_SQL = """, gone_{view} as (
   delete from views.{view} where subject = any(${gone}::text[]) and exists(select from moved) returning true
 ), come_{view} as (
   {insert} where exists(select from moved) and (select count(*) from gone_{view}) >= 0
 )"""
-"""The count makes the old rows go before the new ones come."""
+"""Replaces subjects' rows in one read model. The count forces the delete to run before the insert."""
 
 
 @dataclass(frozen=True, slots=True)
 class _ReadModelChange:
-    """What takes the place of these subjects' rows in one view."""
+    """The new rows that replace some subjects' rows in one read model."""
 
     projection_name: str
     deleted_subjects: list[str]
@@ -61,8 +65,10 @@ class _ReadModelChange:
 
 
 async def run_projections(projectors: Sequence[Projector], reactor: Reactor | None = None) -> None:
-    """Keep these up to date, all of which read the same part of one log, and then react to it. What one of them fails with
-    ends it for all."""
+    """Keep the read models up to date and run the reactor after each batch. An error in any of them stops all.
+
+    All projections must use the same event filter.
+    """
     store, by_name = projectors[0].store, {p.projection.name: p for p in projectors}
     for projector in projectors:
         await ensure_built(projector)
@@ -93,7 +99,10 @@ async def run_projections(projectors: Sequence[Projector], reactor: Reactor | No
 async def _apply_batch(
     store: EventStore, projectors: Sequence[Projector], batch: SubscriptionBatch, held_back: Sequence[HeldEvent]
 ) -> None:
-    """Show in these what the facts say. The cursors of others go along that have nothing to do with them."""
+    """Apply a batch to these read models.
+
+    The checkpoints of the batch's other subscriptions move in the same commit.
+    """
     with ExitStack() as spans:
         for projector in projectors:
             spans.enter_context(trace_each_event(f"view {projector.projection.name}", batch.rows))
@@ -104,7 +113,7 @@ async def _apply_batch(
 
 
 async def refold_subject(projector: Projector, subject: str) -> None:
-    """Put the subject's rows anew. Raises Moved: try again."""
+    """Recompute one subject's rows. Raises CheckpointMoved, after which the caller should retry."""
     store, name = projector.store, projector.projection.name
     after = await get_or_create_checkpoint(store, name)
     await _commit_changes(
@@ -139,7 +148,10 @@ async def _fold_subjects(
     subjects_by_projection: Mapping[str, set[str]],
     erased_by_projection: Mapping[str, set[str]],
 ) -> list[_ReadModelChange]:
-    """One that can't be folded keeps what it had, unless it is the data of someone erased."""
+    """Fold the subjects of each projection.
+
+    A subject that fails keeps its old rows, unless they belong to an erased person.
+    """
     if not projectors:
         return []
     stored_events = await projectors[0].load_events(set().union(*subjects_by_projection.values()))
@@ -166,7 +178,7 @@ async def _fold_subjects(
 async def _load_fold_contexts(
     projectors: Sequence[Projector], events_per_projector: Iterable[EventsBySubject]
 ) -> dict[ContextLoader, Any]:
-    """What folds need is read once for all views that need the same."""
+    """Load the fold contexts, once for all projections that share a `prepare` function."""
     subjects = dict[ContextLoader, EventsBySubject]()
     for projector, events_by_subject in zip(projectors, events_per_projector, strict=True):
         subjects.setdefault(projector.projection.prepare, {}).update(events_by_subject)
@@ -177,7 +189,7 @@ async def _load_fold_contexts(
 
 
 async def _commit_changes(store: EventStore, batch: SubscriptionBatch, changes: Sequence[_ReadModelChange]) -> None:
-    """Rows and cursors in one statement. Raises Moved."""
+    """Write the read model rows and the checkpoints in one statement. Raises CheckpointMoved."""
     released = [(c.projection_name, subject) for c in changes for subject in c.folded_subjects]
     subscriptions, subjects = [r[0] for r in released], [r[1] for r in released]
     rows = [part for c in changes for part in (c.deleted_subjects, f"[{','.join(c.json_rows)}]")]

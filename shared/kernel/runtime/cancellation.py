@@ -1,27 +1,31 @@
-"""Tasks brought to their end."""
+"""Helpers that cancel asyncio tasks reliably."""
 
 import asyncio
 from collections.abc import Coroutine
 from typing import Any
 
 CANCEL_RETRY_SECONDS = 15.0
-"""Seconds: longer than the longest request for which a client waits while it closes (ten)."""
+"""How long to wait before cancelling a task again.
+
+It exceeds the ten seconds that a closing client may wait for a request.
+"""
 
 
 def raise_if_cancelled() -> None:
-    """Raise the cancellation that an error took the place of: what a cancelled task closes on its way out may fail too.
+    """Raise CancelledError if the current task is being cancelled.
 
-    For loops that go on after any error.
+    Call this in loops that continue after any error. Cleanup in a cancelled task can fail, and that error then replaces
+    the cancellation.
     """
     if (task := asyncio.current_task()) and task.cancelling():
         raise asyncio.CancelledError
 
 
 async def cancel_and_wait(*tasks: "asyncio.Future[Any]") -> list[Any]:
-    """Cancel and wait; returns their results or errors.
+    """Cancel the tasks, wait for them to end, and return their results or errors.
 
-    A library's wait_for may lose a cancellation (Python 3.11), so it is given again; not soon, since it would break off
-    what is being closed because of the first.
+    A library's `wait_for` can lose a cancellation (Python 3.11), so the cancellation is repeated. The repeat is
+    delayed, because it would interrupt the cleanup that the first one started.
     """
     pending = set(tasks)
     while pending:
@@ -32,7 +36,7 @@ async def cancel_and_wait(*tasks: "asyncio.Future[Any]") -> list[Any]:
 
 
 async def run_until_first_exits(*loops: Coroutine[Any, Any, None]) -> None:
-    """Run these until the first returns or fails, and end the others. Raises what it raised."""
+    """Run the coroutines until one returns or fails, then cancel the others. Re-raise its error, if any."""
     tasks = [asyncio.create_task(loop) for loop in loops]
     try:
         done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)

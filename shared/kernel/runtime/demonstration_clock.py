@@ -1,4 +1,4 @@
-"""The legal clock of a demonstration, which can be set."""
+"""The adjustable legal clock of a demo installation."""
 
 from datetime import UTC, datetime, timedelta
 from time import monotonic
@@ -9,10 +9,10 @@ from shared.kernel.postgres.pool import Pool
 
 
 class DemonstrationClock:
-    """Legal time of a demonstration installation: the machine's plus an offset, one row in a database of its own.
+    """Legal time in a demo installation: system time plus an offset, which is stored in a separate database.
 
-    The row is read at each call, so every process sees a move at once; from there the clock runs on. While nobody reads it,
-    since the installation is off, it stands: whoever comes back after weeks finds each case as it was left.
+    Every call reads the offset, so all processes see a change at once. The clock keeps running after it is set. It
+    stops while the installation is off, so a user who returns weeks later finds every case unchanged.
     """
 
     CREATE_TABLE_SQL = """
@@ -28,7 +28,7 @@ class DemonstrationClock:
     SUBTRACT_DOWNTIME_SQL = """
         update clock set "offset" = "offset" - (now() - last_read - $1::interval), last_read = now()
         where now() - last_read > $1::interval"""
-    # Seconds between two notes of when it was read, and for how long at most it may have run on after the last.
+    # How often the time of the last read is saved, and how long the clock may have run after the last save.
     HEARTBEAT_INTERVAL_SECONDS = 20.0
     MAX_TIME_AFTER_HEARTBEAT = timedelta(minutes=1)
 
@@ -37,7 +37,7 @@ class DemonstrationClock:
         self._next_heartbeat_at = 0.0
 
     async def initialize(self, start_time: datetime) -> None:
-        """Makes the table and its row where they are missing, legal time beginning then; else it goes on from where it stood."""
+        """Create the clock at `start_time` if it does not exist. Otherwise resume it from where it stopped."""
         async with self.pool.acquire() as connection, connection.transaction():
             await connection.execute("select pg_advisory_xact_lock(hashtext('clock'))")
             await connection.execute(self.CREATE_TABLE_SQL)
@@ -53,7 +53,10 @@ class DemonstrationClock:
         return datetime.now(UTC) + offset
 
     async def set_to(self, moment: datetime) -> None:
-        """Moves legal time to the moment, forwards or back; system time stays. ValueError: the moment has no offset."""
+        """Move legal time forwards or backwards to `moment`. System time does not change.
+
+        Raises ValueError if `moment` has no UTC offset.
+        """
         if moment.tzinfo is None:
             raise ValueError(f"the moment {moment.isoformat()} has no offset; state it")
         await self.pool.execute(self.UPDATE_OFFSET_SQL, moment - datetime.now(UTC))

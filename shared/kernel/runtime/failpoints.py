@@ -1,5 +1,5 @@
-"""Named places of the kernel and the transport at which a test may let the process die."""
+"""Failpoints: named places in the kernel and the transport where a test can crash the process."""
 
 
 def reached(point: str) -> None:
-    """Does nothing: a test puts something in its place, to crash here."""
+    """Mark a failpoint. This does nothing in production; tests replace it to crash here."""

@@ -1,4 +1,7 @@
-"""Gauges that the store has to be asked for, read every few seconds with queries that stay cheap, never at a scrape."""
+"""Refresh the Prometheus gauges that need a database query.
+
+Cheap queries run every few seconds in the background, never during a scrape.
+"""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable
@@ -29,14 +32,14 @@ GaugeUpdater = Callable[[], Awaitable[None]]
 
 @dataclass(slots=True)
 class OldestTransactionTracker:
-    """The oldest writing transaction of the cluster, by its number alone: other roles' sessions aren't shown to a service."""
+    """Tracks the oldest open writing transaction by its id, because a service cannot see other roles' sessions."""
 
     store: EventStore
     transaction_id: int = 0
     since: float = 0.0
 
     async def update_gauge(self) -> None:
-        """Sets for how long it has been seen to hide what was committed after it; 0 as long as nothing was."""
+        """Set the gauge to how long this transaction has been hiding later commits, or to 0 if it hides none."""
         [row], now = await self.store.pool.fetch(SELECT_OLDEST_TRANSACTION_SQL), monotonic()
         if not row["open"] or row["oldest"] != self.transaction_id:
             self.transaction_id, self.since = row["oldest"], now
@@ -44,7 +47,7 @@ class OldestTransactionTracker:
 
 
 async def refresh_gauges_forever(store: EventStore, extra_updaters: Iterable[GaugeUpdater] = ()) -> None:
-    """Read everything, again and again; trouble of the store passes."""
+    """Update all gauges in a loop. Transient database errors are ignored until the next round."""
     updaters = [
         lambda: _update_held_gauges(store),
         lambda: _update_source_lag(store),
@@ -76,7 +79,7 @@ async def _update_source_lag(store: EventStore) -> None:
 
 
 async def _update_subscription_lag(source: EventStore) -> None:
-    """How far those who follow this log in this process are behind; one that is beginning again counts too."""
+    """Update the lag of this process's subscriptions to the store, including any that is restarting."""
     for (service, kind), (target, name, event_filter) in list(source.subscriptions.items()):
         [lag] = await source.pool.fetch(
             SELECT_SUBSCRIPTION_LAG_SQL % event_filter, *(await find_checkpoint(target, name) or START_POSITION)

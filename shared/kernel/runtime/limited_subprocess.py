@@ -1,7 +1,9 @@
-"""Work on what came from anywhere, in a process of its own: minutes of Python, or of memory, which beside requests would stand
-in the way of every one.
+"""Run a job on untrusted input in a subprocess with memory and CPU limits.
 
-That process writes a line of JSON for each thing that it tells. It ends with the one that started it, however that ends.
+Such a job can take minutes of CPU time or a lot of memory, which would delay every request in the service's own
+process.
+
+The subprocess writes one line of JSON per message. It exits when its parent exits, for whatever reason.
 """
 
 import asyncio
@@ -24,38 +26,42 @@ from shared.telemetry.log import describe_failure, log
 
 PROJECT_ROOT = Path(__file__).parents[3]
 NICE_INCREMENT = 10
-"""Requests come first."""
+"""Lowers the subprocess's CPU priority, so that HTTP requests are served first."""
 LIMIT_EXIT_CODES = -signal.SIGXCPU, -signal.SIGABRT
-"""How the process ends where a bound stops it in the middle: of time, or of memory in code that isn't Python's."""
+"""Exit codes of a subprocess that hit the CPU limit, or hit the memory limit inside native code."""
 MAX_LINE_BYTES = 1_000_000
 SendMessage = Callable[..., None]
 MessageHandler = Callable[[list[Any]], Awaitable[None]]
 
 
 class ResourceLimits(NamedTuple):
-    """What the work may take: bytes of address space, seconds of a processor."""
+    """Limits for a subprocess: address space in bytes and CPU time in seconds."""
 
     memory_bytes: int
     cpu_seconds: int
 
 
 class ResourceLimitExceeded(Exception):
-    """It came to its bound of memory or of time."""
+    """The subprocess reached its memory or CPU time limit."""
 
 
 class SubprocessFailed(Exception):
-    """The process ended without a result: our fault (then the log says where), or somebody killed it."""
+    """The subprocess ended without a result. Either it hit a bug, whose location is logged, or it was killed."""
 
 
 async def run_in_subprocess(job: partial[None], on_message: MessageHandler, limits: ResourceLimits) -> None:
-    """Have this done, which lacks its `tell` alone, and hear all that it tells. Raises TookTooMuch, CheckFailed."""
+    """Run `job` in a subprocess and pass each message that it sends to `on_message`.
+
+    `job` must have every argument bound except the last, the function that sends a message. Raises
+    ResourceLimitExceeded or SubprocessFailed.
+    """
     process = await asyncio.create_subprocess_exec(
         *(sys.executable, "-m", __name__, *map(str, limits)),
         cwd=PROJECT_ROOT,
         stdin=PIPE,
         stdout=PIPE,
         stderr=DEVNULL,
-        start_new_session=True,  # Ctrl-C in the terminal is for us
+        start_new_session=True,  # Ctrl-C in the terminal must reach only the parent
         limit=MAX_LINE_BYTES,
     )
     try:
@@ -85,17 +91,18 @@ async def _read_messages(process: Process, on_message: MessageHandler) -> None:
     raise SubprocessFailed
 
 
-# -- in that process
+# -- code that runs in the subprocess
 
 
 def main(memory: str, seconds: str) -> None:
     os.nice(NICE_INCREMENT)
-    job: partial[None] = pickle.load(sys.stdin.buffer)  # noqa: S301 - only who started us writes there
+    job: partial[None] = pickle.load(sys.stdin.buffer)  # noqa: S301 - only the parent process writes to this pipe
     Thread(target=_exit_with_parent, daemon=True).start()
     resource.setrlimit(resource.RLIMIT_AS, (int(memory), int(memory)))
-    _, hard_limit = resource.getrlimit(resource.RLIMIT_CPU)  # only the soft bound can be told from a kill
+    # only the soft limit's signal can be distinguished from a kill
+    _, hard_limit = resource.getrlimit(resource.RLIMIT_CPU)
     resource.setrlimit(resource.RLIMIT_CPU, (int(seconds), hard_limit))
-    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))  # what is worked on is nobody's to find on a disk
+    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))  # no core dumps: the input must not end up on disk
     try:
         job(partial(_write_message, "told"))
     except MemoryError:
@@ -112,7 +119,10 @@ def _write_message(*message: object) -> None:
 
 
 def _exit_with_parent() -> None:
-    """Nothing more is ever written to this pipe: it ends when its other end is gone."""
+    """Exit when the parent process is gone.
+
+    The parent writes nothing more to stdin, so the read returns only at EOF.
+    """
     os.read(sys.stdin.fileno(), 1)
     os._exit(1)
 

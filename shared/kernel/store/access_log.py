@@ -1,4 +1,4 @@
-"""Openings of a person's data by others: recorded apart from the facts, read by the auditor."""
+"""The access log: who read whose personal data. It is stored separately from events and read by the auditor."""
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -20,7 +20,7 @@ AccessLogPosition = Annotated[int, Field(ge=0, lt=2**63)]
 
 
 class Opening(BaseModel):
-    """Who looked at whose data, when (system time) and through which route."""
+    """An access log entry: who read whose data, when (system time) and through which route."""
 
     at: datetime
     account: UUID
@@ -29,12 +29,12 @@ class Opening(BaseModel):
 
 
 async def record_access(pool: DbPool, account: UUID, subjects: Iterable[UUID], route: str) -> None:
-    """Before the data about these subjects are handed out."""
+    """Record that an account reads data about these subjects. Call this before the data is returned."""
     await pool.executemany(INSERT_ACCESS_SQL, [(account, str(subject), route) for subject in subjects])
 
 
 async def list_accesses(pool: DbPool, subjects: Iterable[UUID] | None, cursor: str | None, limit: int) -> Page[Opening]:
-    """Openings, oldest first; of these subjects, where any are named."""
+    """Return a page of the access log, oldest first. If `subjects` is given, return only entries about them."""
     after = decode_cursor(cursor, tuple[AccessLogPosition])[0] if cursor else 0
     subject_ids = None if subjects is None else [*map(str, subjects)]
     rows = await pool.fetch(LIST_ACCESSES_SQL, after, subject_ids, limit + 1)

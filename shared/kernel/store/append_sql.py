@@ -1,4 +1,4 @@
-"""The one statement by which facts enter a log, with the answers of their commands."""
+"""Build the single SQL statement that appends events together with their commands' idempotency records."""
 
 from collections.abc import Sequence
 from functools import cache
@@ -16,12 +16,15 @@ INSERT_EVENTS_SQL = f"insert into events({EVENT_COLUMNS}) %s"
 EVENT_COLUMN_COUNT = UNNEST_EVENTS_SQL.count("$")
 RECORD_COLUMN_COUNT = UNNEST_IDEMPOTENCY_RECORDS_SQL.count("$")
 MAX_INLINE_EVENTS = 8
-"""So many facts go as plain values. Arrays cost both sides more, but are one statement for any number."""
+"""Up to this many events are passed as plain SQL parameters.
+
+Arrays cost the client and the server more, but one statement then fits any number of events.
+"""
 SqlValues = tuple[Any, ...]
 
 
 def build_append_query(rows: Sequence[SqlValues], idempotency_records: Sequence[SqlValues]) -> SqlValues:
-    """The statement and its arguments."""
+    """Return the insert statement followed by its arguments."""
     if 0 < len(rows) <= MAX_INLINE_EVENTS and len(idempotency_records) <= 1:
         return _build_inline_sql(len(rows), bool(idempotency_records)), *chain(*rows, *idempotency_records)
     return (

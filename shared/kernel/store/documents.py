@@ -1,4 +1,7 @@
-"""Document bytes: sealed under their person's key and kept by the service that took them, named by their SHA-256."""
+"""Storage for document files.
+
+The service that receives a file stores it, encrypted with its owner's key. A file is identified by its SHA-256.
+"""
 
 import asyncio
 import hashlib
@@ -25,18 +28,21 @@ MEDIA_TYPE_BY_MAGIC_BYTES = {
     rb"\x89PNG\r\n\x1a\n": "image/png",
     rb"(?s:.{0,1019})%PDF-": "application/pdf",
 }
-"""How each begins. Readers take a PDF with something before it, such as an empty line, within its first 1024 bytes."""
+"""The first bytes of each accepted file format.
+
+PDF readers accept a header anywhere in the first 1024 bytes, for example after an empty line.
+"""
 
 
 class UnknownFormat(Refused):
-    """The bytes are no PDF, JPEG or PNG, whatever the file is called."""
+    """The content is not a PDF, JPEG or PNG file, whatever the file name says."""
 
     status = 422
     field = "/file"
 
 
 class StoredDocument(NamedTuple):
-    """A document that is in the store; `size` in bytes."""
+    """The metadata of a stored document. `size` is in bytes."""
 
     digest: str
     media_type: str
@@ -49,7 +55,7 @@ class DocumentContent(NamedTuple):
 
 
 def detect_media_type(content: bytes) -> str:
-    """What the first bytes say. Raises UnknownFormat, TooLarge (over 20 MB)."""
+    """Detect the media type from the first bytes. Raises UnknownFormat, or TooLarge for more than 20 MB."""
     if len(content) > MAX_DOCUMENT_MEGABYTES * 1_000_000:
         raise TooLarge(megabytes=MAX_DOCUMENT_MEGABYTES)
     for signature, media_type in MEDIA_TYPE_BY_MAGIC_BYTES.items():
@@ -59,7 +65,10 @@ def detect_media_type(content: bytes) -> str:
 
 
 async def store_document(pool: DbPool, keys: KeyRing, person: UUID, content: bytes) -> StoredDocument:
-    """Keep a person's document; the same bytes again change nothing. Raises UnknownFormat, TooLarge."""
+    """Encrypt and store a person's document. Storing the same bytes again changes nothing.
+
+    Raises UnknownFormat or TooLarge.
+    """
     document = StoredDocument("", detect_media_type(content), len(content))
     digest, encrypted = await asyncio.to_thread(_hash_and_encrypt, keys, person, content)
     await pool.execute(INSERT_DOCUMENT_SQL, person, digest, document.media_type, document.size, encrypted)
@@ -67,13 +76,13 @@ async def store_document(pool: DbPool, keys: KeyRing, person: UUID, content: byt
 
 
 async def find_stored_documents(pool: DbPool, person: UUID, digests: list[str]) -> dict[str, StoredDocument]:
-    """Which of these the store has of this person, by digest."""
+    """Return the metadata of this person's stored documents among `digests`, keyed by digest."""
     rows = await pool.fetch(SELECT_DOCUMENT_INFO_SQL, person, digests) if digests else []
     return {r["digest"]: StoredDocument(r["digest"], r["media_type"], r["size"]) for r in rows}
 
 
 async def load_document(pool: DbPool, keys: KeyRing, person: UUID, digest: str) -> DocumentContent:
-    """A document's bytes. Raises NotFound, also when the person was erased."""
+    """Return a document's decrypted content. Raises NotFound if it does not exist or the person was erased."""
     row = await pool.fetchrow(SELECT_DOCUMENT_SQL, person, digest)
     content = await asyncio.to_thread(keys.decrypt_bytes, person, row["sealed"]) if row else None
     if row is None or content is None:

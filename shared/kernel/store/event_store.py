@@ -1,6 +1,7 @@
-"""The log of one service: append, read. What the database can refuse, it refuses: nothing updates or deletes.
+"""The event store of one service. It only appends and reads; the database itself rejects updates and deletes.
 
-Readers take only transactions older than every open one, ordered by (tx, position): a plain sequence loses facts.
+Subscriptions read only transactions that are older than every open one, ordered by (tx, position). Reading by a plain
+sequence number would skip events that commit out of order.
 """
 
 import asyncio
@@ -41,34 +42,39 @@ SELECT_HEAD_POSITION_SQL = (
     "select tx, position from events where tx < pg_snapshot_xmin(pg_current_snapshot()) and %s"
     " order by tx desc, position desc limit 1"
 )
-# What this process may have news of: facts, read models alone, somebody's erasure.
 NOTIFY_EVENTS = "facts"
+"""Notification payload: new events were committed."""
 NOTIFY_READ_MODELS = "views"
+"""Notification payload: only read models changed."""
 NOTIFY_ERASURE = "erased"
+"""Notification payload: a person was erased."""
 
 
 class Conflict(Exception):
-    """Somebody else appended first: read and decide again. `stream`: the first that was to be written, where that is known."""
+    """A version conflict: another writer appended to the stream first, so the command must read and decide again.
+
+    `stream` is the first stream that the command wanted to write, if known.
+    """
 
     stream: str | None = None
 
 
 class OutcomeUnknown(Exception):
-    """The connection went while a commit was under way: it may have happened or not."""
+    """The connection was lost during a commit, so the commit may or may not have happened."""
 
 
 CONFLICT_ERRORS = (asyncpg.UniqueViolationError, asyncpg.SerializationError, asyncpg.DeadlockDetectedError)
 CONNECTION_ERRORS = (
     OSError,
     asyncpg.InterfaceError,
-    asyncpg.InternalClientError,  # how asyncpg sometimes tells that the server has just ended the session
+    asyncpg.InternalClientError,  # asyncpg sometimes raises this when the server has just closed the session
     asyncpg.PostgresConnectionError,
     asyncpg.OperatorInterventionError,
 )
 
 
 class GlobalPosition(NamedTuple):
-    """Where a fact stands in this service's log. Never leaves the service except inside opaque cursors."""
+    """The position of an event in this service's event store. It leaves the service only inside opaque cursors."""
 
     tx: int
     position: int
@@ -78,12 +84,15 @@ START_POSITION = GlobalPosition(0, 0)
 
 
 def _column_property(name: str) -> Any:
-    """Each fact is read many times: `__getattr__` would cost seven times as much."""
+    """Return a property that reads a column.
+
+    Rows are read many times, and `__getattr__` would be seven times slower.
+    """
     return property(itemgetter(name))
 
 
 class EventRow(asyncpg.Record):
-    """A fact as it stands in the log."""
+    """A stored event, as read from the `events` table."""
 
     tx: int = _column_property("tx")
     position: int = _column_property("position")
@@ -103,12 +112,12 @@ class EventRow(asyncpg.Record):
 
     @property
     def source(self) -> str:
-        """The service whose fact it is, by its public stream `<service>:<subject>`."""
+        """The service that published this event, taken from its public stream name `<service>:<subject>`."""
         return self.stream.partition(":")[0]
 
 
 class NewEventRow(NamedTuple):
-    """A fact to be appended, in the order of COLUMNS."""
+    """An event to append. The fields are in the order of EVENT_COLUMNS."""
 
     id: UUID
     stream: str
@@ -122,7 +131,7 @@ class NewEventRow(NamedTuple):
 
 
 class IdempotencyRecord(NamedTuple):
-    """What a command with an Idempotency-Key was answered: status and the id of its result."""
+    """The stored response to a command with an Idempotency-Key: the HTTP status and the id of the result."""
 
     scope: str
     key: str
@@ -132,8 +141,11 @@ class IdempotencyRecord(NamedTuple):
 
 
 class ReadRequest(NamedTuple):
-    """What a command reads at once: every public fact about these subjects, these private streams from these versions on, and
-    what it was answered if it came before under this scope and key."""
+    """Everything that a command reads in one query.
+
+    `subjects` selects all integration events about these subjects. `streams` maps private streams to the first version
+    to read. `key` is the scope and key of the idempotency record to look up.
+    """
 
     subjects: Sequence[str]
     streams: Mapping[str, int]
@@ -142,7 +154,7 @@ class ReadRequest(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class AppendBatch:
-    """What one command writes, all of it or nothing, and what else it was decided on."""
+    """Everything that one command writes atomically, and the streams to lock because its decision depends on them."""
 
     rows: tuple[NewEventRow, ...]
     idempotency_records: tuple[IdempotencyRecord, ...] = ()
@@ -150,9 +162,11 @@ class AppendBatch:
 
 
 async def append_batches(connection: Queryable, batches: Sequence[AppendBatch]) -> None:
-    """Write in one statement, sorted so that writers don't lock each other out; with grounds, within a transaction.
+    """Append the batches in one statement. Raises Conflict.
 
-    Raises Conflict."""
+    Rows are sorted so that concurrent writers cannot deadlock. If a batch has stream locks, call this inside a
+    transaction.
+    """
     rows = sorted((r for b in batches for r in b.rows), key=lambda r: (r.stream, r.version))
     idempotency_records, stream_locks = (
         sorted(a for b in batches for a in b.idempotency_records),
@@ -167,15 +181,17 @@ async def append_batches(connection: Queryable, batches: Sequence[AppendBatch]) 
 
 
 class EventStore:
-    """One service's store: its pool, its log, and the bells that wake those who follow it, or who read what it says.
+    """One service's event store: its connection pool, its events, and the wake-ups for subscriptions and waiting
+    readers.
 
-    `followers` of this process, by service and kind: in which log the cursor is kept, its name, which facts they take.
+    `subscriptions` lists this process's subscriptions by service and kind. Each value holds the store that keeps the
+    checkpoint, the checkpoint's name and the event filter.
     """
 
     def __init__(self, service: str, dsn: str, pool_size: int = 8) -> None:
         self.service, self.dsn, self.pool_size = service, dsn, pool_size
         self.subscription_wakeups, self.reader_wakeups = set[asyncio.Event](), set[asyncio.Event]()
-        self.own_event_wakeups = set[asyncio.Event]()  # of those who take no copies
+        self.own_event_wakeups = set[asyncio.Event]()  # for subscriptions that ignore events copied from other services
         self.subscriptions: dict[tuple[str, str], tuple[EventStore, str, str]] = {}
         self.commit_signal, self.pending_notifications = asyncio.Event(), set[str]()
         self.prefetch_hints = PrefetchHints()
@@ -193,13 +209,17 @@ class EventStore:
         await self.pool.close()
 
     def notify_commit(self, has_new_events: bool = True, only_copies: bool = False) -> None:
-        """This process committed facts, or read models alone: wake who waits, here and, where bells ring between, elsewhere."""
+        """Announce a local commit: wake the waiters in this process and, if LISTEN/NOTIFY is running, in other
+        processes.
+
+        Pass `has_new_events=False` if only read models changed.
+        """
         self.pending_notifications.add(NOTIFY_EVENTS if has_new_events else NOTIFY_READ_MODELS)
         self.commit_signal.set()
         self.wake_waiters(has_new_events, only_copies)
 
     def wake_waiters(self, has_new_events: bool = True, only_copies: bool = False) -> None:
-        """Something was committed: wake this process's followers if it was facts, and in any case who waits for answers."""
+        """Wake this process's waiting readers after a commit. If there are new events, wake its subscriptions too."""
         subscription_wakeups = (
             (self.subscription_wakeups if only_copies else self.subscription_wakeups | self.own_event_wakeups)
             if has_new_events
@@ -209,15 +229,18 @@ class EventStore:
             wakeup.set()
 
     async def append(self, batch: AppendBatch) -> None:
-        """Commit one command's facts, with those of others that come at the same time.
+        """Commit one command's events, grouped with those of concurrent commands.
 
-        Raises Conflict, or OutcomeUnknown when the connection was lost under way.
+        Raises Conflict, or OutcomeUnknown if the connection was lost during the commit.
         """
         with start_child_span("append"), self._append_timer.time():
             await self.group_commit.write(batch)
 
     async def _commit_group(self, group: list[AppendBatch]) -> list[Exception | None]:
-        """Of rivals for a place in a stream the first is written, and the others decide again."""
+        """Commit a group of batches.
+
+        If several write the same stream version, the first wins and the others get a conflict.
+        """
         claimed_versions, is_winner = set[tuple[str, int]](), list[bool]()
         for batch in group:
             versions = [(row.stream, row.version) for row in batch.rows]
@@ -228,7 +251,10 @@ class EventStore:
         return [next(errors) if tried else Conflict() for tried in is_winner]
 
     async def _commit_or_bisect(self, batches: list[AppendBatch]) -> list[Exception | None]:
-        """One statement for all. Where it failed for sure, by halves: one that can't be written hinders no other."""
+        """Commit all batches in one statement.
+
+        If that definitely failed, retry each half, so one bad batch blocks no other.
+        """
         error, half = await self._commit(batches), len(batches) // 2
         if error and half and not isinstance(error, OutcomeUnknown):
             return await self._commit_or_bisect(batches[:half]) + await self._commit_or_bisect(batches[half:])
@@ -258,13 +284,15 @@ class EventStore:
         return await self.pool.fetch(READ_STREAMS_SQL, list(streams))
 
     async def read_subjects(self, subjects: Iterable[str]) -> list[EventRow]:
-        """Every public fact about these subjects that this service knows, in no order."""
+        """Return every integration event about these subjects that this service has, in no particular order."""
         return await self.pool.fetch(READ_SUBJECTS_SQL, list(subjects))
 
     async def read_for_command(
         self, read_request: ReadRequest
     ) -> tuple[dict[str, list[EventRow]], IdempotencyRecord | None]:
-        """The facts of each subject and stream, by version, and the answer."""
+        """Return the events of each requested subject and stream, sorted by version, and the idempotency record if
+        any.
+        """
         matches, idempotency_records = await self._read_batcher.read(read_request)
         rows = {subject: [*matches.get(subject, ())] for subject in read_request.subjects}
         for stream, since in read_request.streams.items():
@@ -295,7 +323,7 @@ class EventStore:
         return rows, idempotency_records
 
     async def find_existing_stream(self, streams: Iterable[str]) -> str | None:
-        """One of these in which there is something."""
+        """Return one of these streams that already has events, or None."""
         existing_stream: str | None = await self.pool.fetchval(FIND_EXISTING_STREAM_SQL, list(streams))
         return existing_stream
 

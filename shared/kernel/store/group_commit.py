@@ -1,5 +1,7 @@
-"""A commit costs far more than a row in it: what arrives while one is under way goes into the next, and under load that
-waits a moment for the commands that are about to come.
+"""Group commit: write the events of several commands in one transaction.
+
+A commit costs far more than a row. Writes that arrive during a commit go into the next one. Under load, that commit
+waits briefly for commands that are about to write.
 
 Why: docs/decisions/0035-delay-commits-under-load.md
 """
@@ -12,16 +14,21 @@ from typing import Generic, TypeVar
 Item = TypeVar("Item")
 
 MAX_GROUP_SIZE = 200
-"""In one commit."""
-# From so many commands under way a commit waits for the others, and for so many seconds at most.
+"""The maximum number of writes in one commit."""
 BUSY_COMMAND_COUNT = 4
+"""A commit waits for other commands only if at least this many are running."""
 MAX_WAIT_SECONDS = 0.01
+"""The longest time that a commit waits for other commands."""
+
 SLOW_COMMAND_SECONDS = 0.1
-"""Seconds after which a command is a slow one, for which nobody waits."""
+"""A commit does not wait for a command that has been running longer than this."""
 
 
 class GroupCommit(Generic[Item]):
-    """`commit` writes several at once, and gives for each why it wasn't written, or None."""
+    """Queues writes and commits them in groups.
+
+    `commit` writes one group and returns an error or None for each item.
+    """
 
     def __init__(self, commit: Callable[[list[Item]], Awaitable[Sequence[Exception | None]]]) -> None:
         self._commit = commit
@@ -30,14 +37,14 @@ class GroupCommit(Generic[Item]):
         self._flush_task: asyncio.Task[None] | None = None
 
     def register_command(self, command: object) -> None:
-        """It has begun, and is likely to write something."""
+        """Record that a command has started and will probably write soon."""
         self._running_commands[command] = monotonic()
 
     def unregister_command(self, command: object) -> None:
         self._running_commands.pop(command, None)
 
     def write(self, item: Item) -> "asyncio.Future[None]":
-        """It is committed also when nobody waits for that any more."""
+        """Queue an item and return a future for its commit. The item is committed even if the caller stops waiting."""
         future: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self._queue.append((item, future))
         self._flush_task = self._flush_task or asyncio.create_task(self._flush())

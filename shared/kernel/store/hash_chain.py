@@ -1,4 +1,4 @@
-"""The hash chain of a stream: whatever was changed afterwards shows."""
+"""The hash chain over the events of a stream. It reveals any later change to a stored event."""
 
 import hashlib
 import json
@@ -10,12 +10,12 @@ from pydantic_core import from_json
 from shared.kernel.store.event_store import EventRow, NewEventRow
 
 GENESIS_HASH = ""
-"""What the first hash of a stream is chained to."""
+"""The "previous hash" of the first event in a stream."""
 _encode_json = json.JSONEncoder(ensure_ascii=False, sort_keys=True, check_circular=False).encode
 
 
 class StreamHead(NamedTuple):
-    """What the next fact of a stream goes behind."""
+    """The version and hash of a stream's last event. The next event is chained to it."""
 
     version: int = 0
     hash: str = GENESIS_HASH
@@ -26,7 +26,7 @@ def get_stream_head(rows: Sequence[EventRow]) -> StreamHead:
 
 
 def compute_event_hash(previous_hash: str, row: NewEventRow | EventRow, meta: dict[str, Any]) -> str:
-    """The hash of a fact in its stream: over the hash before it, everything that is the fact, and who, in `meta`."""
+    """Return the SHA-256 of the previous hash, the event's content and its metadata, which says who acted."""
     hashed_fields = [
         previous_hash,
         str(row.id),

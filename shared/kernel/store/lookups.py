@@ -1,4 +1,4 @@
-"""What is told of facts beside what stands in them: of which application they are, and which were written together."""
+"""Event store lookups for the operator's routes: application numbers, event types and the events of one trace."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -16,18 +16,20 @@ SELECT_EVENTS_BY_TRACE_SQL = f"{SELECT_EVENTS_SQL} where subject is not null and
 
 
 async def find_application_numbers(store: EventStore, subjects: Iterable[str]) -> dict[str, str]:
-    """Of those that are applications, as far as their registration has come."""
+    """Return the application number of each subject that is an application whose registration event has arrived."""
     return {r["subject"]: r["number"] for r in await store.pool.fetch(SELECT_APPLICATION_NUMBERS_SQL, list(subjects))}
 
 
 async def find_event_types(store: EventStore, event_ids: Iterable[Any]) -> dict[Any, str]:
-    """What each of these facts is, by its id."""
+    """Return the type of each of these events, keyed by event id."""
     return {r["id"]: r["type"] for r in await store.pool.fetch(SELECT_EVENT_TYPES_SQL, list(event_ids))}
 
 
 async def find_events_by_trace(store: EventStore, trace_or_correlation_id: str) -> list[EventRow]:
-    """This service's own public facts in whose trace, or under whose correlation id, they were written. Seldom asked, so it
-    looks through the whole log: an index would cost each command."""
+    """Return this service's own integration events that were written under a trace id or correlation id.
+
+    The query scans the whole table. It is rare, and an index would slow down every command.
+    """
     async with store.pool.acquire() as connection, connection.transaction(readonly=True):
         await connection.execute(ALLOW_SEQSCAN_SQL)
         rows: list[EventRow] = await connection.fetch(SELECT_EVENTS_BY_TRACE_SQL, trace_or_correlation_id)

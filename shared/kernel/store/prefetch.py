@@ -1,22 +1,29 @@
-"""What was needed lately beside the aggregate that a command began with, or made: who begins with the same one is likely to
-need the same, and reads all of it at once."""
+"""Prefetch hints. Remember which streams were loaded together, so the next command reads them in one query.
+
+Hints are keyed by the aggregate that a command loaded first or created.
+"""
 
 from dataclasses import dataclass, field
 
-# Of so many streams and subjects nobody reads all on a guess; and for so many aggregates it is remembered.
 MAX_PREFETCH_ITEMS = 20
+"""A hint with more streams and subjects than this is dropped: it is too much to read on a guess."""
 MAX_HINTS = 5_000
+"""Hints are remembered for at most this many aggregates."""
 
 
 @dataclass(slots=True)
 class PrefetchHint:
-    """Subjects whose public facts were read, and streams of aggregates, the first one too."""
+    """What one command read: the subjects of integration events, and the aggregates' streams, including the first
+    one.
+    """
 
     subjects: list[str] = field(default_factory=list)
     streams: list[str] = field(default_factory=list)
 
 
 class PrefetchHints:
+    """The most recent prefetch hints, by the stream of the aggregate that a command started with."""
+
     def __init__(self) -> None:
         self._hints: dict[str, PrefetchHint] = {}
 

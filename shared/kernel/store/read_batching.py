@@ -1,4 +1,7 @@
-"""Under load many commands ask at the same instant, and a statement costs more than what it brings: they share one."""
+"""Batch concurrent reads into one SQL query.
+
+Under load, many commands read at the same moment, and a query's fixed cost is higher than the cost of its rows.
+"""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
@@ -11,10 +14,11 @@ Found = TypeVar("Found")
 
 
 class ReadBatcher(Generic[Question, Found]):
-    """`find` answers several questions by one statement; each who asked picks their own from what it found.
+    """Combines concurrent read requests into one call of `fetch`. Each caller picks its own part of the shared result.
 
-    Whoever is alone asks at once, unless several came the last time: those who committed together go on together. Nobody
-    waits for a statement that began before they asked, so nothing is seen late."""
+    A single caller is served at once, unless the last batch had several: commands that commit together tend to read
+    together. A caller never joins a query that has already started, so it never sees stale data.
+    """
 
     def __init__(self, fetch: Callable[[Sequence[Question]], Awaitable[Found]]) -> None:
         self._fetch = fetch
@@ -35,7 +39,7 @@ class ReadBatcher(Generic[Question, Found]):
         self._next_batch = self._next_batch or asyncio.create_task(self._run_batch())
         try:
             return await asyncio.shield(self._next_batch)
-        except DataError:  # perhaps in somebody else's question
+        except DataError:  # another caller's request may have caused the error
             return await self._fetch([request])
 
     async def _run_batch(self) -> Found:

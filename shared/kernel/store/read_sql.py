@@ -1,6 +1,7 @@
-"""The one statement by which commands read: facts about subjects, streams from a version on, and earlier answers.
+"""Build the single SQL query with which commands read events by subject, streams from a version, and idempotency
+records.
 
-Answers come as if they were facts without an id, so that one reading brings both.
+Idempotency records are returned as event rows without an id, so that one query can return both.
 """
 
 from collections.abc import Collection, Mapping
@@ -13,23 +14,29 @@ SELECT_EVENTS_SQL = f"select tx, position, {EVENT_COLUMNS} from events"
 SELECT_IDEMPOTENCY_RECORDS_SQL = (
     "select null, null, null, scope, status, null, key, result, body, null, null from answers"
 )
-# An array comes by a select of its own: where the server sees how short it is, it plans the statement anew each time.
+# Each array is wrapped in a subselect. If the planner can see how short an array is, it replans the query every time.
 READ_SUBJECTS_SQL = f"{SELECT_EVENTS_SQL} where subject = any((select $1::text[])::text[])"
 READ_WITH_ARRAYS_SQL = f"""{READ_SUBJECTS_SQL}
   union all select e.* from (select unnest((select $2::text[])), unnest((select $3::int[]))) s(name, since),
     lateral ({SELECT_EVENTS_SQL} where stream = name and version >= since offset 0) e
   union all {SELECT_IDEMPOTENCY_RECORDS_SQL} where scope = any((select $4::text[])::text[]) and key = any((select $5::text[])::text[])
   limit $6"""
-"""The limit is always null: a plan for any limit seems cheaper to the server than one for none, so it keeps that plan as the
-log grows."""
+"""Reads any number of subjects, streams and idempotency records.
+
+The limit is always null. A generic plan with a limit looks cheaper to PostgreSQL than one without, so it keeps that
+plan as the table grows.
+"""
 MAX_INLINE_VALUES = 2
-"""So many subjects, and streams, go as plain values. Arrays cost both sides more, but are one statement for any number."""
+"""Up to this many subjects, and as many streams, are passed as plain SQL parameters.
+
+Arrays cost the client and the server more, but one statement then fits any number of values.
+"""
 
 
 def build_read_query(
     subjects: Collection[str], first_versions: Mapping[str, int], keys: Collection[tuple[str, str]]
 ) -> SqlValues:
-    """The statement and its arguments; no subject is named twice."""
+    """Return the query followed by its arguments. `subjects` must not contain duplicates."""
     if (
         (subjects or first_versions)
         and len(subjects) <= MAX_INLINE_VALUES

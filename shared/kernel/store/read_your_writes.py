@@ -1,4 +1,4 @@
-"""Whether a fact has come here: into the log, or as far as into a read model."""
+"""Check whether an event has reached this service's event store, or one of its read models."""
 
 from shared.kernel.store.event_store import EventStore
 
@@ -11,7 +11,10 @@ READ_MODEL_HAS_VERSION_SQL = (
 
 
 async def has_reached_version(store: EventStore, projection_name: str | None, stream: str, version: int) -> bool:
-    """Whether this view, or the log itself, holds this stream's facts up to that version, none missing."""
+    """Return True if the read model has all of the stream's events up to `version`.
+
+    Without a read model, check the store.
+    """
     if projection_name is None:
         return bool(await store.pool.fetchval(STORE_HAS_VERSION_SQL, stream, version))
     subject = stream.partition(":")[2]

@@ -1,4 +1,6 @@
-"""A log that was restored from before its neighbours' copies: nothing is written to it, or a second history began.
+"""Block writes to an event store that was restored from a backup older than other services' copies of its events.
+
+Writing to it would start a second, conflicting history.
 
 Why: docs/decisions/0012-block-commands-after-an-incomplete-restore.md
 """
@@ -14,7 +16,7 @@ RECHECK_INTERVAL_SECONDS = 5.0
 
 
 class RestoredBehind(Refused):
-    """The service was restored from a backup, and its neighbours have facts of it that the backup hadn't."""
+    """The service was restored from a backup that lacks some of its events, which other services still have."""
 
     status = 503
     param_names = ("facts",)
@@ -22,14 +24,14 @@ class RestoredBehind(Refused):
 
 @dataclass
 class RestoreGuard:
-    """How many own public facts the log lacks; asked again every few seconds."""
+    """Counts the service's own integration events that a restore lost. The count is refreshed every few seconds."""
 
     store: EventStore
     missing_count: int = 0
     _checked_at: float = float("-inf")
 
     async def require_complete_history(self) -> None:
-        """Raises RestoredBehind while any is missing."""
+        """Raise RestoredBehind while any of the service's own events are missing."""
         if monotonic() - self._checked_at > RECHECK_INTERVAL_SECONDS:
             self.missing_count = await self.store.pool.fetchval(COUNT_MISSING_EVENTS_SQL)
             self._checked_at = monotonic()

@@ -1,12 +1,12 @@
-"""How large a public fact may be."""
+"""The size limit for integration events."""
 
 from shared.refusal import TooLarge
 
 MAX_EVENT_BYTES = 256 * 1024
-"""Bytes: what any broker takes."""
+"""A size that every Kafka broker accepts."""
 
 
 def check_event_size(data: str) -> None:
-    """Refuse a body that would be refused by its receivers. Raises TooLarge."""
+    """Raise TooLarge if the event's body is so large that receiving services would reject it."""
     if len(data.encode()) > MAX_EVENT_BYTES:
         raise TooLarge(megabytes=MAX_EVENT_BYTES / 2**20)

@@ -1,7 +1,7 @@
-"""What a command was decided on without writing to it: nobody else may write there before the command has committed.
+"""Lock streams that a command's decision depends on but that the command does not write.
 
-Many stand on a stream side by side; whoever writes to it waits for them and comes after all of them, or comes first and has
-them decide again.
+No other command may write to such a stream until this command has committed. Many commands can hold the shared lock at
+once. A writer either waits for all of them, or commits first and forces them to retry.
 
 Why: docs/decisions/0022-lock-streams-that-a-command-only-reads.md
 """
@@ -21,7 +21,10 @@ HAS_NEWER_VERSION_SQL = (
 
 
 class StreamLock(NamedTuple):
-    """A stream as a command found it; `version` None where the command writes to it itself."""
+    """A stream to lock, with the version that the command read.
+
+    `version` is None if the command writes to the stream.
+    """
 
     stream: str
     version: int | None
@@ -29,7 +32,10 @@ class StreamLock(NamedTuple):
 
 @asynccontextmanager
 async def transaction_for_locks(pool: DbPool, locks: Iterable[StreamLock]) -> AsyncIterator[Queryable]:
-    """What to append on: locks last as long as a transaction, and only where there are grounds is one needed."""
+    """Yield a connection in a transaction if there are locks to hold, because locks last for one transaction.
+
+    Otherwise yield the pool itself.
+    """
     if not any(True for _ in locks):
         yield pool
         return
@@ -38,10 +44,10 @@ async def transaction_for_locks(pool: DbPool, locks: Iterable[StreamLock]) -> As
 
 
 async def lock_and_check_versions(connection: Queryable, locks: Iterable[StreamLock]) -> bool:
-    """Lock the grounds until the transaction ends; False when somebody wrote to one since it was read."""
+    """Lock the streams until the transaction ends. Return False if any of them has changed since it was read."""
     exclusive_streams = {lock.stream for lock in locks if lock.version is None}
     read_versions = sorted({(lock.stream, lock.version) for lock in locks if lock.version is not None})
-    for stream in sorted({lock.stream for lock in locks}):  # in one order, so that nobody waits for each other
+    for stream in sorted({lock.stream for lock in locks}):  # a fixed order prevents deadlocks
         await connection.execute(EXCLUSIVE_LOCK_SQL if stream in exclusive_streams else SHARED_LOCK_SQL, stream)
     if not read_versions:
         return True

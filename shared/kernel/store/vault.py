@@ -1,4 +1,7 @@
-"""The vault: one key per person, in a database of its own. Without its key a personal value can never be read again."""
+"""The vault: one encryption key per person, stored in a separate database.
+
+Deleting a key makes that person's data unreadable forever (crypto-shredding).
+"""
 
 import base64
 import os
@@ -29,19 +32,25 @@ PROVIDER_KEY_NAMESPACE = UUID("0d7f3c55-6f0e-4c1b-8d0c-5f6a0c1f4e2b")
 
 
 def derive_provider_key_id(provider: str) -> UUID:
-    """Under whose key a provider keeps papers that concern no applicant. It is never forgotten: what officials did in office
-    stays."""
+    """Return the id of the key that encrypts a provider's documents that concern no applicant.
+
+    This key is never deleted, because the record of officials' work must remain.
+    """
     return uuid5(PROVIDER_KEY_NAMESPACE, provider)
 
 
 def extract_person_ids(texts: Iterable[str]) -> set[UUID]:
-    """Everyone whose sealed values stand in these texts."""
+    """Return the ids of all persons whose encrypted values appear in these JSON texts."""
     person_ids = {person for text in texts for person in ENCRYPTED_VALUE_PATTERN.findall(text)}
-    return {pgproto.UUID(person) for person in person_ids}  # as the vault's rows have them: hashed and compared in C
+    # the same type as in the vault's rows: it is hashed and compared in C
+    return {pgproto.UUID(person) for person in person_ids}
 
 
 class KeyRing:
-    """The keys that one unit of work reads and writes with; a snapshot, so that an erasure is seen by the next one."""
+    """The personal encryption keys that one unit of work uses.
+
+    It is a snapshot, so the next unit of work sees an erasure.
+    """
 
     def __init__(self, keys: dict[UUID, bytes]) -> None:
         self._keys = keys
@@ -50,6 +59,7 @@ class KeyRing:
         return isinstance(other, KeyRing) and self._keys == other._keys
 
     def seal(self, person: UUID, text: str) -> str:
+        """Encrypt a text with the person's key and return it as base64. Raises NoKeys if the key is missing."""
         if person not in self._keys:
             raise NoKeys(f"there is no key for person {person}")
         nonce = os.urandom(NONCE_BYTES)
@@ -57,6 +67,7 @@ class KeyRing:
         return base64.b64encode(nonce + ciphertext).decode()
 
     def open(self, person: UUID, sealed: str) -> str | None:
+        """Decrypt a text with the person's key. Return None if the key is missing or does not match."""
         if person not in self._keys:
             return None
         raw = base64.b64decode(sealed)
@@ -77,7 +88,7 @@ class KeyRing:
         return AESGCM(self._keys[person]).decrypt(ciphertext[:NONCE_BYTES], ciphertext[NONCE_BYTES:], person.bytes)
 
     def has_key(self, person: UUID) -> bool:
-        """Whether there is a key of this person among them."""
+
         return person in self._keys
 
     @property
@@ -85,11 +96,11 @@ class KeyRing:
         return self._keys.keys()
 
     def subset(self, persons: Iterable[UUID]) -> "KeyRing":
-        """Those of these persons, as far as there are any."""
+        """Return a key ring with only these persons' keys, as far as this one has them."""
         return KeyRing({person: key for person in persons if (key := self._keys.get(person))})
 
     def contains_all(self, other: "KeyRing") -> bool:
-        """Whether all of the other keys are among these."""
+        """Return True if this key ring contains every key of the other."""
         return other._keys.items() <= self._keys.items()
 
     def merge(self, other: "KeyRing") -> "KeyRing":
@@ -97,7 +108,7 @@ class KeyRing:
 
 
 class Vault:
-    """Access to the keys. Intake creates and deletes them; others may only read: the database's grants say so."""
+    """Reads, creates and deletes personal encryption keys. Database grants let only intake create and delete them."""
 
     def __init__(self, pool: Pool[asyncpg.Record]) -> None:
         self.pool = pool
@@ -112,16 +123,16 @@ class Vault:
         return KeyRing({r["person"]: r["key"] for r in rows})
 
     async def load_keys_for_texts(self, texts: Iterable[str]) -> KeyRing:
-        """The keys of everyone whose sealed values stand in these texts."""
+        """Load the keys of all persons whose encrypted values appear in these JSON texts."""
         return await self.load_keys(extract_person_ids(texts))
 
     async def create_key(self, person: UUID) -> KeyRing:
-        """Who has a key keeps it."""
+        """Create a key for the person and return it. If the person already has a key, return that one."""
         key = await self.pool.fetchval(INSERT_KEY_SQL, person, AESGCM.generate_key(bit_length=256))
         return KeyRing({person: key}) if key else await self.load_keys([person])
 
     async def create_keys(self, persons: Iterable[UUID]) -> None:
-        """In one statement: lists have people by the hundred."""
+        """Create keys for many persons in one statement. Uploaded lists contain hundreds of people."""
         person_ids = list(persons)
         await self.pool.execute(INSERT_KEYS_SQL, person_ids, [AESGCM.generate_key(bit_length=256) for _ in person_ids])
 
@@ -133,7 +144,7 @@ class Vault:
 
 
 class NoVault(Vault):
-    """What a service has that may not read keys: to it everything sealed stays sealed, and it can seal nothing."""
+    """The vault of a service that may not read keys. It can neither decrypt nor encrypt anything."""
 
     def __init__(self) -> None: ...
 

@@ -1,6 +1,8 @@
-"""Facts that a follower holds back: waiting for others, parked with an error, or standing behind one that is.
+"""Events that a subscription holds back: deferred, dead-lettered ("parked"), or queued behind such an event.
 
-A parked fact is a reference: the fact itself is in the log. Later facts of its subject stay behind it, others pass.
+A deferred event waits for other events. A dead-lettered event failed with an error. The `held` table stores only a
+reference; the event itself stays in the event store. Later events of the same subject queue behind it, and other
+subjects continue.
 """
 
 import traceback
@@ -39,7 +41,9 @@ LIST_HELD_SQL = (
 
 
 class HoldRequest(NamedTuple):
-    """Hold this fact back: until one of `awaits` comes, or, with an error, until an operator has it retried."""
+    """A request to hold an event back until one of `awaits` arrives or, if it has an `error`, until an operator retries
+    it.
+    """
 
     subject: str
     global_position: GlobalPosition
@@ -50,7 +54,10 @@ class HoldRequest(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class HeldEvent:
-    """What is held back, for whom and why. Neither awaits nor error: it stands behind one that has."""
+    """An event that a subscription holds back, and the reason.
+
+    With neither `awaits` nor `error`, the event is queued behind another held event of its subject.
+    """
 
     subscription: str
     subject: str
@@ -62,14 +69,14 @@ class HeldEvent:
 
 
 def get_dependency_keys(rows: Iterable[EventRow]) -> set[str]:
-    """By what a reader may have awaited these facts: what they are about, and their ids."""
+    """Return the keys under which a subscription may be waiting for these events: their subjects and their ids."""
     return {key for r in rows for key in (r.subject or r.stream, str(r.id))}
 
 
 async def find_affected(
     store: EventStore, subscriptions: Sequence[str], arrived_keys: Iterable[str]
 ) -> list[HeldEvent]:
-    """What these readers hold of the subjects that facts have come about, or that await these subjects or fact ids."""
+    """Return the subscriptions' held events for every subject that is in `arrived_keys` or waits for one of them."""
     return [
         _parse_held_event(r)
         for r in await store.pool.fetch(SELECT_AFFECTED_SQL, subscriptions, sorted(set(arrived_keys)))
@@ -77,7 +84,7 @@ async def find_affected(
 
 
 async def list_held(store: EventStore, include_deferred: bool = False) -> list[HeldEvent]:
-    """What is parked; with `everything`, also what waits."""
+    """Return the dead-lettered events, oldest first. With `include_deferred`, return all held events."""
     return [_parse_held_event(r) for r in await store.pool.fetch(LIST_HELD_SQL, include_deferred)]
 
 
@@ -88,7 +95,7 @@ async def save_holds(connection: DbConnection, subscription: str, holds: Iterabl
 
 
 async def release(connection: DbConnection, subscription: str, positions: Sequence[GlobalPosition]) -> bool:
-    """Let go of these; False when another worker did so first."""
+    """Release the held events at these positions. Return False if another worker released any of them first."""
     status = await connection.execute(
         DELETE_HELD_SQL, subscription, [p.tx for p in positions], [p.position for p in positions]
     )
@@ -96,7 +103,7 @@ async def release(connection: DbConnection, subscription: str, positions: Sequen
 
 
 async def lock_dead_letters(connection: DbConnection, subscription: str, subjects: Iterable[str]) -> bool:
-    """Whether all these subjects are parked, and stay so until this transaction ends."""
+    """Return True if all these subjects are still dead-lettered, and lock their rows until the transaction ends."""
     wanted = sorted(set(subjects))
     return not wanted or {
         r["subject"] for r in await connection.fetch(LOCK_DEAD_LETTERS_SQL, subscription, wanted)
@@ -106,7 +113,7 @@ async def lock_dead_letters(connection: DbConnection, subscription: str, subject
 async def holds_only(
     connection: DbConnection, subscription: str, subject: str, positions: Iterable[GlobalPosition]
 ) -> bool:
-    """Whether nothing of the subject is held back beside these."""
+    """Return True if the subject has no held events other than those at these positions."""
     return {
         GlobalPosition(r["tx"], r["position"])
         for r in await connection.fetch(SELECT_HELD_POSITIONS_SQL, subscription, subject)
@@ -114,7 +121,10 @@ async def holds_only(
 
 
 def describe_error(error: Exception) -> str:
-    """Kept of an error: a refusal's code, else its type and where it arose: messages may quote people's data."""
+    """Return a refusal's code, or else the error's type and location.
+
+    The message is omitted: it may quote personal data.
+    """
     if isinstance(error, Refused):
         return str(error)
     frames = traceback.extract_tb(error.__traceback__)

@@ -1,7 +1,7 @@
-"""Bells between the processes of a service: what one commits wakes the followers of the others.
+"""Wake subscribers in other processes after a commit, using PostgreSQL LISTEN/NOTIFY.
 
-The notice goes after the commit, on a connection of its own: within the writing transaction it would make all commits of
-the cluster wait for each other. It may be lost; followers look anyway, once a second.
+The notification is sent after the commit, on a separate connection. Inside the writing transaction, NOTIFY would
+serialise all commits in the cluster. A notification may be lost, so subscribers also poll once a second.
 """
 
 import asyncio
@@ -15,13 +15,13 @@ from shared.kernel.store.event_store import NOTIFY_ERASURE, NOTIFY_EVENTS, Event
 
 NOTIFY_CHANNEL = "log"
 NOTIFY_INTERVAL_SECONDS = 0.001
-"""Seconds between two notices: what is committed meanwhile shares the next."""
+"""Minimum time between two notifications. Commits made in between share the next one."""
 
 
 async def exchange_notifications(store: EventStore) -> None:
-    """Tell other processes what is committed here and hear what they commit, until the connection is lost.
+    """Notify other processes of local commits and listen for theirs, until the connection is lost.
 
-    Raises ConnectionError then, or what connecting raises.
+    Raises ConnectionError when it is lost. Errors from connecting are passed on.
     """
     connection = await connections.connect(store.dsn, application_name=f"{store.service}-bells")
     lost = asyncio.Event()
@@ -45,9 +45,12 @@ async def exchange_notifications(store: EventStore) -> None:
 
 
 async def _listen_and_notify(connection: DbConnection, store: EventStore, on_notification: Callable[..., None]) -> None:
-    """One after the other: the connection does one thing at a time."""
+    """Register the listener, then send a notification after each local commit.
+
+    Both happen in one task, because a connection runs only one operation at a time.
+    """
     await connection.add_listener(NOTIFY_CHANNEL, on_notification)
-    cache.clear_cache()  # what was told while nobody listened
+    cache.clear_cache()  # an erasure may have been announced while this process was not listening
     store.wake_waiters()
     while True:
         await store.commit_signal.wait()
@@ -59,7 +62,7 @@ async def _listen_and_notify(connection: DbConnection, store: EventStore, on_not
 
 
 async def wait_for_wakeup(wakeup: asyncio.Event, timeout_seconds: float) -> bool:
-    """Waits until it rings, so many seconds at most; whether it did."""
+    """Wait until `wakeup` is set or the timeout expires. Return True if it was set."""
     try:
         async with asyncio.timeout(timeout_seconds):  # wait_for may lose a cancellation (Python 3.11)
             return await wakeup.wait()

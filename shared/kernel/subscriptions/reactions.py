@@ -1,7 +1,7 @@
-"""Reactions: when a fact is in the log, then a command of this service follows, exactly once.
+"""Reactions: commands that a service runs exactly once in response to a stored event.
 
-The reactions to a batch share one unit of work, committed with the cursor. A fact that fails is parked; a fact
-whose ground hasn't come waits; both hold back only their subject.
+The reactions to a batch share one unit of work, which is committed with the checkpoint. An event whose reaction fails
+is dead-lettered. An event whose dependencies have not arrived is deferred. Both block only their own subject.
 """
 
 import json
@@ -36,12 +36,15 @@ WorkFactory = Callable[[], Awaitable[UnitOfWork]]
 
 
 class _RestartBatch(Exception):
-    """The unit of work is of no use: a reaction that failed had changed it, or has to read afresh."""
+    """The unit of work must be discarded: a failed reaction has changed it, or needs to read fresh data."""
 
 
 @dataclass(slots=True)
 class _BatchOutcome:
-    """`behind`: subjects of which something was parked before; what came now stands behind it."""
+    """The result of reacting to a batch.
+
+    `blocked_subjects` already had a dead-lettered event, and their new events are queued behind it.
+    """
 
     work: UnitOfWork
     blocked_subjects: frozenset[str] = frozenset()
@@ -51,7 +54,7 @@ class _BatchOutcome:
 
 @dataclass(frozen=True, slots=True)
 class Reactor:
-    """The reactions of one service under one cursor; `reactions` by event name."""
+    """Runs one service's reactions under one checkpoint. `reactions` maps event names to reaction functions."""
 
     name: str
     store: EventStore
@@ -62,7 +65,7 @@ class Reactor:
         await run_subscription(self.store, self.name, self.handle, event_filter=PUBLIC_EVENTS_FILTER)
 
     async def handle(self, rows: Sequence[EventRow]) -> Effect | None:
-        """React to these facts and to what was held back for their sake."""
+        """React to these events and to the held events that were waiting for them."""
         held_back = await held_events.find_affected(self.store, [self.name], held_events.get_dependency_keys(rows))
         return await self.react(rows, held_back) if self.has_work(rows, held_back) else None
 
@@ -70,20 +73,20 @@ class Reactor:
         return any(r.type in self.reactions for r in rows) or any(h.subscription == self.name for h in held_back)
 
     async def react(self, rows: Iterable[EventRow], held_back: Iterable[HeldEvent]) -> Effect | None:
-        """React to these facts and to those of what is held back that are this reader's."""
+        """React to these events and to this reactor's share of the held events. Return the effect to commit, if any."""
         new_rows, own_held = (
             [r for r in rows if r.type in self.reactions],
             [h for h in held_back if h.subscription == self.name],
         )
         outcome = await self._react_to_batch(new_rows, own_held, frozenset(h.subject for h in own_held if h.error))
         if not (outcome.work.pending_rows or outcome.blocked_subjects or outcome.holds or outcome.released):
-            return None  # the cursor alone is one statement, and wakes nobody
+            return None  # moving only the checkpoint takes one statement and wakes no subscriber
         return lambda connection: self._write_outcome(connection, outcome)
 
     async def retry(self, subject: str, discard_event_id: UUID | None = None) -> None:
-        """React anew to what is held back of this subject, in order, but not to the fact that is given up.
+        """Retry the subject's held events in order, skipping the event `discard_event_id` if given.
 
-        Raises Moved, Conflict: try again.
+        Raises CheckpointMoved or Conflict, after which the caller should retry.
         """
         held_back = [
             h for h in await held_events.find_affected(self.store, [self.name], [subject]) if h.subject == subject
@@ -134,7 +137,7 @@ class Reactor:
     async def _react_to_event(
         self, work: UnitOfWork, row: EventRow, failures: dict[UUID, HoldRequest | None]
     ) -> HoldRequest | None:
-        """Nothing when it is done; else why the fact is held back, noted in `stopped` too."""
+        """Run one reaction. Return None on success, or else a hold request, which is also recorded in `failures`."""
         work.cause, work.correlation = row.id, json.loads(row.meta).get("correlation", "")
         row_count_before = len(work.pending_rows)
         try:
@@ -146,7 +149,8 @@ class Reactor:
         except (*TRANSIENT_ERRORS, Conflict):
             raise
         except Exception as error:
-            if row.id not in failures:  # between two of its readings somebody may have committed: once more, afresh
+            # a commit between two of its reads may be the cause: retry once with fresh data
+            if row.id not in failures:
                 failures[row.id] = None
                 raise _RestartBatch from error
             hold = HoldRequest(row.subject or "", row.global_position, row.id, error=held_events.describe_error(error))

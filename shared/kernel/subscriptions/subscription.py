@@ -1,8 +1,10 @@
-"""`follow`: the one loop that reads a service's log, for reactions, views, copies and the relay.
+"""Subscriptions: the loop that reads a service's event store for reactions, projections, copying and the outbox relay.
 
-The handler reads and returns an effect; effect and cursor are committed together, the cursor last and by
-compare-and-set, so a second worker changes nothing. Trouble of the surroundings is retried for ever, with back-off.
-`follow_together`: the same for several who read the same facts, each with a cursor of its own.
+A handler receives events and returns an effect. The effect and the checkpoint are committed together. The checkpoint is
+updated last, by compare-and-set, so a second worker changes nothing. Transient errors are retried forever, with
+backoff.
+
+`run_subscriptions` does the same for several subscriptions that read the same events, each with its own checkpoint.
 """
 
 import asyncio
@@ -38,28 +40,32 @@ MOVE_CHECKPOINT_SQL = "update cursors set tx = $4, position = $5 where name = $1
 HAS_HIDDEN_EVENTS_SQL = (
     "select exists(select from events where tx >= pg_snapshot_xmin(pg_current_snapshot())) as hidden"
 )
-"""Facts that can't be read yet, since an older transaction is still under way."""
+"""Tests for committed events that cannot be read yet, because an older transaction is still open."""
 HAS_HELD_EVENTS_SQL = "select exists(select from held) as holding"
 POLL_SQL = (
     f"select facts.*, hidden, holding from ({HAS_HIDDEN_EVENTS_SQL}) h cross join ({HAS_HELD_EVENTS_SQL}) o left join ({READ_AFTER_POSITION_SQL}) facts on true"
     " order by tx, position"
 )
-"""All as of one instant: what the one leaves out, the other tells."""
+"""Reads the events and both flags from one snapshot, so an event that is not returned is always reported as hidden."""
 MIN_POLL_SECONDS = 0.001
 MAX_POLL_SECONDS = 0.25
 IDLE_POLL_SECONDS = 1.0
+"""How long an idle subscription waits for a notification before it polls anyway."""
 BATCH_SIZE = 500
 MIN_RETRY_SECONDS = 0.05
 MAX_RETRY_SECONDS = 2.0
 MAX_CONSECUTIVE_CONFLICTS = 200
 
 Effect = Callable[[DbConnection], Awaitable[object]]
-"""Writes on the connection that moves the cursor."""
+"""A function that writes a handler's results on the connection that also moves the checkpoint."""
 EventBatchHandler = Callable[[list[EventRow]], Awaitable[Effect | None]]
 
 
 class DependencyMissing(Exception):
-    """A fact can't be taken up yet: what it needs hasn't come. `awaits`: subjects or ids of facts."""
+    """An event cannot be handled yet, because it depends on events that have not arrived.
+
+    `awaits` lists the missing subjects or event ids.
+    """
 
     def __init__(self, *awaits: str) -> None:
         super().__init__(", ".join(awaits))
@@ -67,29 +73,29 @@ class DependencyMissing(Exception):
 
 
 class CheckpointMoved(Exception):
-    """Another worker moved this cursor."""
+    """Another worker moved this subscription's checkpoint first."""
 
 
 TRANSIENT_ERRORS = (
     *CONNECTION_ERRORS,
     asyncpg.InsufficientResourcesError,
     asyncpg.PostgresSystemError,
-    asyncpg.ReadOnlySQLTransactionError,  # a server that became a standby, or whose disk is full
+    asyncpg.ReadOnlySQLTransactionError,  # the server became a standby, or its disk is full
     asyncpg.SerializationError,
     asyncpg.DeadlockDetectedError,
     OutcomeUnknown,
 )
-"""The surroundings' errors: never parked, always retried."""
+"""Infrastructure errors. They are always retried and never cause an event to be dead-lettered."""
 
 
 async def find_checkpoint(store: EventStore, name: str) -> GlobalPosition | None:
-    """How far this follower has come; None when it hasn't begun."""
+    """Return the subscription's checkpoint, or None if the subscription has never started."""
     row = await store.pool.fetchrow(SELECT_CHECKPOINTS_SQL, [name])
     return row.global_position if row else None
 
 
 async def get_or_create_checkpoint(store: EventStore, name: str) -> GlobalPosition:
-    """Where this follower stands; it begins at the start."""
+    """Return the subscription's checkpoint. A new subscription begins at the start of the event store."""
     return (await _get_or_create_checkpoints(store, [name]))[name]
 
 
@@ -102,8 +108,10 @@ async def _get_or_create_checkpoints(store: EventStore, names: Sequence[str]) ->
 
 @dataclass(frozen=True, slots=True)
 class SubscriptionBatch:
-    """From one place of the log to another, for the followers of these names, with the facts between. `holding`: whether
-    any reader of this log holds anything back."""
+    """The events between two positions, to be handled by the named subscriptions.
+
+    `has_held_events` is True if any subscription of this store has deferred or dead-lettered events.
+    """
 
     names: Sequence[str]
     after: GlobalPosition
@@ -113,12 +121,12 @@ class SubscriptionBatch:
 
 
 BatchProcessor = Callable[[SubscriptionBatch], Awaitable[None]]
-"""Commits what these facts bring, with the cursors. Raises Moved."""
+"""A function that commits a batch's effects together with the checkpoints. It may raise CheckpointMoved."""
 
 
 @dataclass(slots=True)
 class _Backoff:
-    """How much is read at once, and how long to wait before the next look."""
+    """The current batch size of a subscription loop, and how long the loop waits before it polls again."""
 
     max_batch_size: int
     batch_size: int
@@ -128,12 +136,15 @@ class _Backoff:
     checkpoints_read_at: float = 0.0
 
     async def load_checkpoints(self, target: EventStore, names: Sequence[str]) -> dict[str, GlobalPosition]:
-        """Where the cursors stand, and that they were asked for now."""
+        """Load the checkpoints and remember when they were read."""
         self.checkpoints_read_at = monotonic()
         return await _get_or_create_checkpoints(target, names)
 
     def on_commit(self) -> None:
-        """Who could move a cursor knows where it stands."""
+        """Reset the backoff and double the batch size, up to the limit.
+
+        A successful commit also confirms the checkpoint, so it counts as freshly read.
+        """
         self.checkpoints_read_at = monotonic()
         self.batch_size, self.poll_seconds, self.retry_seconds, self.conflict_count = (
             min(self.max_batch_size, self.batch_size * 2),
@@ -143,7 +154,10 @@ class _Backoff:
         )
 
     async def on_conflict(self, conflict: Exception) -> None:
-        """Somebody keeps winning: smaller bites. A conflict that doesn't pass is our error."""
+        """Shrink the batch after losing to a concurrent writer.
+
+        Re-raise a version conflict that persists, because it is a bug.
+        """
         raise_if_cancelled()
         self.batch_size, self.conflict_count = max(1, self.batch_size // 8), self.conflict_count + 1
         if isinstance(conflict, Conflict) and self.conflict_count > MAX_CONSECUTIVE_CONFLICTS:
@@ -156,7 +170,10 @@ class _Backoff:
         self.retry_seconds = min(self.retry_seconds * 2, MAX_RETRY_SECONDS)
 
     async def wait_for_events(self, wakeup: asyncio.Event, has_hidden_events: bool) -> bool:
-        """Until rung, or a while: one that doubles where facts are hidden. Returns whether to ask for the cursor again."""
+        """Wait for a notification or a timeout. Return True if the checkpoints should be read again.
+
+        While an open transaction hides events, the timeout starts short and doubles each time.
+        """
         self.retry_seconds = MIN_RETRY_SECONDS
         pause, self.poll_seconds = (
             (self.poll_seconds, min(self.poll_seconds * 2, MAX_POLL_SECONDS))
@@ -179,11 +196,13 @@ async def run_subscription(
     span_name: str | None = None,
     writes_events: bool = True,
 ) -> None:
-    """Hand the log's facts to the handler, in order, from the cursor `name` kept in `target` (default: the log).
+    """Pass the events of `source` to the handler, in order, starting after the checkpoint `name`.
 
-    `traced_as`: what the spans are called in which a fact is taken; none where the handler makes its own.
-    `writes_facts`: whether effects put facts into the target, for which its other followers are to be woken.
-    Ends only by an error of the handler's own, or by a conflict that doesn't pass.
+    The checkpoint is stored in `target`, which defaults to `source`. `span_name` names the tracing span of each event;
+    omit it if the handler creates its own spans. `writes_events` says whether effects append events to the target, so
+    that its other subscriptions must be woken.
+
+    The loop ends only when the handler raises a non-transient error or a version conflict persists.
     """
     checkpoint_store = target or source
 
@@ -205,10 +224,12 @@ async def run_subscriptions(
     event_filter: str = ALL_EVENTS_FILTER,
     limit: int = BATCH_SIZE,
 ) -> None:
-    """The loop: facts are read once for all who stand at the same place. One that stands behind, after a rebuild, takes turns
-    with the others until it reaches them."""
+    """Run several subscriptions in one loop. Events are read once for all subscriptions at the same checkpoint.
+
+    A subscription that lags, for example after a rebuild, takes turns with the others until it catches up.
+    """
     target, wakeup, backoff = target or source, asyncio.Event(), _Backoff(limit, limit)
-    checkpoints: dict[str, GlobalPosition] = {}  # first who hasn't had a turn for longest
+    checkpoints: dict[str, GlobalPosition] = {}  # the subscription that has waited longest comes first
     for name in names:
         source.subscriptions[target.service, name.partition(":")[0]] = target, name, event_filter
     with _register_wakeup(
@@ -239,13 +260,13 @@ async def run_subscriptions(
                 await backoff.on_transient_error()
                 continue
             if await backoff.wait_for_events(wakeup, has_hidden_events):
-                checkpoints = {}  # a rebuild may have set a cursor back
+                checkpoints = {}  # a rebuild may have moved a checkpoint back
 
 
 def _build_batch(
     checkpoints: Mapping[str, GlobalPosition], after: GlobalPosition, rows: list[EventRow], has_held_events: bool
 ) -> SubscriptionBatch:
-    """No further than to where the next follower stands, so that they go on together."""
+    """Build a batch that stops at the next subscription's checkpoint, so that both subscriptions continue together."""
     last = min([rows[-1].global_position, *(p for p in checkpoints.values() if p > after)]) if rows else after
     return SubscriptionBatch(
         [n for n, p in checkpoints.items() if p == after],
@@ -268,7 +289,7 @@ def _register_wakeup(wakeups: set[asyncio.Event], wakeup: asyncio.Event) -> Iter
 async def _poll(
     source: EventStore, after: GlobalPosition, event_filter: str, limit: int
 ) -> tuple[list[EventRow], bool, bool]:
-    """The next facts, whether others are hidden, and whether anything is held back."""
+    """Return the next events, whether an open transaction hides more, and whether any events are held back."""
     result_rows = await source.pool.fetch(POLL_SQL % event_filter, *after, limit)
     return [row for row in result_rows if row["id"]], result_rows[0]["hidden"], result_rows[0]["holding"]
 
@@ -276,7 +297,7 @@ async def _poll(
 async def commit_batch(
     target: EventStore, batch: SubscriptionBatch, effect: Effect | None, writes_events: bool = True
 ) -> None:
-    """One follower's effect and its cursor. Raises Moved."""
+    """Commit one subscription's effect together with its checkpoint. Raises CheckpointMoved."""
     failpoints.reached("follower: before effect")
     async with target.pool.acquire() as connection, _transaction_if_needed(connection, effect):
         if effect:
@@ -291,5 +312,5 @@ async def commit_batch(
 
 
 def _transaction_if_needed(connection: DbConnection, effect: Effect | None) -> AbstractAsyncContextManager[Any]:
-    """Effect and cursor are committed together; a cursor alone is one statement."""
+    """Open a transaction only if there is an effect. Moving a checkpoint alone is a single statement."""
     return connection.transaction() if effect else nullcontext()

@@ -1,7 +1,7 @@
-"""What the caller may do now: commands that were tried and would be taken, each with what a page needs to ask for it.
+"""Available commands: what the caller may do now, each with the form that a page needs to submit it.
 
-A service says which commands there are about something and what there is to choose (`Offer`). Whether one is possible now,
-for this caller, only the command itself says: it is sent to its own route with `Reglament-Trial`, decided, and not written.
+A service lists the candidate commands for a resource and their choices (`Offer`). Only the command itself knows whether
+this caller may run it now. Each candidate is therefore sent to its own route as a dry run (`Reglament-Trial`).
 
 Why: docs/decisions/0025-find-available-commands-by-dry-run.md
 """
@@ -22,16 +22,18 @@ from shared.web.available_commands.offer import Offer
 from shared.web.available_commands.schemas import CommandShown, build_command_response
 
 HIDDEN_STATUSES = frozenset({401, 403, 404})
-"""It isn't this caller's to do, whenever."""
+"""A dry run with one of these statuses hides the command: this caller may never run it."""
 INVALID_EXAMPLE_STATUS = 422
-"""The example was, not the moment."""
+"""A dry run with this status rejected only the example values, so the command itself is available."""
 
 
 async def filter_available_commands(
     request: Request, offers: Iterable[Offer], *cases: Case, zone: ZoneInfo | None = None
 ) -> list[CommandShown]:
-    """Those that would change something now, and those that wait for somebody or something else. `cases`: whose steps they
-    do; where there is none yet, `zone` is the act's."""
+    """Return the commands that would change something now, and those that are only blocked for the moment.
+
+    `cases` are the cases whose steps the commands perform. If there is no case yet, pass the act's time zone as `zone`.
+    """
     language = choose_locale(request.headers.get("accept-language"))
     zone = cases[0].calendar.zone if cases else zone
     routes = {r.endpoint: r for r in iter_route_contexts(request.app.routes) if r.endpoint}

@@ -1,4 +1,4 @@
-"""An offered command, tried by sending it to its own route."""
+"""Dry-run a candidate command by sending it to its own route, inside the process."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -15,7 +15,10 @@ from shared.web.idempotency import DRY_RUN_HEADER
 
 FORWARDED_HEADERS = (b"authorization", b"accept-language")
 DROPPED_SCOPE_KEYS = ("starlette.exception_handlers", "route", "endpoint")
-"""What the request that asks has for itself alone; without handlers a refusal comes as it was raised."""
+"""ASGI scope entries that the inner request does not inherit.
+
+Without exception handlers, a refusal propagates as raised.
+"""
 
 
 async def dry_run_command(
@@ -48,4 +51,4 @@ async def dry_run_command(
 
 
 async def _discard_response(_: Any) -> None:
-    """Nothing is told: the command ends by what it raises."""
+    """Ignore the ASGI response. A dry run always ends with an exception, which carries its result."""

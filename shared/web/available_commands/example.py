@@ -1,4 +1,4 @@
-"""The least that fits a form: with it a command is tried."""
+"""Generate the minimal request body that fits a form, for a command's dry run."""
 
 import json
 from collections.abc import Mapping
@@ -32,7 +32,7 @@ def build_example(schema: Mapping[str, Any]) -> Any:
 
 
 def encode_body(values: Mapping[str, Any], form: Mapping[str, Any], media_type: str) -> tuple[bytes, str]:
-    """As it is sent, and its Content-Type."""
+    """Encode the values as JSON or as a multipart form. Return the body and its Content-Type."""
     if media_type == "application/json":
         return json.dumps(values).encode(), media_type
     parts = [_encode_form_part(name, value, form["properties"][name]) for name, value in values.items()]

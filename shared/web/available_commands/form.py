@@ -1,4 +1,6 @@
-"""A command's form: the JSON Schema of its body, without references, with the titles, hints and choices that people read."""
+"""Build a command's form: the JSON Schema of its body, with references inlined and with translated titles, hints and
+choices.
+"""
 
 from collections.abc import Callable, Mapping
 from functools import cache
@@ -17,7 +19,10 @@ Schema = dict[str, Any]
 
 
 def build_form(offer: Offer, language: Language) -> Schema:
-    """`given` fields are a `const` each; `required` is also the order in which the others are asked."""
+    """Build the form of an available command.
+
+    Preset fields become a `const`. `required` also gives the order of the fields.
+    """
     schema = get_body_schema(offer.endpoint)
     all_properties = {**schema["properties"], **offer.schema}
     described = [name for name, field_schema in offer.schema.items() if field_schema.get("required") != []]
@@ -31,7 +36,9 @@ def build_form(offer: Offer, language: Language) -> Schema:
 
 
 def apply_signature_policy(form: Schema, signatures: SignaturePolicy) -> Schema:
-    """A certificate's signature is asked for where the operator takes any, and needed where they take nothing else."""
+    """Make the `signature` field optional, required or absent, according to the kinds of signature that the operator
+    accepts.
+    """
     if "signature" not in form["properties"] or signatures == "either":
         return form
     if signatures == "eds":
@@ -46,7 +53,7 @@ def get_body_media_type(offer: Offer) -> str:
     return "multipart/form-data" if _get_multipart_fields(offer.endpoint) else "application/json"
 
 
-# -- what the route takes
+# -- the route's request body
 
 
 @cache
@@ -68,7 +75,7 @@ def get_body_schema(endpoint: Callable[..., Any]) -> Schema:
 
 @cache
 def _get_multipart_fields(endpoint: Callable[..., Any]) -> dict[str, Schema]:
-    """The fields of a form with files."""
+    """Return the schemas of a route's multipart form fields, by name."""
     hints = get_type_hints(endpoint, include_extras=True)
     markers = {name: marker for name, hint in hints.items() for marker in getattr(hint, "__metadata__", ())}
     return {
@@ -79,7 +86,7 @@ def _get_multipart_fields(endpoint: Callable[..., Any]) -> dict[str, Schema]:
 
 
 def _simplify_schema(schema: Schema, root: Schema) -> Schema:
-    """Without references, without what programmers are told, and of a value that may be none only what it is else."""
+    """Inline references, drop developer documentation, and replace each nullable type with its non-null alternative."""
     if "$ref" in schema:
         schema = {**root["$defs"][schema["$ref"].rsplit("/", 1)[-1]], **schema}
     if "anyOf" in schema:
@@ -100,7 +107,7 @@ def _simplify_schema(schema: Schema, root: Schema) -> Schema:
     return {k: v for k, v in schema.items() if k not in ("title", "description", "$defs", "$ref")}
 
 
-# -- what people read
+# -- texts for users
 
 
 def _localize_field(name: str, schema: Mapping[str, Any], offer: Offer, language: Language) -> Schema:
@@ -121,7 +128,11 @@ def _localize_field(name: str, schema: Mapping[str, Any], offer: Offer, language
 
 
 def _get_field_texts(name: str, schema: Mapping[str, Any], offer: Offer, language: Language) -> Schema:
-    """Only what a procedure asks by its own data, an expert's criteria, may bring its title along."""
+    """Return a field's translated title and hint.
+
+    Only a field that the procedure defines, such as an expert's criterion, may have no translation and bring its own
+    title.
+    """
     try:
         return field_texts(offer.name, name, language)
     except KeyError:

@@ -1,4 +1,4 @@
-"""What a service says of a command that may be possible."""
+"""A service's description of a command that may be available to the caller."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -13,14 +13,24 @@ APPLICANT_ROLES = (Role.APPLICANT, Role.REPRESENTATIVE)
 
 @dataclass(frozen=True)
 class Offer:
-    """One command about something. `name`: by which it has its words, and frontends know it. `about`: the path's parameters.
-    `given`: fields of which only one value would be taken, so that nobody is asked. `choices`: by field, what there is to
-    choose from, as {value: title}, or the address of a list. `kind`: of the step that it does. `item`: which of several it
-    is about, where each has this command: applications before the same body, seats. `schema`: fields that are described by
-    more than the route, such as the data of a procedure; they have to be filled in, but a group of which nothing is
-    `required`: []. `example`: what is tried, where the least that fits the form might be refused. `says`: by field, what is
-    agreed to, to be read before; `papers`: what is signed, by kind and address. `step`: the one that it does, where no case has
-    any. `explained`: whatever refuses it is told; else it is hidden unless time or others will make it possible."""
+    """A candidate command for one resource. A dry run decides whether the caller sees it.
+
+    `name` identifies the command for translations and frontends. `about` holds the parameters of the route's path.
+
+    `given` presets the fields that have only one valid value, so the user is not asked for them. `choices` maps a field
+    to its options, as {value: title} or as the URL of a list. `schema` describes fields that the route does not fully
+    define, such as a procedure's data. These are required, except for a group whose `required` is []. `example` gives
+    values for the dry run where the minimal ones might be refused.
+
+    `kind` is the kind of step that the command performs. `step` gives that step directly when no case has it. `item`
+    says which item the command is for when several have it, such as the applications before a body, or seats.
+
+    `says` holds the values that the user agrees to, by field, shown before submitting. `papers` lists the documents to
+    sign, as (kind, URL) pairs.
+
+    If `explained` is set, a refused command is shown with the reason. Otherwise it is hidden, unless time or other
+    people will make it possible.
+    """
 
     name: str
     endpoint: Callable[..., Any]
@@ -38,5 +48,8 @@ class Offer:
 
 
 def forbid_backdating_for_applicant(caller: Caller) -> dict[str, None]:
-    """What applicants do is done as they do it: only officials enter what was done on paper before."""
+    """Return preset fields that fix `at` to now if the caller is an applicant.
+
+    Only officials enter earlier paper actions.
+    """
     return {"at": None} if all(grant.role in APPLICANT_ROLES for grant in caller.grants) else {}

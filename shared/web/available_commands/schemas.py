@@ -1,4 +1,4 @@
-"""A command as it is offered."""
+"""The response schema of an available command."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any, Literal
@@ -48,7 +48,7 @@ _EXAMPLE: JsonDict = {
 
 
 class Blocked(BaseModel):
-    """What the command still waits for."""
+    """Why a command cannot run yet, and what to do about it."""
 
     title: str
     detail: str | None
@@ -56,7 +56,7 @@ class Blocked(BaseModel):
 
 
 class Said(BaseModel):
-    """A line of what is agreed to."""
+    """One labelled value that the user agrees to by submitting a command."""
 
     title: str
     value: str
@@ -64,7 +64,7 @@ class Said(BaseModel):
 
 
 class CommandShown(BaseModel):
-    """A command that the caller may give now, in the language of Accept-Language."""
+    """A command that is available to the caller, with texts in the language of Accept-Language."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [_EXAMPLE]})
 
@@ -118,7 +118,7 @@ def build_command_response(
 
 
 def format_statements(command: str, statements: Mapping[str, object], language: Language) -> list[Said]:
-    """What is agreed to by a command, in words."""
+    """Format the values that a user agrees to with a command, in the user's language."""
     return [_format_statement(command, name, value, language) for name, value in statements.items()]
 
 

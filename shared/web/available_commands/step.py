@@ -1,4 +1,4 @@
-"""The step that a command does, and until when."""
+"""Describe the step that an available command performs, and its deadline."""
 
 from collections.abc import Sequence
 
@@ -13,7 +13,7 @@ from shared.texts.languages import Language
 
 @published_as("shared__web__offers__step__StepShown")
 class StepShown(BaseModel):
-    """The step that a command does: what waits for the caller."""
+    """The open step that a command performs, with its deadline."""
 
     title: str
     paragraph: str | None
@@ -25,7 +25,9 @@ class StepShown(BaseModel):
 def describe_open_step(
     kind: str | None, item: str | None, cases: Sequence[Case], language: Language
 ) -> StepShown | None:
-    """The open step of this kind, in the item's own case or, where a command is about a whole sitting, in any."""
+    """Describe the open step of this kind in the item's case or, for a command about a whole sitting, in any of the
+    cases.
+    """
     relevant_cases = [c for c in cases if item in (None, c.subject)]
     candidates = ((c, o) for c in relevant_cases for o in c.progress.open_steps if o.step.kind == kind)
     case, open_step = next(candidates, (None, None))

@@ -1,4 +1,4 @@
-"""The custodian's commands on a case's terms, in every service that may have a case."""
+"""Available commands that change a case's time limits. Every service that can have custody of a case lists them."""
 
 from collections.abc import Iterator
 
@@ -11,7 +11,7 @@ FAR_FUTURE = "2098-01-01T10:00:00+05:00"
 
 
 def list_time_limit_commands(case: Case, language: Language) -> Iterator[Offer]:
-    """Nothing where the procedure's data allow none of it."""
+    """Yield the suspend, resume and extend commands that the case's procedure allows."""
     path_params, procedure = {"application": case.application}, case.procedure
     if procedure.suspension:
         yield Offer("suspend-case", time_limit_routes.suspend, path_params, example={"until": FAR_FUTURE})

@@ -1,4 +1,4 @@
-"""What every service offers those who run it and watch over it."""
+"""The routes that every service provides for operators and auditors."""
 
 from fastapi import APIRouter
 
@@ -9,7 +9,7 @@ from shared.web.operations.events import add_event_routes
 
 
 def build_operations_router(prefix: str) -> APIRouter:
-    """The router to include under a service's prefix."""
+    """Build the router for operators and auditors, under a service's URL prefix."""
     router = APIRouter(prefix=prefix, tags=["operations"])
     for add in (add_dead_letter_routes, add_check_routes, add_event_routes, add_access_log_routes):
         add(router)

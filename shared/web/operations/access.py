@@ -1,4 +1,4 @@
-"""Who may use the routes of those who run a service."""
+"""The roles that may use the operator's and auditor's routes."""
 
 from typing import Annotated
 
@@ -14,10 +14,10 @@ Operator = Annotated[Caller, Depends(allow(Role.OPERATOR))]
 OperatorOrAuditor = Annotated[Caller, Depends(allow(Role.OPERATOR, Role.AUDITOR))]
 Auditor = Annotated[Caller, Depends(allow(Role.AUDITOR))]
 REQUIRE_IDEMPOTENCY_KEY = [Depends(require_idempotency_key)]
-"""Doing any of these again does no harm, so nothing is remembered."""
+"""Requires an Idempotency-Key but stores no record, because these operations are safe to repeat."""
 
 
 class Done(BaseModel):
-    """It was done; there is nothing more to say."""
+    """Confirms that an operation succeeded. `id` identifies the affected item."""
 
     id: str

@@ -1,4 +1,4 @@
-"""Who opened whose data, for the auditor: by name, and in words what it was."""
+"""The auditor's route to the access log. It adds officials' names and a description of the data that was read."""
 
 from typing import Annotated
 from uuid import UUID
@@ -19,7 +19,7 @@ MAX_FILTER_SUBJECTS = 100
 
 
 class OpeningShown(access_log.Opening):
-    """`account` is who looked."""
+    """An access log entry for the auditor. `account` is the account that read the data."""
 
     name: str | None = Field(description="What they are called, where they held an office", examples=["Ерлан Сағатов"])
     what: str = Field(description="In the caller's language", examples=["өтінім"])
@@ -50,7 +50,7 @@ async def _openings(
 
 
 def describe_route(route: str, language: Language) -> str:
-    """By the last word of its address that has a name: nobody reads a route."""
+    """Describe a route in plain words, using the last segment of its path that has a translation."""
     names_by_key = load_display_names("openings")
     word = next((part for part in reversed(route.split("/")) if part in names_by_key), "other")
     return names_by_key[word].render(language, {})

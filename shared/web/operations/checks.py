@@ -1,4 +1,7 @@
-"""What a service answers to `reglament verify` and `reglament stuck`: each page bounded, however long the log."""
+"""The consistency check routes behind `reglament verify` and `reglament stuck`.
+
+Pages are bounded, however large the store.
+"""
 
 from collections.abc import Iterable
 from typing import Annotated
@@ -25,7 +28,7 @@ Limit = Annotated[int, Query(ge=1, le=EVENTS_PER_PAGE)]
 
 
 class Checked(BaseModel):
-    """One page of a check; `next` is where it goes on, none when it is through."""
+    """One page of a check's results. `next` is the cursor of the next page, or null after the last."""
 
     differences: list[Wrong]
     next: str | None = None
@@ -33,7 +36,7 @@ class Checked(BaseModel):
 
 @published_as("shared__web__operations__checks__Section")
 class Section(BaseModel):
-    """Public facts of one source in one part of their order. `digest` is over all of them, `facts` where asked for."""
+    """A range of one source's integration events. `digest` covers all of them; `facts` lists them only on request."""
 
     count: int
     digest: str
@@ -42,6 +45,8 @@ class Section(BaseModel):
 
 
 class Lateness(BaseModel):
+    """The current delays in a service, and the oldest open transaction, which may be causing them."""
+
     late: list[Late]
     oldest_transaction: Transaction | None
 
@@ -67,14 +72,14 @@ async def _effects(request: Request, _: OperatorOrAuditor) -> Checked:
 
 
 async def _reactions(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
-    """Every reaction is asked again, and nothing of it is written."""
+    """Run every reaction again without writing, and report those that still have something to write."""
     after = decode_cursor(cursor, tuple[str])[0] if cursor else ""
     problems, last = await find_missing_effects(get_node(request), after, SUBJECTS_PER_PAGE)
     return _build_check_page(problems, encode_cursor(last) if last else None)
 
 
 async def _views(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
-    """One view after the other."""
+    """Compare the read models with a fresh fold of their events, one read model after another."""
     projectors = get_node(request).projectors
     projector_index, after = decode_cursor(cursor, tuple[int, str]) if cursor else (0, "")
     if not 0 <= projector_index < len(projectors):
@@ -100,7 +105,10 @@ async def _events(
     limit: Limit = EVENTS_PER_PAGE,
     listed: bool = False,
 ) -> Section:
-    """Behind `after`, up to `until` or else so many; `of` may be a source that this service reads, or itself."""
+    """Return a digest of the events after `after`, up to `until` or else up to `limit` events.
+
+    `of` is this service or a source that it reads. With `listed`, the events are listed too.
+    """
     event_range = await read_event_range(
         get_node(request).store,
         of,

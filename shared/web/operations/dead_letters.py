@@ -1,4 +1,4 @@
-"""What is held back or parked: shown, taken up again, given up."""
+"""Operator routes that list, retry and discard dead-lettered ("parked") events and Kafka records."""
 
 from base64 import b64encode
 from datetime import datetime
@@ -25,13 +25,15 @@ Offset = Annotated[int, Field(ge=0, lt=2**63)]
 
 
 class StillUnfit(Refused):
-    """The record still can't enter the log."""
+    """The dead-lettered record still cannot be stored as an event."""
 
     param_names = ("reason",)
 
 
 class HeldFact(BaseModel):
-    """A fact that a reader holds back: parked with an error, or waiting, or behind one that is."""
+    """An event that a subscription holds back: dead-lettered with an error, deferred, or queued behind such an
+    event.
+    """
 
     reader: str = Field(examples=["intake-reactions"])
     subject: str
@@ -44,7 +46,7 @@ class HeldFact(BaseModel):
 
 
 class ParkedRecord(BaseModel):
-    """A record that couldn't enter the log; `kept`: whether its bytes are here."""
+    """A dead-lettered Kafka record that could not be stored as an event. `kept` says whether its bytes were saved."""
 
     record: str = Field(description="Names it in the other routes")
     cluster: str
@@ -57,7 +59,7 @@ class ParkedRecord(BaseModel):
 
 
 class RawRecord(BaseModel):
-    """The record as it came; bytes in base64."""
+    """A Kafka record as it was received. Bytes are base64-encoded."""
 
     topic: str
     key: str | None
@@ -86,7 +88,7 @@ def add_dead_letter_routes(router: APIRouter) -> None:
 async def _held(
     request: Request, _: OperatorOrAuditor, language: RequestLanguage, waiting: bool = False
 ) -> list[HeldFact]:
-    """What is parked with an error; with `waiting`, also what only waits."""
+    """List the dead-lettered events. With `waiting`, also list the events that are only deferred."""
     store = get_node(request).store
     held_back = await held_events.list_held(store, waiting)
     application_numbers, event_types = (
@@ -111,13 +113,16 @@ async def _held(
 
 
 async def _retry(request: Request, reader: str, subject: str, _: Operator) -> Done:
-    """Take the subject's facts up anew, in order."""
+    """Retry the events that a subscription holds back for a subject, in order."""
     await get_node(request).retry_held_events(reader, subject)
     return Done(id=subject)
 
 
 async def _discard(request: Request, reader: str, subject: str, event: UUID, _: Operator) -> Done:
-    """The fact stays in the log; this reader passes over it and takes up what stood behind it."""
+    """Make a subscription skip an event and continue with those queued behind it.
+
+    The event stays in the event store.
+    """
     await get_node(request).retry_held_events(reader, subject, discard_event_id=event)
     return Done(id=str(event))
 

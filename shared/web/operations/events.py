@@ -1,4 +1,4 @@
-"""Facts as they stand, and views built anew."""
+"""Operator routes that show stored events and rebuild read models."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -31,7 +31,7 @@ TRACE_OR_CORRELATION_ID_PATTERN = (
 
 @published_as("shared__web__operations__facts__FactShown")
 class FactShown(BaseModel):
-    """A public fact as it stands in this service's log; personal fields stay sealed."""
+    """An integration event as this service stores it. Personal fields stay encrypted."""
 
     id: UUID
     stream: str = Field(examples=["intake:0f8fad5b-d9cb-469f-a165-70867728950e"])
@@ -56,6 +56,8 @@ class UnknownView(NotFound):
 
 
 class Rebuilt(BaseModel):
+    """The name of a rebuilt read model and its number of rows."""
+
     view: str
     rows: int
 
@@ -78,12 +80,12 @@ def _build_event_response(row: EventRow, names_by_account: Mapping[str, str], la
 
 
 async def list_subject_events(node: Node, subject: str, language: Language) -> list[FactShown]:
-    """Every public fact about a subject that this service knows, by stream and version."""
+    """Return every integration event about a subject that this service has, oldest first."""
     return await _build_event_responses(node, await node.store.read_subjects([subject]), language)
 
 
 async def _build_event_responses(node: Node, rows: Iterable[EventRow], language: Language) -> list[FactShown]:
-    """With the names of the officials who did it."""
+    """Build the responses for these events, oldest first, with the names of the officials who acted."""
     rows, work = sorted(rows, key=lambda r: (r.at, r.stream, r.version)), await node.begin_work()
     officials = await load_officials(work, {UUID(account) for row in rows if (account := _get_actor_account(row))})
     names_by_account = {
@@ -120,7 +122,7 @@ async def _together(
         ),
     ],
 ) -> list[FactShown]:
-    """The first 200."""
+    """Return the first 200 integration events that this service wrote under a trace id or correlation id."""
     id_match = re.fullmatch(TRACE_OR_CORRELATION_ID_PATTERN, of)
     rows = await find_events_by_trace(get_node(request).store, (id_match and id_match[1]) or of)
     return await _build_event_responses(get_node(request), rows, language)
@@ -131,7 +133,7 @@ async def _events(request: Request, subject: str, _: OperatorOrAuditor, language
 
 
 async def _rebuild_by_name(node: Node, view: str) -> Rebuilt:
-    """Raises UnknownView."""
+    """Rebuild the named read model. Raises UnknownView if the service has none of that name."""
     projectors_by_name = {projector.projection.name: projector for projector in node.projectors}
     if view not in projectors_by_name:
         raise UnknownView(known=sorted(projectors_by_name))

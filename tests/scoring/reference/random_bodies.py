@@ -1,7 +1,7 @@
-"""Random bodies in the published form of the facts: all kinds, with gaps, contradictions, repetitions, values at the edges.
+"""Generate random bodies in the published facts format, with gaps, contradictions, duplicates and boundary values.
 
-Always the same ones for the same seed. How much goes wrong differs from body to body, so that whole sheets and single
-missing facts both come up often.
+The same seed gives the same bodies. Error rates vary by body, so complete sheets and single missing facts are both
+common.
 """
 
 import copy
@@ -27,8 +27,11 @@ LONG_AFTER = date(PERIOD + 1, 2, 1)
 
 @dataclass(frozen=True, slots=True)
 class Probabilities:
-    """How likely a fact of this body is bad, absent, contradicted, said again, assumed; an audit took place; an organisation
-    didn't exist yet in the year before."""
+    """Probabilities used for one body.
+
+    A fact may be bad, absent, contradicted, repeated or assumed. `audited` is the chance of an audit; `young` is the
+    chance that an organisation did not exist the year before.
+    """
 
     bad: float
     absent: float
@@ -48,7 +51,7 @@ class Probabilities:
 
 
 def generate_bodies(seed: int, count: int) -> Iterator[tuple[str, Json]]:
-    """A part of the sheet and what is known of a body's organisations, others among them too; a few bodies have none."""
+    """Yield (part, facts) for random bodies. Some include organisations of other kinds, and a few have none at all."""
     rng = Random(seed)
     for part in rng.choices([*KIND_BY_PART], k=count):
         yield part, _BodyGenerator(rng, Probabilities.choose(rng), KIND_BY_PART[part]).make_facts()
@@ -77,7 +80,7 @@ class _BodyGenerator:
         return self.make_bin() if last is None else f"{eleven}{last}"
 
     def make_organisation(self, number: str) -> Json:
-        """What its part of the sheet asks for, seldom also something that it doesn't."""
+        """Return an organisation with the facts that its part requires, and occasionally an extra one."""
         kind = self.rng.choice([*KIND_BY_PART.values()]) if self.happens(0.1) else self.kind
         fact_names = [name for name in FACT_FACTORIES if name in REQUIRED_FACTS_BY_KIND[kind] or self.happens(0.05)]
         self.has_no_indicators = self.happens(0.1)
@@ -86,7 +89,7 @@ class _BodyGenerator:
         return {"bin": number, "name": f"«{number[:4]}» ұйымы", "kind": kind, "region": "KZ-10", "facts": facts}
 
     def split_occasionally(self, organisation: Json) -> list[Json]:
-        """An organisation as it is, seldom as two reports of it, one after the other or far apart."""
+        """Return the organisation as one entry or, occasionally, as two entries with half of the facts each."""
         facts, half = organisation["facts"], len(organisation["facts"]) // 2
         groups = [facts[:half], facts[half:]] if self.happens(0.05) else [facts]
         return [{**organisation, "facts": group} for group in groups]
@@ -101,7 +104,10 @@ class _BodyGenerator:
         return {"fact": "objects", "inventory": inventory, "passporting": passporting, "revaluation": revaluation}
 
     def make_plan_quality(self) -> Json:
-        """None of a plan that sets no indicator, unless somebody says otherwise."""
+        """Return a plan quality fact.
+
+        For a plan without indicators it is usually negative, and otherwise may conflict.
+        """
         if self.has_no_indicators and self.happens(0.7):
             return {"fact": "plan-quality", "measurable": False, "tied": False}
         measurable, tied = not self.happens(self.probabilities.bad), not self.happens(self.probabilities.bad / 2)
@@ -111,7 +117,7 @@ class _BodyGenerator:
         return self.rng.choice(LOSSES if self.happens(self.probabilities.bad) else GAINS)
 
     def make_transfer(self) -> Json:
-        """Paid in parts of which the last is late, short, or just right; nothing may have been due."""
+        """Return a transfer paid in two parts, the last of which may be late or short. Sometimes nothing is due."""
         due = self.rng.choice([0, 300, 300])
         late, short = self.happens(self.probabilities.bad / 2), self.happens(self.probabilities.bad / 2)
         last = DUE_BY + timedelta(days=1 if late else self.rng.choice([0, -1, -30]))
@@ -148,7 +154,7 @@ class _BodyGenerator:
         return {"fact": "indicators", "indicators": [self.make_indicator(f"көрсеткіш {n}") for n in range(count)]}
 
     def make_indicator(self, name: str) -> Json:
-        """Reached to the last digit, or missed by one; where less is better the other way round."""
+        """Return an indicator that barely meets or misses its target, in either direction of "better"."""
         missed, less = self.happens(self.probabilities.bad / 2), self.happens(0.3)
         over, under, just = ["50.001", "51"], ["49.999999", "-1"], ["50", "50.0"]
         reached = self.rng.choice((over if less else under) if missed else (under if less else over) + just)
@@ -158,7 +164,7 @@ class _BodyGenerator:
         return {"fact": "solvency", "solvent": not self.happens(self.probabilities.bad)}
 
     def make_reports(self, make: FactFactory) -> Iterator[Json]:
-        """Who said it, as often as it was said: never, once, again, and otherwise."""
+        """Yield the reports of one fact: none, one, a duplicate, or a conflicting one."""
         if self.happens(self.probabilities.absent):
             return
         fact = make(self)
@@ -176,7 +182,7 @@ class _BodyGenerator:
         return again
 
     def add_report_metadata(self, fact: Json, *, assumed: bool) -> Json:
-        """An assumption has its reason, and seldom a source."""
+        """Add date, reporter and source to a fact. An assumed fact gets a reason and only sometimes a source."""
         number = self.rng.randrange(1000)
         result = {**fact, "date": str(LONG_AFTER + timedelta(days=number % 28)), "reporter": f"орындаушы-{number % 7}"}
         if assumed:
@@ -218,4 +224,4 @@ REQUIRED_FACTS_BY_KIND = {
     "joint-stock-company": COMPANY_FACTS,
     "llp": COMPANY_FACTS,
 }
-"""What the rows of annex 2 ask of an organisation of each kind."""
+"""The facts that the rows of annex 2 require of each kind of organisation."""

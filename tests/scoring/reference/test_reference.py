@@ -1,4 +1,4 @@
-"""The rules against the reference: one SQL query written from the order's text (README.md)."""
+"""Compare the scoring rules with a reference implementation: one SQL query written from the order (see README.md)."""
 
 import asyncio
 import json
@@ -30,7 +30,7 @@ POSSIBLE_POINTS = {
     "joint-stock-companies": "1:210 2:20 3.1:210 3.2:210 4.1:10 4.2:10 5:20 6.1:20 6.2:20",
     "llp-interests": "1:210 2:20 3.1:210 3.2:210 4.1:10 4.2:10 5:20 6.1:20 6.2:20",
 }
-"""The points that each row of annex 2 can have by annex 1."""
+"""The points that annex 1 allows for each row of annex 2, as `row:digits`."""
 ALL_POSSIBLE_RESULTS = {
     (part, row.partition(":")[0], points)
     for part, rows in POSSIBLE_POINTS.items()
@@ -38,13 +38,13 @@ ALL_POSSIBLE_RESULTS = {
     for points in (*map(int, row.partition(":")[2]), None)
 }
 BodyRowKey = tuple[int, str]
-"""A body and the number of a row."""
+"""A body's number and a row's number."""
 Batch = list[tuple[int, str, str]]
-"""Bodies: number, part, facts as JSON."""
+"""A batch of bodies, each as (number, part, facts as JSON)."""
 
 
 class RowResult(NamedTuple):
-    """One row of a body's part: its points, or BINs of those whose facts it lacks; BINs of those whose facts decided it."""
+    """Result of one row: its points, the BINs that lack facts, and the BINs that decided the outcome."""
 
     points: int | None
     missing: tuple[str, ...]
@@ -70,7 +70,7 @@ def score_with_rules(edition: ScaleEdition, batch: Batch) -> dict[BodyRowKey, Ro
 
 
 def parse_valid_facts(text: str) -> Facts:
-    """What a file of facts is checked for before anything is scored."""
+    """Parse facts and assert that they pass the validation that precedes scoring."""
     facts = Facts.model_validate_json(text)
     assert list(validate_facts(facts)) == []
     return facts
@@ -92,7 +92,8 @@ async def test_rules_and_reference_agree_on_ten_thousand_bodies(connection: Any)
     edition, seen_results = find_edition_for_period(PERIOD), set[tuple[str, str, int | None]]()
     generated = ((n, part, json.dumps(facts)) for n, (part, facts) in enumerate(generate_bodies(SEED, BODY_COUNT)))
     while batch := list(islice(generated, BATCH_SIZE)):
-        rules = asyncio.to_thread(score_with_rules, edition, batch)  # on one core, while the database takes the other
+        # The rules use one core while the database uses the other.
+        rules = asyncio.to_thread(score_with_rules, edition, batch)
         expected, actual = await asyncio.gather(score_with_reference(connection, batch), rules)
         inputs = {body: (part, text) for body, part, text in batch}
         assert [
