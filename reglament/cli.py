@@ -27,7 +27,7 @@ from reglament.output import AsJson
 app = typer.Typer(
     no_args_is_help=True,
     pretty_exceptions_enable=False,
-    help="Runs Kazakh public-service regulations end to end.",
+    help="Case management for Kazakhstan's public services.",
 )
 
 
@@ -41,13 +41,13 @@ def _add_help_section(heading: str, commands: typer.Typer | None = None, **group
         app.add_typer(group, name=name, rich_help_panel=heading)
 
 
-_add_help_section("A case", cases.app)
-_add_help_section("A case", documents.app)
-_add_help_section("The regulations", law.app, procedures=law.procedures, act=acts.app)
-_add_help_section("Who acts", account=accounts.app, provider=bodies.provider, body=bodies.app)
-_add_help_section("An installation", installation.app, clock=clock.app, evaluation=evaluations.app)
-_add_help_section("Whether all is well", health.app, parked=parked.app, eds=eds.app)
-_add_help_section("Many processes", processes.app, process=distributed.app)
+_add_help_section("Cases", cases.app)
+_add_help_section("Cases", documents.app)
+_add_help_section("Regulations", law.app, procedures=law.procedures, act=acts.app)
+_add_help_section("Accounts and organisations", account=accounts.app, provider=bodies.provider, body=bodies.app)
+_add_help_section("Installation", installation.app, clock=clock.app, evaluation=evaluations.app)
+_add_help_section("Health and diagnostics", health.app, parked=parked.app, eds=eds.app)
+_add_help_section("Distributed deployment", processes.app, process=distributed.app)
 
 
 def main() -> None:
@@ -68,7 +68,7 @@ def _print_version(requested: bool) -> None:
 @app.callback()
 def reglament(
     _: Annotated[
-        bool, typer.Option("--version", is_eager=True, callback=_print_version, help="Name the version.")
+        bool, typer.Option("--version", is_eager=True, callback=_print_version, help="Show the version.")
     ] = False,
 ) -> None:
     """Case management for Kazakhstan's public services."""
@@ -77,9 +77,9 @@ def reglament(
 @app.command()
 def run(
     demo: Annotated[
-        bool, typer.Option("--demo", help="A demonstration installation; a new one runs a case first.")
+        bool, typer.Option("--demo", help="Run in demo mode. The first start plays one sample case.")
     ] = False,
-    mode: Annotated[str, typer.Option(help="embedded, or kafka (one process, facts copied by Kafka)")] = "embedded",
+    mode: Annotated[str, typer.Option(help="embedded, or kafka (one process, events go via Kafka).")] = "embedded",
 ) -> None:
     """Start all services on 127.0.0.1:8000 and serve until Ctrl-C. Set PORT to use another port."""
     from reglament.embedded import running
@@ -89,12 +89,12 @@ def run(
 
 @app.command()
 def demo(
-    procedure: Annotated[str, typer.Option(help="Its code.")] = "karaganda-2019/new-business-ideas",
-    channel: Annotated[str, typer.Option(help="paper or portal: by which the case goes")] = "paper",
-    outcome: Annotated[str, typer.Option(help="granted or refused")] = "granted",
-    case: Annotated[str | None, typer.Option(help="Any worked case of the procedure, by name.")] = None,
-    mode: Annotated[str, typer.Option(help="embedded, or kafka (one process, facts copied by Kafka)")] = "embedded",
-    url: Annotated[str | None, typer.Option(help="Where the demonstration of this home already serves.")] = None,
+    procedure: Annotated[str, typer.Option(help="Code of the procedure to run.")] = "karaganda-2019/new-business-ideas",
+    channel: Annotated[str, typer.Option(help="How the application is filed: paper or portal.")] = "paper",
+    outcome: Annotated[str, typer.Option(help="How the case ends: granted or refused.")] = "granted",
+    case: Annotated[str | None, typer.Option(help="Name of a worked case to run. Overrides --outcome.")] = None,
+    mode: Annotated[str, typer.Option(help="embedded, or kafka (one process, events go via Kafka).")] = "embedded",
+    url: Annotated[str | None, typer.Option(help="URL of the running demo that uses this data folder.")] = None,
     as_json: AsJson = False,
 ) -> None:
     """Run one sample case from start to end and print its timeline.

@@ -52,11 +52,11 @@ def _build_clock_router(clock: DemonstrationClock) -> APIRouter:
     router = APIRouter(prefix=DEMO_API_PREFIX, tags=["clock"])
     operators = [Depends(allow(Role.OPERATOR)), Depends(no_key_needed)]
 
-    @router.get("/clock", name="read", summary="Legal time", dependencies=[Depends(allow_anyone)])
+    @router.get("/clock", name="read", summary="Get the legal time", dependencies=[Depends(allow_anyone)])
     async def get_legal_time() -> LegalTime:
         return LegalTime(now=await clock.now())
 
-    @router.put("/clock", name="move", summary="Set legal time, forwards or back", dependencies=operators)
+    @router.put("/clock", name="move", summary="Set the legal time, forwards or backwards", dependencies=operators)
     async def set_legal_time(to: LegalTime) -> LegalTime:
         await clock.set_to(to.now)
         return LegalTime(now=await clock.now())

@@ -27,19 +27,17 @@ class Settings(BaseModel):
     listen: str = Field("0.0.0.0:8000", pattern=r"^[^:]+:[0-9]{1,5}$", description="host:port")
     postgres_host: str = "postgres"
     postgres_port: int = 5432
-    postgres_prefix: str = Field("", pattern=r"^([a-z][a-z0-9_]{0,15})?$", description="before databases and users")
+    postgres_prefix: str = Field("", pattern=r"^([a-z][a-z0-9_]{0,15})?$", description="database and user prefix")
     postgres_admin: str = Field("postgres", min_length=1, description="the administrator's name")
     kafka_bootstrap: str = "kafka:9092"
     kafka_replication: int = Field(1, ge=1)
-    kafka_prefix: str = Field("", pattern=r"^[A-Za-z0-9._-]{0,60}$", description="before topics, groups and users")
+    kafka_prefix: str = Field("", pattern=r"^[A-Za-z0-9._-]{0,60}$", description="topic, group and user prefix")
     kafka_admin: str = Field("admin", description="the administrator's name")
     kafka_tls: bool = False
-    kafka_ca: FilePath | None = Field(None, description="certificates of those who may vouch for Kafka's")
+    kafka_ca: FilePath | None = Field(None, description="CA certificates for verifying the brokers")
     secrets: Path = Path("/run/secrets")
     demo: bool = False
-    portal_interface: str = Field(
-        "http://front:8000", pattern="^https?://[^/]+$", description="the front door's address"
-    )
+    portal_interface: str = Field("http://front:8000", pattern="^https?://[^/]+$", description="the gateway's URL")
     otel_exporter_otlp_endpoint: str | None = None
 
     @field_validator("kafka_bootstrap")

@@ -11,8 +11,8 @@ from shared.refusal import BadCursor
 
 T = TypeVar("T")
 
-PageSize = Annotated[int, Query(ge=1, le=200, description="How many items at most")]
-Cursor = Annotated[str | None, Query(max_length=1000, description="`next` of the page before; none for the first page")]
+PageSize = Annotated[int, Query(ge=1, le=200, description="The maximum number of items")]
+Cursor = Annotated[str | None, Query(max_length=1000, description="`next` from the previous page; omit for page one")]
 
 
 class Page(BaseModel, Generic[T]):

@@ -43,7 +43,7 @@ def known() -> tuple[str, str]:
     ):
         return serving
     raise NotServing(
-        f"nothing serves {find_home_folder()}; start it with `reglament run`, or name another with `reglament login`"
+        f"no installation is running in {find_home_folder()}; start it with `reglament run`, or use `reglament login`"
     )
 
 
@@ -74,7 +74,7 @@ def opened(url: str, patience: float, read: float | None = None) -> httpx.AsyncC
     try:
         return httpx.AsyncClient(base_url=url, timeout=timeout, verify=ssl_context, trust_env=may_go_by_proxy(url))
     except (ImportError, ValueError) as error:
-        raise NotServing(f"the proxy that the environment names can't be used: {error}") from None
+        raise NotServing(f"the proxy set in the environment cannot be used: {error}") from None
 
 
 @asynccontextmanager
@@ -89,7 +89,7 @@ async def connected(patience: float | None = None) -> AsyncIterator[Client]:
             await _refresh_token_if_expiring(http)
             yield Client(http, known()[1])
         except httpx.TransportError:
-            raise NotServing(f"nobody answers at {url}") from None
+            raise NotServing(f"cannot connect to {url}") from None
 
 
 async def log_in(url: str, number: str, password: str) -> None:
@@ -101,7 +101,7 @@ async def log_in(url: str, number: str, password: str) -> None:
         try:
             _save_session(url, await Client(http).session(number=number, password=password))
         except httpx.TransportError:
-            raise NotServing(f"nobody answers at {url}") from None
+            raise NotServing(f"cannot connect to {url}") from None
 
 
 async def log_out() -> None:

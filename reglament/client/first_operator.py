@@ -8,7 +8,7 @@ from shared.identity.digests import derive_installation_code
 
 def told(url: str, home: Home) -> str:
     """Return the URL and the installation code that the first operator needs to sign up."""
-    return f"The first operator begins at {url}/operator\nwith the code {derive_installation_code(home.secret)}"
+    return f"Create the first operator at {url}/operator\nwith the code {derive_installation_code(home.secret)}"
 
 
 async def told_if_needed(url: str, home: Home) -> str:

@@ -61,12 +61,12 @@ def build_router(prefix: str, get_operator_token: Callable[[], str]) -> APIRoute
 
 
 def _add_people_routes(router: APIRouter, demonstration: DemoSession) -> None:
-    @router.get("/people", name="people", summary="Whose role one can take", tags=["people"])
+    @router.get("/people", name="people", summary="List the demo users", tags=["people"])
     async def list_demo_people(address: ServerUrl, language: RequestLanguage) -> list[PersonShown]:
         demonstration.start_seeding(address, language)
         return [PersonShown.from_user(person, language) for person in DEMO_USERS.values()]
 
-    @router.post("/people/{handle}/sessions", summary="Log in as one of them", tags=["people"])
+    @router.post("/people/{handle}/sessions", summary="Log in as a demo user", tags=["people"])
     async def log_in(handle: str, request: Request, address: ServerUrl, language: RequestLanguage) -> Response:
         """Log in as a demo user without a password. The response is the same as for a normal login."""
         if handle not in DEMO_USERS:
@@ -82,14 +82,12 @@ def _add_people_routes(router: APIRouter, demonstration: DemoSession) -> None:
 
 
 def _add_clock_routes(router: APIRouter, demonstration: DemoSession) -> None:
-    @router.get(
-        "/clock/next", name="following", summary="What comes next: a term that ends, or a sitting", tags=["clock"]
-    )
+    @router.get("/clock/next", name="following", summary="Get the next deadline or sitting", tags=["clock"])
     async def get_next_deadline(address: ServerUrl, language: RequestLanguage) -> legal_clock.Coming | None:
         async with demonstration.operator_client(address, language) as operator:
             return await legal_clock.find_next_milestone(operator, language)
 
-    @router.post("/clock/moves", name="move", summary="Move legal time on", tags=["clock"])
+    @router.post("/clock/moves", name="move", summary="Move the legal clock forward", tags=["clock"])
     async def advance_clock(
         by: legal_clock.Move, address: ServerUrl, language: RequestLanguage
     ) -> legal_clock.LegalTime:
@@ -98,11 +96,11 @@ def _add_clock_routes(router: APIRouter, demonstration: DemoSession) -> None:
 
 
 def _add_playback_routes(router: APIRouter, demonstration: DemoSession) -> None:
-    @router.get("/cases", name="cases", summary="The worked cases of every procedure", tags=["cases"])
+    @router.get("/cases", name="cases", summary="List the worked cases of every procedure", tags=["cases"])
     async def get_worked_cases(language: RequestLanguage) -> list[CasesShown]:
         return list_worked_cases(language)
 
-    @router.get("/plays", name="plays", summary="The cases played since the start, newest first", tags=["cases"])
+    @router.get("/plays", name="plays", summary="List recent playbacks, newest first", tags=["cases"])
     async def list_playbacks(language: RequestLanguage) -> list[PlayShown]:
         return [PlayShown.from_playback(play, language) for play in demonstration.plays.recent]
 
@@ -116,21 +114,21 @@ def _add_playback_routes(router: APIRouter, demonstration: DemoSession) -> None:
             demonstration.plays.start(play, demonstration.seeded_operator_client(address, language)), language
         )
 
-    @router.get("/plays/{play}", name="one", summary="How far it is", tags=["cases"])
+    @router.get("/plays/{play}", name="one", summary="Get the progress of a playback", tags=["cases"])
     async def get_playback(play: UUID, language: RequestLanguage) -> PlayShown:
         return PlayShown.from_playback(demonstration.plays.find(play), language)
 
-    @router.post("/plays/{play}/step", summary="Do the next act now, and wait then", tags=["cases"])
+    @router.post("/plays/{play}/step", summary="Play the next action, then pause", tags=["cases"])
     async def step(play: UUID, language: RequestLanguage) -> PlayShown:
         (playback := demonstration.plays.find(play)).step()
         return PlayShown.from_playback(playback, language)
 
-    @router.post("/plays/{play}/resume", summary="Go on by itself", tags=["cases"])
+    @router.post("/plays/{play}/resume", summary="Resume automatic playback", tags=["cases"])
     async def resume(play: UUID, language: RequestLanguage) -> PlayShown:
         (playback := demonstration.plays.find(play)).resume()
         return PlayShown.from_playback(playback, language)
 
-    @router.post("/plays/{play}/stop", summary="Leave the case to whoever takes a role", tags=["cases"])
+    @router.post("/plays/{play}/stop", summary="Stop playback and leave the case open", tags=["cases"])
     async def stop(play: UUID, language: RequestLanguage) -> PlayShown:
         await (playback := demonstration.plays.find(play)).stop()
         return PlayShown.from_playback(playback, language)

@@ -106,7 +106,7 @@ def find_sample_evaluation(code: str) -> SampleEvaluation | None:
     if code in found:
         return found[code]
     if code.partition("/")[0] in acts:
-        raise UnknownCase(f"there is nothing prepared for {code}; there are: {', '.join(sorted(found))}")
+        raise UnknownCase(f"there is no sample evaluation {code}; available: {', '.join(sorted(found))}")
     return None
 
 
@@ -197,7 +197,7 @@ class EvaluationScenario:
         deadline = asyncio.get_running_loop().time() + PATIENCE
         while not (facts := await self._fetch_approval_events(evaluation)):
             if asyncio.get_running_loop().time() > deadline:
-                raise NotServing("the approval hasn't come to the service that keeps a copy of it")
+                raise NotServing("the approval event has not reached the intake service")
             await asyncio.sleep(0.02)
         last = facts[-1]
         return {name: last[name] for name in ("type", "id", "subject", "version", "data")}

@@ -47,7 +47,7 @@ class CasesShown(BaseModel):
 
     procedure: str = Field(examples=["karaganda-2019/new-business-ideas"])
     title: str
-    short: str = Field(description="As people call it")
+    short: str = Field(description="Short, everyday name of the procedure")
     provider: str
     cases: list[CaseShown]
 
@@ -105,10 +105,10 @@ class PlayShown(BaseModel):
     procedure: str
     title: str
     state: PlayState
-    by_itself: bool = Field(description="Whether it goes on without being asked for each act")
+    by_itself: bool = Field(description="Whether playback advances automatically")
     application: str | None
     number: str | None = Field(examples=["KRG/2019/000001"])
-    problem: str | None = Field(description="Why it failed")
+    problem: str | None = Field(description="Why the playback failed")
     acts: list[ActShown]
 
     @classmethod

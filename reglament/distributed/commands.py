@@ -12,7 +12,7 @@ from shared.contracts.services import Service
 app = typer.Typer(
     no_args_is_help=True,
     pretty_exceptions_enable=False,
-    help="A process of a distributed installation; its environment tells it more.",
+    help="Run one process of a distributed installation, configured by environment variables.",
 )
 
 
@@ -29,13 +29,13 @@ def topics() -> None:
 
 
 @app.command("api")
-def api(service: Annotated[UpstreamName, typer.Argument(help="Which one.")]) -> None:
+def api(service: Annotated[UpstreamName, typer.Argument(help="Name of the service, or portal.")]) -> None:
     """Serve the REST API of one service, or the portal's pages."""
     _run_process(lambda processes: processes.portal if service == PORTAL else partial(processes.api, service))
 
 
 @app.command("worker")
-def worker(service: Annotated[Service, typer.Argument(help="Which one.")]) -> None:
+def worker(service: Annotated[Service, typer.Argument(help="Name of the service.")]) -> None:
     """Run a service's background work: outbox relay, Kafka consumer, reactions and projections."""
     _run_process(lambda processes: partial(processes.worker, service))
 

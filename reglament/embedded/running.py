@@ -68,7 +68,7 @@ def run(demonstration: bool, mode: str) -> int:
         started()
         if home.demonstration and not home.has_played_sample_case:
             console.print(f"Open [bold]{url}/[/]\n", highlight=False)
-            console.print("Meanwhile a grant goes from the counter to the contract, signed by GOST:")
+            console.print("Playing a sample grant case, from the counter to a GOST-signed contract:")
             await _show_first_case(url, home, console)
         _print_welcome(console, url, home, await told_if_needed(url, home))
         await asyncio.Event().wait()
@@ -86,7 +86,7 @@ def run(demonstration: bool, mode: str) -> int:
         return _report_error(error)
     except AlreadyRunning as error:
         url, _ = home.read_serving_info() or ("", "")
-        return _report_error(NotServing(f"It runs already: open {url}/") if url else error)
+        return _report_error(NotServing(f"Reglament is already running: open {url}/") if url else error)
     except EXPECTED_ERRORS as error:
         return _report_error(error)
     console.print("Stopped.")
@@ -113,7 +113,7 @@ def demo(procedure: str, channel: str, case: str, mode: str, as_json: bool, url:
         sys.stdout.write(json.dumps(result, ensure_ascii=False) + "\n")
     mismatches = compare(result)
     for difference in mismatches:
-        sys.stderr.write(f"otherwise than worked out by hand: {difference}\n")
+        sys.stderr.write(f"differs from the expected result: {difference}\n")
     return 1 if mismatches else 0
 
 
@@ -123,7 +123,7 @@ def _select_demo(procedure: str, channel: str, case: str, console: Console) -> t
         return partial(_show_evaluation, sample, console), partial(evaluation.compare_with_expected, sample=sample)
     published, worked_case = load_worked_case(procedure, case, channel)
     if channel not in (channels := published.edition.procedure.channels):
-        raise UnknownCase(f"{procedure} isn't given by the channel {channel}, only by: {', '.join(channels)}")
+        raise UnknownCase(f"{procedure} does not support the channel {channel}; it supports: {', '.join(channels)}")
     if worked_case.channel != channel:
         raise UnknownCase(
             f"the case {case} goes by the channel {worked_case.channel}: add --channel {worked_case.channel}"
@@ -136,7 +136,7 @@ async def _run_demo_at_url(url: str, home: Home, show: DemoRunner) -> dict[str, 
     try:
         return await show(url, home)
     except (httpx.TransportError, httpx.InvalidURL) as error:
-        raise NotServing(f"nobody answers at {url}: {error}") from None
+        raise NotServing(f"cannot connect to {url}: {error}") from None
 
 
 def _run_demo_in_own_home(mode: Mode, show: DemoRunner, console: Console) -> dict[str, Any]:
@@ -217,14 +217,14 @@ def _print_welcome(console: Console, url: str, home: Home, first_operator_hint: 
     """Print the URL first, then the first-operator instructions, the demo users and the API documentation links."""
     console.print(f"Open [bold]{url}/[/]{first_operator_hint}", highlight=False)
     if home.demonstration:
-        console.print(f"\nWho acts there, each with the password [bold]{DEMO_PASSWORD}[/]:")
+        console.print(f"\nDemo users, all with the password [bold]{DEMO_PASSWORD}[/]:")
         people = Table.grid(padding=(0, 2))
         for person in OFFICIALS:
             people.add_row(f"  {person.number}", person.name, ", ".join(person.roles))
         console.print(people, highlight=False)
-    console.print(f"\nInterfaces for programs: {url}/api/intake/v1/docs", highlight=False)
+    console.print(f"\nAPI documentation: {url}/api/intake/v1/docs", highlight=False)
     console.print(f"  and the same for {', '.join(OTHER_API_NAMES)}", highlight=False)
-    console.print(f"Its state is in {home.path}. Ctrl-C stops it.", highlight=False)
+    console.print(f"Data is stored in {home.path}. Press Ctrl-C to stop.", highlight=False)
 
 
 def _parse_mode(mode: str) -> Mode:

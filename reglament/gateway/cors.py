@@ -49,6 +49,6 @@ def _normalise_origin(text: str) -> str:
         url = httpx.URL("")
     if not url.host:
         raise ConfigurationError(
-            "ORIGINS: write https://egov.example.kz, with commas between several and nothing behind a name"
+            "ORIGINS: write https://egov.example.kz, without a path; separate several sites with commas"
         )
     return f"{url.scheme}://{url.netloc.decode()}"

@@ -11,25 +11,23 @@ import typer
 
 from reglament.output import AsJson
 
-FolderArgument = Annotated[
-    Path | None, typer.Argument(help="An act's folder, or one of acts; all at hand, if left out.")
-]
-LanguageOption = Annotated[str, typer.Option(help="kk, ru or en")]
-ProcedureArgument = Annotated[str, typer.Argument(help="act/procedure, or the path of its file")]
+FolderArgument = Annotated[Path | None, typer.Argument(help="Folder of one act or of several. Default: all acts.")]
+LanguageOption = Annotated[str, typer.Option(help="Output language: kk, ru or en.")]
+ProcedureArgument = Annotated[str, typer.Argument(help="Procedure code (act/procedure), or the path of its YAML file.")]
 
 app = typer.Typer(no_args_is_help=True)
-procedures = typer.Typer(no_args_is_help=True, help="The procedures at hand.")
+procedures = typer.Typer(no_args_is_help=True, help="List, show and compare procedures.")
 
 
 @app.command()
 def due(
-    moment: Annotated[str | None, typer.Argument(help="The moment, with its offset: 2019-03-07T11:00+06:00")] = None,
+    moment: Annotated[str | None, typer.Argument(help="Start time with offset: 2019-03-07T11:00+06:00")] = None,
     term: Annotated[
-        str | None, typer.Argument(help="The term: 20m, 1h, 3wd (working days), 10d (days) or 2mo (months)")
+        str | None, typer.Argument(help="Time limit: 20m, 1h, 3wd (working days), 10d (days) or 2mo (months)")
     ] = None,
-    zone: Annotated[str | None, typer.Option(help="The zone whose working time counts: Asia/Almaty.")] = None,
-    provider: Annotated[str | None, typer.Option(help="The provider whose zone and working time count.")] = None,
-    lang: Annotated[Literal["kk", "ru", "en"], typer.Option(help="In which language it says why.")] = "en",
+    zone: Annotated[str | None, typer.Option(help="Time zone of the office. Default: Asia/Almaty.")] = None,
+    provider: Annotated[str | None, typer.Option(help="Use this provider's time zone and working hours.")] = None,
+    lang: Annotated[Literal["kk", "ru", "en"], typer.Option(help="Language of the explanation.")] = "en",
     as_json: AsJson = False,
 ) -> None:
     """Calculate a legal deadline and explain the calculation.
@@ -40,7 +38,7 @@ def due(
 
     if moment is None and sys.stdin.isatty():
         typer.echo(
-            "Type JSON lines with zone, from and term; Ctrl-D ends. `reglament due --help` tells more.", err=True
+            "Enter JSON lines with zone, from and term. Press Ctrl-D to finish. See `reglament due --help`.", err=True
         )
     questions = (
         lines.parse_arguments(moment, term, zone, provider) if moment is not None else lines.parse_lines(sys.stdin)
@@ -58,7 +56,7 @@ def due(
 def lint(
     folder: FolderArgument = None,
     covering: Annotated[
-        bool, typer.Option("--coverage", help="Which facts stand at which sub-item, both ways.")
+        bool, typer.Option("--coverage", help="Map each sub-item of the act to its data, and report gaps.")
     ] = False,
     as_json: AsJson = False,
 ) -> None:
@@ -78,10 +76,10 @@ def lint(
 
 @app.command("score")
 def score_sheet(
-    sheet: Annotated[str, typer.Argument(help="state-institutions, state-enterprises, joint-stock-companies …")],
-    facts: Annotated[Path, typer.Argument(metavar="FACTS.json", help="Facts as facts.schema.json describes them.")],
+    sheet: Annotated[str, typer.Argument(help="Part of the sheet, such as state-institutions or state-enterprises.")],
+    facts: Annotated[Path, typer.Argument(metavar="FACTS.json", help="Reported facts; see facts.schema.json.")],
     change: Annotated[
-        Path | None, typer.Option("--if", metavar="CHANGE.json", help='What would change: {"organisation", "fact"}.')
+        Path | None, typer.Option("--if", metavar="CHANGE.json", help='What-if change: {"organisation", "fact"}.')
     ] = None,
     lang: LanguageOption = "en",
     as_json: AsJson = False,

@@ -21,7 +21,7 @@ def write_new_act(folder: Path, source: str, **answers: Any) -> None:
 
 def _copy_act(folder: Path, source: str, answers: dict[str, Any]) -> None:
     if folder.exists():
-        raise InvalidArgument(f"{folder} is there already; name a new one")
+        raise InvalidArgument(f"{folder} already exists; choose a new folder")
     act, _, procedure = find_edition(source).code.partition("/")
     source_folder = find_act_folder(act)
     assert source_folder
@@ -34,7 +34,7 @@ def _copy_act(folder: Path, source: str, answers: dict[str, Any]) -> None:
     for other in takeover.also:
         find_edition(f"{act}/{other}")  # Raises an error that lists the existing procedures.
     if takeover.units and not find_edition(source).act.units:
-        raise InvalidArgument(f"{source} knows no settlements; leave --unit out")
+        raise InvalidArgument(f"{source} has no settlements; omit --unit")
     try:
         write_regional_copy(source_folder, procedure, takeover, folder)
     except OSError as error:

@@ -22,17 +22,13 @@ REQUIRED_SCOPE_BY_ROLE = {
 }
 """Roles that are useless without a body: the suffix shown in help, and the pattern that it must match."""
 ONE_TIME_CODES_PATH = f"{ACCOUNTS_PATH}/codes"
-ACCOUNT_EXISTS_PROMPT = (
-    "This person has an account already. Give it this name and these roles too, and the password if you gave one?"
-)
+ACCOUNT_EXISTS_PROMPT = "This person already has an account. Add the roles, and set the name and any password?"
 
-app = typer.Typer(no_args_is_help=True, help="Accounts of officials.")
-AccountArgument = Annotated[str, typer.Argument(help="Its id, as `account add` printed it.")]
+app = typer.Typer(no_args_is_help=True, help="Manage officials' accounts and roles.")
+AccountArgument = Annotated[str, typer.Argument(help="Account id, as printed by `account add`.")]
 RolesOption = Annotated[
     list[str],
-    typer.Option(
-        help="A role, role@provider, role@body (its id) or role@BIN@body; again and again. `account roles` lists them."
-    ),
+    typer.Option(help="ROLE, ROLE@PROVIDER, ROLE@BODY_ID or ROLE@BIN@BODY_ID. Repeatable. See `account roles`."),
 ]
 
 
@@ -51,9 +47,9 @@ def list_roles(as_json: AsJson = False) -> None:
 
 @app.command("add")
 def add_account(
-    name: Annotated[str, typer.Argument(help="As it is to be read beside what they do.")],
+    name: Annotated[str, typer.Argument(help="Full name, as shown next to the official's actions.")],
     role: RolesOption,
-    email: Annotated[str | None, typer.Option(help="Where letters about sittings go.")] = None,
+    email: Annotated[str | None, typer.Option(help="E-mail address for notices of sittings.")] = None,
     as_json: AsJson = False,
 ) -> None:
     """Create an official's account, or add roles to an existing one.
@@ -67,7 +63,7 @@ def add_account(
 
     number = typer.prompt("IIN", err=True)
     password = typer.prompt(
-        "Password of the account (none: a one-time code)",
+        "Password of the account (empty for a one-time code)",
         default="",
         show_default=False,
         hide_input=True,
@@ -104,7 +100,7 @@ def give_code(as_json: AsJson = False) -> None:
 
 
 def _format_one_time_code(code: Mapping[str, Any]) -> str:
-    return f"{code['code']}\nGood once, for {code['days']} days, on the page /password. Tell it to the account's holder alone."
+    return f"{code['code']}\nValid once, for {code['days']} days, at /password. Give it only to the account's owner."
 
 
 @app.command("revoke")
@@ -116,7 +112,7 @@ def revoke_roles(account: AccountArgument, role: RolesOption, as_json: AsJson = 
         held = {_format_grant(grant) for grant in (await client.get(f"{ACCOUNTS_PATH}/{account}"))["grants"]}
         if unknown := [text for text in map(_format_grant, grants) if text not in held]:
             raise typer.BadParameter(
-                f"the account hasn't {', '.join(unknown)}; it has: {', '.join(sorted(held)) or '–'}"
+                f"the account does not have {', '.join(unknown)}; it has: {', '.join(sorted(held)) or '–'}"
             )
         for grant in grants:
             await client.command(f"{ACCOUNTS_PATH}/{account}/revocations", grant)
@@ -164,12 +160,10 @@ def _validate_role_scopes(roles: list[str]) -> None:
     for text in roles:
         role, at, scopes = text.partition("@")
         if at and role not in _get_scope_suffixes():
-            raise typer.BadParameter(f"{role} is held for the whole installation; write {role}", param_hint="--role")
+            raise typer.BadParameter(f"{role} applies to the whole installation; write {role}", param_hint="--role")
         form, pattern = REQUIRED_SCOPE_BY_ROLE.get(role, ("", None))
         if pattern and not pattern.fullmatch(at + scopes):
-            message = (
-                f"{text} doesn't say for whom; write {role}{form}, BODY being the id of the body that is evaluated"
-            )
+            message = f"{text} lacks a valid scope; write {role}{form}, where BODY is the id of the evaluated body"
             raise typer.BadParameter(message, param_hint="--role")
 
 

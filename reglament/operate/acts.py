@@ -15,7 +15,7 @@ from reglament.output import AsJson, print_result
 ACTS_PATH = "/api/intake/v1/acts"
 DATE_FORMATS = ["%Y-%m-%d", "%d.%m.%Y"]
 DEFAULT_ZONE = "Asia/Almaty"
-NEXT_STEPS_MESSAGE = """Written in {folder}. `reglament lint {folder}` says what is still to be decided.
+NEXT_STEPS_MESSAGE = """Written in {folder}. Run `reglament lint {folder}` to see what you still need to review.
 Then publish it: on the page /acts as a ZIP archive, or with `reglament act publish {folder}`."""
 
 
@@ -29,9 +29,9 @@ def _make_pattern_parser(pattern: str, error_message: str) -> Callable[[str], st
 
 
 PREFIX_PARSER = _make_pattern_parser("[A-Z]{2,6}", "write two to six capital Latin letters, such as ABA")
-TEXT_PARSER = _make_pattern_parser(r".*\S.*", "write a text here")
+TEXT_PARSER = _make_pattern_parser(r".*\S.*", "this must not be empty")
 
-app = typer.Typer(no_args_is_help=True, help="An act of your own.")
+app = typer.Typer(no_args_is_help=True, help="Create and publish your region's own act.")
 
 
 def _prompted_option(text: str, **more: Any) -> Any:
@@ -41,39 +41,32 @@ def _prompted_option(text: str, **more: Any) -> Any:
 
 @app.command("new")
 def new_act(
-    folder: Annotated[Path, typer.Argument(help="A new one; the act is called so: abai-2027.")],
+    folder: Annotated[Path, typer.Argument(help="New folder. Its name is the act's code, such as abai-2027.")],
     source: Annotated[
-        str, typer.Option("--from", metavar="ACT/PROCEDURE", help="At hand, as `reglament procedures list` names it")
+        str, typer.Option("--from", metavar="ACT/PROCEDURE", help="Procedure to copy; see `procedures list`.")
     ],
-    name_kk: Annotated[
-        str, _prompted_option("Who provides the service, in Kazakh", parser=TEXT_PARSER, metavar="TEXT")
-    ],
-    name_ru: Annotated[
-        str, _prompted_option("Who provides the service, in Russian", parser=TEXT_PARSER, metavar="TEXT")
-    ],
-    name_en: Annotated[
-        str, _prompted_option("Who provides the service, in English", parser=TEXT_PARSER, metavar="TEXT")
-    ],
+    name_kk: Annotated[str, _prompted_option("Provider's name in Kazakh", parser=TEXT_PARSER, metavar="TEXT")],
+    name_ru: Annotated[str, _prompted_option("Provider's name in Russian", parser=TEXT_PARSER, metavar="TEXT")],
+    name_en: Annotated[str, _prompted_option("Provider's name in English", parser=TEXT_PARSER, metavar="TEXT")],
     prefix: Annotated[
-        str, _prompted_option("How numbers of applications begin, such as ABA", parser=PREFIX_PARSER, metavar="LETTERS")
+        str, _prompted_option("Prefix of application numbers, such as ABA", parser=PREFIX_PARSER, metavar="LETTERS")
     ],
     number: Annotated[str, _prompted_option("Number of the act", parser=TEXT_PARSER, metavar="TEXT")],
     adopted: Annotated[datetime, _prompted_option("Adopted on, such as 2027-01-10", formats=DATE_FORMATS)],
     registered: Annotated[
         datetime, _prompted_option("Registered with the justice authorities on", formats=DATE_FORMATS)
     ],
-    registered_as: Annotated[
-        str, _prompted_option("Registered there under the number", parser=TEXT_PARSER, metavar="TEXT")
-    ],
+    registered_as: Annotated[str, _prompted_option("Registration number", parser=TEXT_PARSER, metavar="TEXT")],
     since: Annotated[datetime, _prompted_option("First day in force", formats=DATE_FORMATS)],
     zone: Annotated[
-        str | None, typer.Option(help=f"Time zone; asked for at a terminal, else {DEFAULT_ZONE}.", show_default=False)
+        str | None,
+        typer.Option(help=f"Time zone. Prompted in a terminal, otherwise {DEFAULT_ZONE}.", show_default=False),
     ] = None,
     also: Annotated[
-        list[str] | None, typer.Option(metavar="PROCEDURE", help="Another of the same act; repeatable.")
+        list[str] | None, typer.Option(metavar="PROCEDURE", help="Also copy this procedure of the act. Repeatable.")
     ] = None,
     unit: Annotated[
-        list[str] | None, typer.Option(metavar="KK/RU/EN", help="A settlement of yours; repeatable.")
+        list[str] | None, typer.Option(metavar="KK/RU/EN", help="A settlement's name in three languages. Repeatable.")
     ] = None,
 ) -> None:
     """Create a region's own act by copying an existing one.
@@ -105,7 +98,7 @@ def publish_act(
 
     archive = act.read_bytes() if act.is_file() else pack_act(act)
     files = {"file": (f"{act.stem}.zip", archive, "application/zip")}
-    result = call_api(lambda client: client.command(ACTS_PATH, files=files), "Reading it …")
+    result = call_api(lambda client: client.command(ACTS_PATH, files=files), "Validating the act …")
     print_result(
         result,
         as_json,

@@ -9,11 +9,13 @@ from reglament.output import AsJson, print_result
 
 BODIES_PATH = "/api/commission/v1/bodies"
 
-app = typer.Typer(no_args_is_help=True, help="Bodies that decide, and their seats.")
-provider = typer.Typer(no_args_is_help=True, help="Providers, as the procedures name them.")
-BodyArgument = Annotated[str, typer.Argument(help="Its id, as `body list` shows it.")]
-AccountArgument = Annotated[str, typer.Argument(help="The person's account: its id.")]
-SeatArgument = Annotated[Literal["member", "chair", "deputy", "secretary"], typer.Argument(help="What they are there.")]
+app = typer.Typer(no_args_is_help=True, help="Manage commissions and councils and their members.")
+provider = typer.Typer(no_args_is_help=True, help="List the service providers named in the procedures.")
+BodyArgument = Annotated[str, typer.Argument(help="Body id, as shown by `body list`.")]
+AccountArgument = Annotated[str, typer.Argument(help="Id of the person's account.")]
+SeatArgument = Annotated[
+    Literal["member", "chair", "deputy", "secretary"], typer.Argument(help="The person's seat in the body.")
+]
 
 
 @provider.command("list")
@@ -25,8 +27,8 @@ def list_providers(as_json: AsJson = False) -> None:
 
 @app.command("add")
 def add_body(
-    kind: Annotated[str, typer.Argument(help="competition-commission, regional-coordination-council …")],
-    provider_code: Annotated[str, typer.Argument(help="As `provider list` shows it.")],
+    kind: Annotated[str, typer.Argument(help="Kind, such as competition-commission or regional-coordination-council.")],
+    provider_code: Annotated[str, typer.Argument(help="Provider code, as shown by `provider list`.")],
     as_json: AsJson = False,
 ) -> None:
     """Create a decision-making body for a provider, and print its id."""
@@ -39,8 +41,8 @@ def appoint(
     body_id: BodyArgument,
     account_id: AccountArgument,
     seat: SeatArgument,
-    since: Annotated[str, typer.Argument(help="The first day in the seat: 2019-11-01.")],
-    name: Annotated[str, typer.Argument(help="As it is to be read beside the protocol.")],
+    since: Annotated[str, typer.Argument(help="First day in the seat, such as 2019-11-01.")],
+    name: Annotated[str, typer.Argument(help="Full name, as shown with the protocol.")],
     as_json: AsJson = False,
 ) -> None:
     """Appoint a person as member, chair, deputy or secretary of a body from a given date."""
@@ -52,7 +54,7 @@ def relieve(
     body_id: BodyArgument,
     account_id: AccountArgument,
     seat: SeatArgument,
-    until: Annotated[str, typer.Argument(help="The first day without the seat: 2020-01-01.")],
+    until: Annotated[str, typer.Argument(help="First day without the seat, such as 2020-01-01.")],
     as_json: AsJson = False,
 ) -> None:
     """End a person's appointment to a body on a given date."""
@@ -66,7 +68,7 @@ def list_bodies(as_json: AsJson = False) -> None:
     print_result(
         rows,
         as_json,
-        lambda t: "\n".join(f"{b['id']}  {b['kind']}  {b['provider']}" for b in t) or "There is none yet.",
+        lambda t: "\n".join(f"{b['id']}  {b['kind']}  {b['provider']}" for b in t) or "There are no bodies yet.",
     )
 
 

@@ -8,7 +8,7 @@ from reglament.operate.rest import call_api, run_or_exit
 from reglament.output import AsJson, print_json
 
 app = typer.Typer(no_args_is_help=True)
-NumberArgument = Annotated[str, typer.Argument(help="The application's: KRG/2019/000001")]
+NumberArgument = Annotated[str, typer.Argument(help="Application number, such as KRG/2019/000001.")]
 
 
 @app.command("explain")

@@ -9,7 +9,7 @@ from reglament.output import AsJson, print_result
 
 CLOCK_PATH = "/api/demonstration/v1/clock"
 
-app = typer.Typer(no_args_is_help=True, help="Legal time of a demonstration.")
+app = typer.Typer(no_args_is_help=True, help="Show or set the demo's legal clock, used for deadlines.")
 
 
 @app.command("show")
@@ -20,7 +20,7 @@ def show_clock(as_json: AsJson = False) -> None:
 
 @app.command("set")
 def set_clock(
-    to: Annotated[str, typer.Argument(help="An instant with its offset: 2019-11-27T10:00+06:00.")],
+    to: Annotated[str, typer.Argument(help="New time with UTC offset, such as 2019-11-27T10:00+06:00.")],
     as_json: AsJson = False,
 ) -> None:
     """Set the demo's legal clock. It can move forwards or backwards."""

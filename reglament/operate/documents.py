@@ -19,11 +19,11 @@ ISSUER_KEY_PATTERN = re.compile(r"[0-9A-Fa-f]{64}")
 def print_papers(
     of: Annotated[
         list[str],
-        typer.Argument(help="KRG/2019/000001; or: draw ACT/PROCEDURE PAPER; or: check FILE", metavar="NUMBER"),
+        typer.Argument(help="Application number, or `draw ACT/PROCEDURE PAPER`, or `check FILE`.", metavar="NUMBER"),
     ],
-    output: Annotated[Path, typer.Option("--output", "-o", help="A folder; for a sample a file")] = Path(),
+    output: Annotated[Path, typer.Option("--output", "-o", help="Output folder, or a file for `draw`.")] = Path(),
     issuer: Annotated[
-        str | None, typer.Option(help="For check: whose paper it should be, by the key at /api/intake/v1/papers/key")
+        str | None, typer.Option(help="For `check`: the expected issuer's key, from /api/intake/v1/papers/key")
     ] = None,
 ) -> None:
     """Download a case's documents as PDF, render a sample document, or verify an issued PDF.
@@ -45,18 +45,18 @@ def print_papers(
                 raise typer.BadParameter(f"{output} can't be written: {error.strerror}") from None
         case ["draw", *_]:
             raise typer.BadParameter(
-                "name the procedure and the paper: draw karaganda-2019/new-business-ideas contract"
+                "give the procedure and the document: draw karaganda-2019/new-business-ideas contract"
             )
         case ["check", file]:
             _verify_document(Path(file), issuer)
         case ["check", *_]:
-            raise typer.BadParameter("name one file: check contract.pdf")
+            raise typer.BadParameter("give exactly one file: check contract.pdf")
         case _:
             from reglament.client.papers import fetch
 
             try:
                 print_lines(
-                    map(str, call_api(lambda client: fetch(client, " ".join(of), output), "drawing the papers"))
+                    map(str, call_api(lambda client: fetch(client, " ".join(of), output), "Rendering the documents …"))
                 )
             except OSError as error:
                 raise typer.BadParameter(f"{error.filename} can't be written: {error.strerror}") from None
@@ -67,27 +67,27 @@ def _verify_document(file: Path, issuer: str | None) -> None:
 
     if issuer is not None and not ISSUER_KEY_PATTERN.fullmatch(issuer.strip()):
         raise typer.BadParameter(
-            "--issuer takes a key: 64 digits and letters from a to f, as /api/intake/v1/papers/key tells it"
+            "--issuer takes a key: 64 hexadecimal digits, as returned by /api/intake/v1/papers/key"
         )
     try:
         key = verify_seal(content := file.read_bytes())
     except OSError as error:
         raise typer.BadParameter(f"{file} can't be read: {error.strerror}") from None
     except SealMissing:
-        problem = "It has no seal: no installation issued it, a program saved it anew, or it is older than the seals."
+        problem = "It has no seal: Reglament did not issue it, another program re-saved it, or it predates seals."
     except SealBroken:
         problem = "It was changed after it was issued."
     else:
         _verify_embedded_signatures(content)
         if issuer is None:
             typer.echo(
-                f"It is whole. Who issued it can't be told offline: ask the issuer for their key (--issuer). Its own:\n{key}"
+                f"The file is intact. To verify its issuer, get their key and pass it as --issuer. The file's key is:\n{key}"
             )
             return
         if issuer.strip().lower() == key:
-            typer.echo("It is whole, and this issuer's.")
+            typer.echo("The file is intact and comes from this issuer.")
             return
-        problem = f"It is another issuer's, whose key is\n{key}"
+        problem = f"The file comes from another issuer, whose key is\n{key}"
     typer.echo(problem)
     raise typer.Exit(EXIT_NOT_GENUINE)
 
@@ -104,7 +104,7 @@ def _verify_embedded_signatures(content: bytes) -> None:
     try:
         found = verify_embedded_signatures(content)
     except Refused as refused:
-        typer.echo(f"A signature in it doesn't hold. {problem_text(refused.code(), 'en', refused.params).title}.")
+        typer.echo(f"A signature in the file is invalid. {problem_text(refused.code(), 'en', refused.params).title}.")
         raise typer.Exit(EXIT_NOT_GENUINE) from None
     for signed, at in found.signatures:
         signer = ", ".join(filter(None, (signed.holder.name, signed.holder.organisation)))
@@ -114,4 +114,4 @@ def _verify_embedded_signatures(content: bytes) -> None:
     for authority in dict.fromkeys(signed.issuer for signed, _ in found.signatures):
         typer.echo(f"Certified by {authority.holder.name}, SHA-256 {hashlib.sha256(authority.der).hexdigest()}")
     if found.signatures and not found.covers_pages:
-        typer.echo("What they signed is the enclosed text.json, which doesn't name these pages: read it.")
+        typer.echo("The signatures cover only the attached text.json, not these pages. Read that file.")

@@ -24,9 +24,9 @@ def eds() -> None:
 
 @app.command()
 def check(
-    file: Annotated[Path | None, typer.Argument(help="eds.yaml; else the one that REGLAMENT_EDS names")] = None,
-    signed: Annotated[Path | None, typer.Option(help="Any file that you have signed")] = None,
-    signature: Annotated[Path | None, typer.Option(help="Your signature of it: CMS in a file beside it")] = None,
+    file: Annotated[Path | None, typer.Argument(help="Path of eds.yaml. Default: REGLAMENT_EDS.")] = None,
+    signed: Annotated[Path | None, typer.Option(help="Any file that you have signed.")] = None,
+    signature: Annotated[Path | None, typer.Option(help="Your detached CMS signature of that file.")] = None,
     as_json: AsJson = False,
 ) -> None:
     """Check the trusted certificate authorities and their revocation service. Exit code 1 if a check fails.
@@ -39,7 +39,7 @@ def check(
 
     path = file or Path(os.environ.get("REGLAMENT_EDS") or "eds.yaml")
     if (signed is None) != (signature is None):
-        raise typer.BadParameter("--signed and --signature go together")
+        raise typer.BadParameter("--signed and --signature must be given together")
     try:
         own_signature = (signed.read_bytes(), signature.read_bytes()) if signed and signature else None
     except OSError as error:
@@ -55,7 +55,7 @@ def check(
     lines = [f"{'✓' if v['holds'] else '✗'} {v['what']}: {v['says']}" for v in verdicts]
     if own_signature is None and verdicts[0]["holds"]:
         lines.append(
-            "– your signature: not tried; only --signed and --signature show that this authority answers for your keys"
+            "– your signature: not tested; pass --signed and --signature to check that this authority covers your keys"
         )
     print_result(verdicts, as_json, lambda _: "\n".join(lines))
     if not all(v["holds"] for v in verdicts):

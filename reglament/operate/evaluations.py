@@ -11,7 +11,7 @@ from reglament.output import AsJson, print_result
 if TYPE_CHECKING:
     from reglament.client.client import Client
 
-app = typer.Typer(no_args_is_help=True, help="Evaluations of managing state property.")
+app = typer.Typer(no_args_is_help=True, help="Work with evaluations of state property management.")
 EVALUATIONS_PATH = "/api/scoring/v1/evaluations"
 IMPORT_TIMEOUT_SECONDS = 3600.0
 
@@ -22,7 +22,7 @@ def list_evaluations(as_json: AsJson = False) -> None:
     print_result(
         call_api(fetch_all_evaluations),
         as_json,
-        lambda data: "\n".join(map(_format_evaluation, data)) or "There is none yet.",
+        lambda data: "\n".join(map(_format_evaluation, data)) or "There are no evaluations yet.",
     )
 
 
@@ -37,8 +37,8 @@ def _format_evaluation(data: dict[str, Any]) -> str:
 
 @app.command("import")
 def import_table(
-    evaluation: Annotated[str, typer.Argument(help="Its id, as `evaluation list` shows it.")],
-    table: Annotated[Path, typer.Argument(exists=True, dir_okay=False, help="XLSX or CSV, as the template has it.")],
+    evaluation: Annotated[str, typer.Argument(help="Evaluation id, as shown by `evaluation list`.")],
+    table: Annotated[Path, typer.Argument(exists=True, dir_okay=False, help="XLSX or CSV in the template's format.")],
     as_json: AsJson = False,
 ) -> None:
     """Import a table of facts into an evaluation.
@@ -62,7 +62,7 @@ def _format_import_summary(data: dict[str, Any]) -> str:
     size = f"{data['rows']} rows of {data['organisations']} organisations, {data['facts']} facts"
     if data["again"]:
         return f"{size}; imported before, nothing was changed"
-    return f"{size}; something new of {data['new']} organisations"
+    return f"{size}; new data for {data['new']} organisations"
 
 
 def _format_import_errors(problem: dict[str, Any]) -> str:

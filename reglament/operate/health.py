@@ -18,7 +18,7 @@ EXIT_CHECK_FAILED = 1
 
 @app.command()
 def verify(
-    patience: Annotated[float, typer.Option(help="Seconds that facts on their way are waited for.")] = 20.0,
+    patience: Annotated[float, typer.Option(help="Seconds to wait for events that are still in transit.")] = 20.0,
     as_json: AsJson = False,
 ) -> None:
     """Check the consistency of all stored data. Exit code 1 if a difference is found.
@@ -36,7 +36,7 @@ def verify(
     async def run_verification(client: "Client") -> dict[str, Any]:
         return await Verification(client, print_difference, patience).run()
 
-    report = call_api(run_verification, "Looking through every log …", CHECK_TIMEOUT_SECONDS)
+    report = call_api(run_verification, "Checking every event store …", CHECK_TIMEOUT_SECONDS)
     print_result(report, as_json, _format_summary)
     if not report["clean"]:
         raise typer.Exit(EXIT_CHECK_FAILED)
@@ -62,7 +62,7 @@ def check(as_json: AsJson = False) -> None:
     """Check that PostgreSQL, Kafka and this machine meet the requirements. Exit code 1 if they do not."""
     from reglament.requirements_check import check_requirements
 
-    requirements = run_or_exit(check_requirements(find_home_folder()), "Looking at the servers …")
+    requirements = run_or_exit(check_requirements(find_home_folder()), "Checking the servers …")
     lines = [f"{'✓' if need.met else '✗'} {need.server}, {need.name}: {need.says}" for need in requirements]
     print_result([asdict(need) for need in requirements], as_json, lambda _: "\n".join(lines))
     if not all(need.met for need in requirements):
@@ -71,4 +71,4 @@ def check(as_json: AsJson = False) -> None:
 
 def _format_summary(report: dict[str, Any]) -> str:
     events = ", ".join(f"{count} of {service}" for service, count in report["facts"].items())
-    return f"{len(report['differences'])} differences; public facts compared: {events}"
+    return f"{len(report['differences'])} differences; public events compared: {events}"

@@ -12,8 +12,8 @@ from shared.contracts.services import SERVICES, Service
 
 app = typer.Typer(no_args_is_help=True)
 MISSING_EVENTS_WARNING = """
-It takes no commands: its neighbours have {missing} of its facts that the backup hadn't; `reglament verify` lists them.
-Put a later backup back, or one made of the log up to the end."""
+It takes no commands: other services have {missing} of its events that the backup lacks. `reglament verify` lists them.
+Restore a later backup, or one that holds the complete event store."""
 
 
 def _parse_service_name(name: str) -> str:
@@ -25,18 +25,18 @@ def _parse_service_name(name: str) -> str:
 
 @app.command()
 def rebuild(
-    service: Annotated[Service, typer.Argument(help="Whose.")],
-    view: Annotated[str, typer.Argument(help="Its name, such as cabinet or queue.")],
+    service: Annotated[Service, typer.Argument(help="Service that owns the read model.")],
+    view: Annotated[str, typer.Argument(help="Name of the read model, such as cabinet or queue.")],
     as_json: AsJson = False,
 ) -> None:
     """Rebuild a read model from its service's events. The old one stays in use until the new one is ready."""
-    result = call_api(lambda client: client.command(f"/api/{service}/v1/views/{view}/rebuild"), "Building it anew …")
+    result = call_api(lambda client: client.command(f"/api/{service}/v1/views/{view}/rebuild"), "Rebuilding …")
     print_result(result, as_json, lambda t: f"{t['view']}: {t['rows']} rows")
 
 
 @app.command()
 def login(
-    url: Annotated[str, typer.Argument(help="Where it answers: https://reglament.example.kz")], as_json: AsJson = False
+    url: Annotated[str, typer.Argument(help="Base URL, such as https://reglament.example.kz")], as_json: AsJson = False
 ) -> None:
     """Log in to another installation with an IIN or BIN and a password. Later commands go to that installation."""
     from reglament.client.connection import log_in
@@ -57,12 +57,10 @@ def logout(as_json: AsJson = False) -> None:
 
 @app.command()
 def backup(
-    to: Annotated[Path, typer.Argument(help="A folder; an older backup there is replaced once this one is whole.")],
+    to: Annotated[Path, typer.Argument(help="Target folder. An older backup is replaced once this one is complete.")],
     service: Annotated[
         list[str] | None,
-        typer.Option(
-            "--service", parser=_parse_service_name, metavar="SERVICE", help="Only this one; again and again."
-        ),
+        typer.Option("--service", parser=_parse_service_name, metavar="SERVICE", help="Only this service. Repeatable."),
     ] = None,
     as_json: AsJson = False,
 ) -> None:
@@ -70,24 +68,24 @@ def backup(
     from reglament.storage import backup as backups
 
     files = run_or_exit(
-        backups.create_backup(find_home_folder(), to, tuple(service or SERVICES)), "Copying, while commands wait …"
+        backups.create_backup(find_home_folder(), to, tuple(service or SERVICES)), "Backing up; writes are paused …"
     )
     print_result([str(f) for f in files], as_json, "\n".join)
 
 
 @app.command()
 def restore(
-    source: Annotated[Path, typer.Argument(help="The folder that `backup` wrote.")],
-    service: Annotated[Service | None, typer.Option(help="Only this one.")] = None,
+    source: Annotated[Path, typer.Argument(help="Folder written by `reglament backup`.")],
+    service: Annotated[Service | None, typer.Option(help="Restore only this service.")] = None,
     as_json: AsJson = False,
 ) -> None:
     """Restore a full backup into a new REGLAMENT_HOME, or restore one service of a stopped installation."""
     from reglament.storage import restore as restoring
 
     if service is None:
-        names = run_or_exit(restoring.restore_all(find_home_folder(), source), "Bringing it back …")
+        names = run_or_exit(restoring.restore_all(find_home_folder(), source), "Restoring …")
         return print_result(names, as_json, lambda t: "\n".join(f"restored {name}" for name in t))
-    missing = run_or_exit(restoring.restore_service(find_home_folder(), source, service), "Bringing it back …")
+    missing = run_or_exit(restoring.restore_service(find_home_folder(), source, service), "Restoring …")
     result = {"restored": service, "missing": missing}
     return print_result(
         result, as_json, lambda t: f"restored {t['restored']}" + (MISSING_EVENTS_WARNING.format(**t) if missing else "")

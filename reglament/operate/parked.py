@@ -11,16 +11,18 @@ from shared.contracts.services import SERVICES, Service
 if TYPE_CHECKING:
     from reglament.client.client import Client
 
-ServiceArgument = Annotated[Service, typer.Argument(help="As `parked list` begins its line.")]
-ReaderOrRecordArgument = Annotated[str, typer.Argument(help="The reader of a fact, or a record's id.")]
-SubjectArgument = Annotated[str | None, typer.Argument(help="Of a fact: what it is about.")]
-EventIdArgument = Annotated[str | None, typer.Argument(help="Of a fact: its id, as `parked show` tells it.")]
-app = typer.Typer(no_args_is_help=True, help="Facts that a reader can't take up, and records that can't enter a log.")
+ServiceArgument = Annotated[Service, typer.Argument(help="Service name, the first column of `parked list`.")]
+ReaderOrRecordArgument = Annotated[
+    str, typer.Argument(help="For an event: the subscriber (READER). For a Kafka record: its id.")
+]
+SubjectArgument = Annotated[str | None, typer.Argument(help="For an event: its subject, such as the application id.")]
+EventIdArgument = Annotated[str | None, typer.Argument(help="For an event: its id, as shown by `parked show`.")]
+app = typer.Typer(no_args_is_help=True, help="Manage dead letters: events and Kafka records that failed.")
 
 
 @app.command("list")
 def list_parked(
-    waiting: Annotated[bool, typer.Option(help="Also what only waits for other facts.")] = False,
+    waiting: Annotated[bool, typer.Option(help="Include events that only wait for other events.")] = False,
     as_json: AsJson = False,
 ) -> None:
     """List the dead letters (parked events and Kafka records) of all services."""
@@ -97,5 +99,7 @@ def discard_parked(
 def _format_dead_letter(entry: dict[str, Any]) -> str:
     if entry["kind"] == "record":
         return f"{entry['service']}  record {entry['record']}  {entry['topic']}/{entry['partition']}@{entry['offset']}  {entry['reason']}"
-    reason = entry["error"] or (f"awaits {', '.join(entry['awaits'])}" if entry["awaits"] else "stands behind another")
+    reason = entry["error"] or (
+        f"awaits {', '.join(entry['awaits'])}" if entry["awaits"] else "queued behind another event"
+    )
     return f"{entry['service']}  {entry['reader']}  {entry['subject']}  {reason}  since {entry['since']}"

@@ -22,9 +22,9 @@ SUPERVISOR_TIMEOUT_SECONDS = 120.0
 
 @app.command()
 def stack(
-    brokers: Annotated[int, typer.Option(help="1, or 3 of which one may be down.")] = 1,
-    workers: Annotated[int, typer.Option(min=1, max=32, help="Workers of each service.")] = 1,
-    apis: Annotated[int, typer.Option(min=1, max=32, help="APIs of each service, and portals.")] = 1,
+    brokers: Annotated[int, typer.Option(help="Kafka brokers: 1, or 3 to survive the loss of one.")] = 1,
+    workers: Annotated[int, typer.Option(min=1, max=32, help="Worker processes per service.")] = 1,
+    apis: Annotated[int, typer.Option(min=1, max=32, help="API processes per service, and portals.")] = 1,
 ) -> None:
     """Start each service as separate processes, with PostgreSQL and Kafka, on 127.0.0.1:8000.
 
@@ -60,7 +60,7 @@ def ps(as_json: AsJson = False) -> None:
     except StackNotRunning:
         rows = []
     entries = [{name: getattr(r, name) for name in ("name", "service", "role", "pid", "port", "ready")} for r in rows]
-    print_result(entries, as_json, lambda _: "\n".join(map(_format_process, rows)) or "Nothing runs.")
+    print_result(entries, as_json, lambda _: "\n".join(map(_format_process, rows)) or "No stack is running.")
 
 
 @app.command()
@@ -75,14 +75,14 @@ def down(as_json: AsJson = False) -> None:
     except TimeoutError as error:
         typer.echo(str(error), err=True)
         raise typer.Exit(1) from None
-    print_result({}, as_json, lambda _: "Nothing runs any more.")
+    print_result({}, as_json, lambda _: "The stack is stopped.")
 
 
 @app.command()
 def scale(
-    service: Annotated[UpstreamName, typer.Argument(help="Whose.")],
-    role: Annotated[ProcessRole, typer.Argument(help="Who answers, or who does all the rest.")],
-    count: Annotated[int, typer.Argument(min=0, max=32, help="How many there are to be.")],
+    service: Annotated[UpstreamName, typer.Argument(help="Name of the service, or portal.")],
+    role: Annotated[ProcessRole, typer.Argument(help="api serves requests; worker does the background work.")],
+    count: Annotated[int, typer.Argument(min=0, max=32, help="Number of processes to run.")],
     as_json: AsJson = False,
 ) -> None:
     """Set the number of API or worker processes of a service, and wait until the change is complete."""
@@ -100,7 +100,9 @@ def scale(
 
 
 @app.command()
-def restart(name: Annotated[str, typer.Argument(help="As `reglament ps` lists it.")], as_json: AsJson = False) -> None:
+def restart(
+    name: Annotated[str, typer.Argument(help="Process name, as shown by `ps`.")], as_json: AsJson = False
+) -> None:
     """Restart one process gracefully and wait until it is ready."""
     row = next((r for r in _read_state_or_exit().processes if r.name == name), None)
     if row is None or row.role not in (*get_args(ProcessRole), "front"):
@@ -122,7 +124,7 @@ def _wait_for_state(condition: "Callable[[StackState], bool]") -> None:
     deadline = time.monotonic() + SUPERVISOR_TIMEOUT_SECONDS
     while not condition(_read_state_or_exit()):
         if time.monotonic() > deadline:
-            _exit_with_error("it isn't so yet; `reglament ps` shows what is")
+            _exit_with_error("timed out; `reglament ps` shows the current state")
         time.sleep(0.05)
 
 

@@ -99,10 +99,10 @@ def read_state(home: Path) -> StackState:
     try:
         content = json.loads((home / STATE_FILE).read_text())
     except FileNotFoundError:
-        raise StackNotRunning(f"nothing runs in {home}; start it with `reglament stack`") from None
+        raise StackNotRunning(f"no stack is running in {home}; start it with `reglament stack`") from None
     state = StackState(**{**content, "processes": [ProcessRow(**row) for row in content["processes"]]})
     if not state.is_alive:
-        raise StackNotRunning(f"what ran in {home} was killed; start it with `reglament stack`")
+        raise StackNotRunning(f"the stack in {home} was killed; start it with `reglament stack`")
     return state
 
 
@@ -136,5 +136,5 @@ def stop_stack(home: Path, seconds: float = 90) -> None:
         pid for pid, started in start_times.items() if started is not None and get_process_start_time(pid) == started
     ]:
         if time.monotonic() > deadline:
-            raise TimeoutError(f"still there: {', '.join(map(str, remaining))}")
+            raise TimeoutError(f"processes still running: {', '.join(map(str, remaining))}")
         time.sleep(0.05)

@@ -60,7 +60,7 @@ def run_stack(brokers: int, counts: Mapping[str, int]) -> int:
             servers, supervisor = _start_stack(home, url, brokers, counts, exit_stack)
             home.record_serving(url)
             console.print(f"Open [bold]{url}/[/]{asyncio.run(told_if_needed(url, home))}\n", highlight=False)
-            console.print(f"`reglament ps` lists the processes. Their state is in {home.path}. Ctrl-C stops them.")
+            console.print(f"`reglament ps` lists the processes. Data is in {home.path}. Press Ctrl-C to stop.")
             logs = LogRotator(home.path)
             while True:
                 _supervise_once(servers, supervisor)
@@ -118,7 +118,7 @@ def _start_stack(
     while not supervisor.is_ready:
         _supervise_once(servers, supervisor)
         if name := supervisor.find_failing_process(MAX_STARTUP_FAILURES):
-            raise ServerStartFailed(f"{name} doesn't start", home.path / "logs" / f"{name}.log")
+            raise ServerStartFailed(f"{name} fails to start", home.path / "logs" / f"{name}.log")
     return servers, supervisor
 
 

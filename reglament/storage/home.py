@@ -46,13 +46,13 @@ class Home:
             home = cls(home_path, kind)
             _ = home.secret, home.private_key
         except (OSError, ValueError, KeyError) as error:
-            raise HomeUnusable(f"{home_path} can't be used as an installation's home: {error}") from error
+            raise HomeUnusable(f"{home_path} can't be used as a data folder: {error}") from error
         if demonstration not in (None, kind):
             kind_name, start_hint = (
                 ("demonstration", "`run --demo`") if kind else ("real", "`run` without --demo, or DEMO=0,")
             )
             raise WrongInstallationKind(
-                f"{home_path} holds a {kind_name} installation: {start_hint} starts it; else name another REGLAMENT_HOME"
+                f"{home_path} holds a {kind_name} installation: {start_hint} starts it; or set another REGLAMENT_HOME"
             )
         return home
 

@@ -24,7 +24,7 @@ def find_home_folder() -> Path:
     try:
         return _LOCAL_HOME.absolute() if _LOCAL_HOME.exists() or _CHECKOUT_MARKER.exists() else get_data_dir()
     except RuntimeError as error:
-        raise HomeUnusable(f"name a folder with REGLAMENT_HOME: {error}") from None
+        raise HomeUnusable(f"set REGLAMENT_HOME to a data folder: {error}") from None
 
 
 def write_privately(path: Path, text: str) -> None:

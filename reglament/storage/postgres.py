@@ -21,12 +21,10 @@ def open_postgres(home: Path, new: bool = False) -> Iterator[PostgresCluster]:
         yield Settings.from_environment({"SECRETS": str(home / "secrets"), **os.environ})
         return
     if not (home / "installation.json").exists():
-        raise HomeUnusable(
-            f"{home} holds no installation, and POSTGRES_HOST names no server; `reglament run` makes one"
-        )
+        raise HomeUnusable(f"{home} holds no installation, and POSTGRES_HOST is not set; `reglament run` makes one")
     embedded = EmbeddedPostgres(home)
     if not new and not embedded.data.exists():
-        raise HomeUnusable(f"{home} holds no databases; if they lie on another server, name that by POSTGRES_HOST")
+        raise HomeUnusable(f"{home} holds no databases; if they are on another server, set POSTGRES_HOST")
     if embedded.owner_pid is not None:  # In a running stack, only the administrator needs no password.
         yield Settings.from_environment({"POSTGRES_HOST": str(embedded.socket)})
         return

@@ -60,7 +60,7 @@ async def restore_service(home: Path, folder: Path, service: str) -> int:
     commands. The old database is dropped only after the new one is complete.
     """
     if host := os.environ.get("POSTGRES_HOST"):
-        raise CannotRestore(f"a single service is put back only where the home holds the databases, not at {host}")
+        raise CannotRestore(f"a single service can be restored only on the embedded PostgreSQL, not at {host}")
     file = folder / "services" / f"{service}.dump"
     if not file.exists():
         raise CannotRestore(f"the backup holds no {service}; missing: {file}")
@@ -68,7 +68,7 @@ async def restore_service(home: Path, folder: Path, service: str) -> int:
         raise CannotRestore(f"{home} holds no installation; restore all services into it")
     postgres = EmbeddedPostgres(home)
     if pid := postgres.owner_pid:
-        raise CannotRestore(f"{home} is being served (process {pid}); stop it first")
+        raise CannotRestore(f"{home} is in use by a running installation (process {pid}); stop it first")
     with postgres:
         await stores.create_databases(postgres)
         await _replace_database(postgres, service, file)
@@ -103,7 +103,7 @@ def _find_dump_files(folder: Path) -> dict[str, Path]:
     clock = folder / "services" / "demonstration.dump"
     required = [*files.values(), *(folder / "vault" / name for name in SECRET_FILES)]
     if missing := [str(path) for path in required if not path.exists()]:
-        raise CannotRestore(f"the backup isn't whole; missing: {', '.join(missing)}")
+        raise CannotRestore(f"the backup is incomplete; missing: {', '.join(missing)}")
     return files | ({"demonstration": clock} if clock.exists() else {})
 
 
@@ -128,7 +128,7 @@ async def _drop_databases_on_failure(cluster: PostgresCluster) -> AsyncIterator[
             "select min(datname) from pg_database where datname = any($1::text[])", names
         ):
             raise CannotRestore(
-                f"the server holds {existing} already; name another server, by the backup's POSTGRES_PREFIX"
+                f"the server already has the database {existing}; use another server, with the backup's POSTGRES_PREFIX"
             )
         try:
             yield
@@ -140,7 +140,7 @@ async def _drop_databases_on_failure(cluster: PostgresCluster) -> AsyncIterator[
 
 def _require_empty_home(home: Path) -> None:
     if home.exists() and any(home.iterdir()):
-        raise CannotRestore(f"{home} holds something already; restore into a new REGLAMENT_HOME")
+        raise CannotRestore(f"{home} is not empty; restore into a new REGLAMENT_HOME")
 
 
 def require_recent_backup(vault: Path, now: datetime) -> None:
@@ -153,4 +153,4 @@ def require_recent_backup(vault: Path, now: datetime) -> None:
     days = yaml.safe_load((Path(__file__).parent / "backup.yaml").read_text())["vault_days"]["value"]
     age = now - datetime.fromisoformat(json.loads((vault / BACKUP_TIME_FILE).read_text())["at"])
     if age > timedelta(days=days):
-        raise CannotRestore(f"the vault's backup is {age.days} days old; it is good for {days}")
+        raise CannotRestore(f"the vault's backup is {age.days} days old; the limit is {days} days")

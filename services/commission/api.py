@@ -12,6 +12,6 @@ from shared.web.command_execution import Accepted
 router = APIRouter(prefix=PREFIX, tags=["bodies"])
 
 
-@router.post("/bodies/{body}/appointments", summary="Give somebody a seat from a day on")
+@router.post("/bodies/{body}/appointments", summary="Appoint a person to a seat from a given day")
 async def give_seat(body: UUID, by: ByOperator, command: Appoint) -> Accepted:
     return await by.execute(appoint, body, command)

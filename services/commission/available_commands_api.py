@@ -31,7 +31,7 @@ router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadY
 @router.get(
     "/applications/{application}/commands",
     name="of_application",
-    summary="What I may do now with this application before the body",
+    summary="Commands available to me for this application",
 )
 async def list_application_commands(
     request: Request, application: UUID, caller: AnyCaller, language: RequestLanguage
@@ -46,7 +46,7 @@ async def list_application_commands(
 @router.get(
     "/bodies/commands",
     name="of_bodies",
-    summary="What I may do about bodies",
+    summary="Commands available to me for forming bodies",
     dependencies=[Depends(negotiate_language)],
 )
 async def list_body_collection_commands(request: Request, caller: OperatorOrAuditor) -> list[CommandShown]:
@@ -58,7 +58,7 @@ async def list_body_collection_commands(request: Request, caller: OperatorOrAudi
 @router.get(
     "/bodies/{body}/commands",
     name="of_one_body",
-    summary="What I may do with this body",
+    summary="Commands available to me for this body",
     dependencies=[Depends(negotiate_language)],
 )
 async def list_body_commands(request: Request, body: UUID, caller: OperatorOrAuditor) -> list[CommandShown]:
@@ -68,7 +68,7 @@ async def list_body_commands(request: Request, body: UUID, caller: OperatorOrAud
     )
 
 
-@router.get("/sittings/{sitting}/commands", name="of_sitting", summary="What I may do now in this sitting")
+@router.get("/sittings/{sitting}/commands", name="of_sitting", summary="Commands available to me in this sitting")
 async def list_sitting_commands(
     request: Request, sitting: UUID, caller: AnyCaller, language: RequestLanguage
 ) -> list[CommandShown]:

@@ -41,7 +41,9 @@ from shared.web.language import RequestLanguage
 router = APIRouter(prefix=PREFIX, tags=["papers"])
 
 
-@router.get("/applications/{application}/papers", name="printable", summary="What I may print of it here")
+@router.get(
+    "/applications/{application}/papers", name="printable", summary="Documents of this application that I may print"
+)
 async def list_printable_documents(
     request: Request, application: UUID, caller: Annotated[Caller, Depends(allow(*Role))], language: RequestLanguage
 ) -> list[PaperListed]:

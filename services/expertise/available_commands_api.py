@@ -29,7 +29,7 @@ router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadY
 @router.get(
     "/applications/{application}/commands",
     name="of_application",
-    summary="What I may do now in the expertise of this application",
+    summary="Commands available to me in this application's expertise",
 )
 async def list_application_commands(
     request: Request, application: UUID, caller: Annotated[Caller, Depends(allow(*Role))], language: RequestLanguage

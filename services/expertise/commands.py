@@ -9,7 +9,7 @@ from shared.web.commands import BackdatableCommand, Signature, Text
 
 class NameExperts(BackdatableCommand):
     experts: tuple[UUID, ...] = Field(min_length=1, max_length=50)
-    lead: UUID = Field(description="Who of them files the conclusion")
+    lead: UUID = Field(description="The expert who files the conclusion")
 
 
 class DeclareConflict(BackdatableCommand):

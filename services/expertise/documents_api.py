@@ -37,7 +37,7 @@ Reader = Annotated[Caller, Depends(allow(*READER_ROLES))]
 router = APIRouter(prefix=PREFIX + "/applications/{application}", tags=["papers"])
 
 
-@router.get("/papers", name="printable", summary="What I may print of it here")
+@router.get("/papers", name="printable", summary="Documents of this application that I may print")
 async def list_printable_documents(
     request: Request, application: UUID, caller: Reader, language: RequestLanguage
 ) -> list[PaperListed]:
@@ -55,7 +55,7 @@ async def list_printable_documents(
     ]
 
 
-@router.get("/reports/{step}/paper", name="paper", summary="What was reported, to print", **PDF_ROUTE_OPTIONS)
+@router.get("/reports/{step}/paper", name="paper", summary="A report as a PDF", **PDF_ROUTE_OPTIONS)
 async def download_report(request: Request, application: UUID, step: str, caller: Reader) -> Response:
     work, case = await _load_for_reader(request, application, caller)
     if not can_act_for_applicant(case, caller.account, work.now):

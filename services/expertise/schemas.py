@@ -64,7 +64,7 @@ class ConclusionShown(FindingsShown):
     intact: bool
     corrects: str | None
     reason: str | None
-    eds: Evidence | None = Field(description="What proves the signature of `text`, where it was by certificate")
+    eds: Evidence | None = Field(description="Proof of the signature of `text`, if it was signed with a certificate")
 
 
 class ExpertiseShown(BaseModel):
@@ -84,7 +84,7 @@ class ExpertiseShown(BaseModel):
     project: dict[str, str]
     materials: list[str]
     criteria: list[CriterionShown]
-    since: AwareDatetime | None = Field(description="From when the term runs; absent once it is concluded")
+    since: AwareDatetime | None = Field(description="The start of the time limit; null once concluded")
     due: AwareDatetime | None
     experts: list[UUID]
     lead: UUID | None

@@ -24,7 +24,9 @@ router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadY
 
 
 @router.get(
-    "/procedures/{act}/{procedure}/commands", name="of_procedure", summary="What I may do now with this procedure"
+    "/procedures/{act}/{procedure}/commands",
+    name="of_procedure",
+    summary="List the commands available for this procedure",
 )
 async def list_procedure_commands(
     request: Request, act: str, procedure: str, caller: AnyCaller, language: RequestLanguage

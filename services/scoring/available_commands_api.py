@@ -27,7 +27,7 @@ from shared.web.language import RequestLanguage
 router = APIRouter(prefix=f"{API_PREFIX}/evaluations", tags=["commands"])
 
 
-@router.get("/commands", name="of_all", summary="What I may do about evaluations as a whole")
+@router.get("/commands", name="of_all", summary="List my available commands that concern no single evaluation")
 async def get_evaluation_collection_commands(
     request: Request, caller: Reader, language: RequestLanguage
 ) -> list[CommandShown]:
@@ -38,7 +38,7 @@ async def get_evaluation_collection_commands(
     )
 
 
-@router.get("/{evaluation}/commands", name="of_one", summary="What I may do now in this evaluation")
+@router.get("/{evaluation}/commands", name="of_one", summary="List my available commands for this evaluation")
 async def get_evaluation_commands(
     evaluation: UUID, request: Request, caller: Reader, language: RequestLanguage
 ) -> list[CommandShown]:
@@ -52,7 +52,7 @@ async def get_evaluation_commands(
 @router.get(
     "/{evaluation}/organisations/{bin}/commands",
     name="of_its_organisation",
-    summary="What I may do now about this organisation",
+    summary="List my available commands for this organisation",
 )
 async def get_organisation_commands(
     evaluation: UUID, bin: BinPath, request: Request, caller: Reader, language: RequestLanguage

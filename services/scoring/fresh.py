@@ -17,7 +17,7 @@ PROJECTIONS_CAUGHT_UP_SQL = (
     "select count(*) = cardinality($1::text[]) from cursors where name = any($1) and (tx, position) >= ($2, $3)"
 )
 FreshQuery = Annotated[
-    bool, Query(description="With all that was done before: waits 2 s at most, then says `Reglament-Behind: true`")
+    bool, Query(description="Wait up to 2 s to include all earlier writes; on timeout sets `Reglament-Behind: true`")
 ]
 
 

@@ -15,7 +15,7 @@ class Official(BaseModel):
     """An official who works on a case for its provider."""
 
     account: UUID
-    name: str = Field(description="A dash where it was erased", examples=["Ерлан Сағатов"])
+    name: str = Field(description="A dash if the name was erased", examples=["Ерлан Сағатов"])
 
 
 async def load_officials(work: UnitOfWork, accounts: Collection[UUID]) -> dict[UUID, Official]:

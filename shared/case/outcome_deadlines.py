@@ -22,7 +22,9 @@ class ByOutcome(BaseModel):
     outcome: str = Field(examples=["refused"])
     title: str = Field(examples=["a refusal"])
     due: AwareDatetime
-    why: list[str] = Field(description="Why it is due then, for people", examples=[["Term: 2 working days"]])
+    why: list[str] = Field(
+        description="Human-readable explanation of the deadline", examples=[["Term: 2 working days"]]
+    )
 
 
 def build_outcome_deadlines(case: Case, open_step: OpenStep, language: Language) -> list[ByOutcome]:

@@ -39,11 +39,11 @@ class Paper(BaseModel):
 
     code: str = Field(examples=["business-plan"])
     title: str = Field(examples=["Business plan"])
-    digest: str | None = Field(description="Its scan is read by it; none: on paper")
+    digest: str | None = Field(description="Identifies the scan for download; null if the document is only on paper")
     media_type: str | None = Field(examples=["application/pdf"])
     size: int | None = Field(description="Bytes")
     sheets: int | None
-    compared: bool = Field(description="With the original, which was given back")
+    compared: bool = Field(description="Whether the copy was compared with the original, which was returned")
 
 
 NameResolver = Callable[[str, str], Any]

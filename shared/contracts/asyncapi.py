@@ -14,23 +14,23 @@ SCHEMA_FORMAT = "application/schema+json;version=2020-12"
 TEXT = {"type": "string"}
 HEADERS = {
     "ce_specversion": {**TEXT, "const": "1.0"},
-    "ce_id": {**TEXT, "format": "uuid", "description": "The fact's id; a fact that comes twice has it twice."},
-    "ce_subject": {**TEXT, "description": "What the fact is about; the record's key."},
+    "ce_id": {**TEXT, "format": "uuid", "description": "The event's id. A redelivered event has the same id."},
+    "ce_subject": {**TEXT, "description": "The id of the event's subject. It is also the Kafka record key."},
     "ce_sequence": {
         **TEXT,
         "pattern": "^[1-9][0-9]*$",
-        "description": "Its version among its owner's facts about it: a number, which as text doesn't sort.",
+        "description": "The event's number among its publisher's events about this subject. Compare it as an integer.",
     },
     "ce_reglamentorder": {
         **TEXT,
         "pattern": "^[0-9]{10}$",
-        "description": "The same version with leading zeros: sorted as text, its owner's facts about it stand in order. "
-        "Records from before this header was sent lack it.",
+        "description": "The same number as `ce_sequence`, with leading zeros, so that it can be sorted as text. "
+        "Records published before this header was introduced do not have it.",
     },
-    "ce_time": {**TEXT, "format": "date-time", "description": "When it was recorded: system time."},
+    "ce_time": {**TEXT, "format": "date-time", "description": "When the event was recorded, in system time."},
     "content-type": {**TEXT, "const": "application/json"},
-    "traceparent": {**TEXT, "description": "W3C trace context, where the fact has one."},
-    "reglament_meta": {**TEXT, "description": "JSON: who acted, what caused it, the hash of the fact in its stream."},
+    "traceparent": {**TEXT, "description": "W3C trace context, if the event has one."},
+    "reglament_meta": {**TEXT, "description": "JSON with the actor, the cause, and the event's hash in its stream."},
 }
 
 
@@ -44,10 +44,10 @@ def asyncapi() -> dict[str, Any]:
     return {
         "asyncapi": "3.0.0",
         "info": {
-            "title": "Reglament: public facts",
+            "title": "Reglament: integration events",
             "version": "1.0.0",
-            "description": "Facts about applications, as their owners publish them. Any order, any number of times; "
-            "sorted by owner and version they say all. Personal fields are sealed.",
+            "description": "Events about applications. They may arrive in any order and more than once. "
+            "Sort them by publisher and sequence number to get the full history. Personal fields are encrypted.",
         },
         "defaultContentType": "application/json",
         "channels": {topic: _build_channel(topic, messages[topic]["name"], owner) for topic, owner in owners.items()},

@@ -75,7 +75,7 @@ class Personal(BaseModel):
 
 PaperCodes = Annotated[
     dict[str, Personal],
-    Field(description="By which the applicant's papers are found, by kind; the applicant's to know"),
+    Field(description="Secret codes for looking up the applicant's documents, by kind of document"),
 ]
 
 

@@ -123,7 +123,7 @@ class Gives(RegulationModel):
     def get_benefit(self, code: str) -> What:
         """Return a benefit that is known to exist, because it was proposed or granted under this same edition."""
         benefit = self.find_benefit(code)
-        assert benefit, f"{code} was never among what is given here"
+        assert benefit, f"{code} is not a benefit of this procedure"
         return benefit
 
 

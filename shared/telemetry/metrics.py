@@ -39,89 +39,85 @@ REQUEST_SECONDS = Histogram(
     registry=REGISTRY,
 )
 QUEUED_REQUESTS = Gauge(
-    "reglament_waiting_requests", "HTTP requests that wait until fewer are worked on", registry=REGISTRY
+    "reglament_waiting_requests", "HTTP requests that are queued for a free slot", registry=REGISTRY
 )
-SHED_REQUESTS = Counter(
-    "reglament_turned_away_requests", "HTTP requests that found no place in time", registry=REGISTRY
-)
+SHED_REQUESTS = Counter("reglament_turned_away_requests", "HTTP requests rejected by load shedding", registry=REGISTRY)
 COMMAND_OUTCOMES = Counter(
     "reglament_commands",
-    "Commands by what came of them: accepted, refused (with the reason's code), unavailable, failed",
+    "Commands by outcome: accepted, refused (with the reason's code), unavailable, failed",
     ["service", "outcome", "code"],
     registry=REGISTRY,
 )
 COMMAND_RETRIES = Counter(
     "reglament_command_retries",
-    "Commands decided again, because somebody was faster (Conflict) or the store was in trouble",
+    "Commands retried after a version conflict (Conflict) or a transient database error",
     ["service", "reason"],
     registry=REGISTRY,
 )
 APPEND_SECONDS = Histogram(
     "reglament_append_seconds",
-    "From handing a command's facts over until they are durable",
+    "Time from submitting a command's events until they are durable",
     ["service"],
     buckets=APPEND_BUCKETS,
     registry=REGISTRY,
 )
 DELIVERY_SECONDS = Histogram(
     "reglament_delivery_seconds",
-    "From recording a fact until it is in another service's log, of each batch its oldest",
+    "Time from recording an event until another service stores it, for the oldest event of each batch",
     ["service", "source"],
     buckets=DELIVERY_BUCKETS,
     registry=REGISTRY,
 )
 SUBSCRIPTION_LAG_EVENTS = Gauge(
     "reglament_follower_behind_facts",
-    "Facts of the source that a follower (view, reactions, copy, kafka) has yet to take; counted up to 10,000",
+    "Events that a subscription (view, reactions, copy, kafka) has not handled yet; counted up to 10,000",
     ["service", "source", "follower"],
     registry=REGISTRY,
 )
 SUBSCRIPTION_LAG_SECONDS = Gauge(
     "reglament_follower_behind_seconds",
-    "Age of the oldest of these facts; 0 when there is none",
+    "Age of the oldest event that a subscription has not handled yet; 0 if there is none",
     ["service", "source", "follower"],
     registry=REGISTRY,
 )
 SOURCE_LAG_SECONDS = Gauge(
     "reglament_source_behind_seconds",
-    "How long ago it was last known that everything of a source had come",
+    "Age of a source's watermark, the time up to which all its events have arrived",
     ["service", "source"],
     registry=REGISTRY,
 )
-DEAD_LETTER_EVENTS = Gauge("reglament_parked_facts", "Facts that a reader failed on", ["service"], registry=REGISTRY)
-DEFERRED_EVENTS = Gauge("reglament_waiting_facts", "Facts that wait for others to come", ["service"], registry=REGISTRY)
+DEAD_LETTER_EVENTS = Gauge("reglament_parked_facts", "Dead-lettered events", ["service"], registry=REGISTRY)
+DEFERRED_EVENTS = Gauge("reglament_waiting_facts", "Events that wait for other events", ["service"], registry=REGISTRY)
 DEAD_LETTER_RECORDS = Gauge(
-    "reglament_parked_records", "Records that couldn't enter the log", ["service"], registry=REGISTRY
+    "reglament_parked_records", "Kafka records that could not be stored as events", ["service"], registry=REGISTRY
 )
 MISSING_EVENTS = Gauge(
     "reglament_missing_facts",
-    "Own facts that neighbours have and this log lacks since it was restored",
+    "Own events that were lost by a restore and that other services still have",
     ["service"],
     registry=REGISTRY,
 )
 OLDEST_TRANSACTION_SECONDS = Gauge(
     "reglament_oldest_transaction_seconds",
-    "For how long an open writing transaction has hidden from all readers what was committed after it began",
+    "How long an open writing transaction has been hiding later commits from all subscriptions",
     ["service"],
     registry=REGISTRY,
 )
 OVERDUE_STEPS = Gauge(
-    "reglament_overdue_steps", "Open steps whose term is over", ["service", "escalated"], registry=REGISTRY
+    "reglament_overdue_steps", "Open steps past their deadline", ["service", "escalated"], registry=REGISTRY
 )
-OPEN_SOCKETS = Gauge("reglament_sockets", "Open sockets that tell of changes", ["service"], registry=REGISTRY)
+OPEN_SOCKETS = Gauge("reglament_sockets", "Open live-update WebSockets", ["service"], registry=REGISTRY)
 SENT_FRAMES = Counter("reglament_frames", "States sent to live cabinets", ["service"], registry=REGISTRY)
-MAIL_ATTEMPTS = Counter(
-    "reglament_mails", "E-mails attempted, by what came of it", ["service", "outcome"], registry=REGISTRY
-)
+MAIL_ATTEMPTS = Counter("reglament_mails", "E-mails attempted, by outcome", ["service", "outcome"], registry=REGISTRY)
 LOOP_FAILURES = Counter(
     "reglament_loop_failures",
-    "Loops, and within them relay and receiver, that ended by an error and were begun again",
+    "Restarts after an error of background loops, including the outbox relay and the receiver",
     ["service", "loop"],
     registry=REGISTRY,
 )
 GAUGES_REFRESHED_AT = Gauge(
     "reglament_measured_timestamp_seconds",
-    "When the database was last asked for the gauges, as Unix time",
+    "When the gauges were last refreshed from the database, as Unix time",
     ["service"],
     registry=REGISTRY,
 )

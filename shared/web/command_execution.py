@@ -16,9 +16,11 @@ from shared.web.access import WrongRole
 class Accepted(BaseModel):
     """The command took effect, either now or when it was first sent with this Idempotency-Key."""
 
-    id: str = Field(description="What it was about or made", examples=["0f8fad5b-d9cb-469f-a165-70867728950e"])
+    id: str = Field(
+        description="Id of the affected or created resource", examples=["0f8fad5b-d9cb-469f-a165-70867728950e"]
+    )
     after: str = Field(
-        description="Token of the last public fact written, taken by the cabinet as `?after=`. Empty: nothing was published",
+        description="Token of the last event published; pass it to reads as `?after=`. Empty if nothing was published",
         examples=["intake:0f8fad5b-d9cb-469f-a165-70867728950e@3"],
     )
 

@@ -40,7 +40,7 @@ Signature = Annotated[
     Field(
         max_length=100_000,
         pattern=r"^[\w+/=\s-]+$",
-        description="CMS beside the text, as NCALayer gives it or in base 64",
+        description="A detached CMS signature, as NCALayer returns it or in base64",
         json_schema_extra={"format": "signature"},
     ),
 ]
@@ -64,7 +64,7 @@ class Command(BaseModel):
 class BackdatableCommand(Command):
     """A command that may state an earlier legal time, for something that was first done on paper."""
 
-    at: Instant | None = Field(None, description="Legal instant; now unless stated, never later than now")
+    at: Instant | None = Field(None, description="When it legally happened. Defaults to now; must not be in the future")
 
     def resolve_time(self, work: UnitOfWork) -> datetime:
         """Return the stated time, or the current legal time if none was stated. Raises InTheFuture."""

@@ -30,7 +30,7 @@ class PaperListed(BaseModel):
 
     kind: str = Field(examples=["contract"])
     title: str = Field(examples=["шарт"])
-    href: str = Field(description="Where it is, as PDF; a list of payments as XLSX")
+    href: str = Field(description="The URL of the PDF, or of the XLSX for a payment list")
 
 
 class PaperKey(BaseModel):
@@ -43,8 +43,8 @@ class PaperChecked(BaseModel):
     """The result of checking whether a file is an unchanged document from this installation."""
 
     found: Literal["genuine", "changed", "of-others", "without-seal"] = Field(
-        description="`genuine`: issued here, and not a byte changed since; `of-others`: by another installation;"
-        " `without-seal`: by none, or before there were seals, or a program saved it anew"
+        description="`genuine`: issued here and unchanged; `of-others`: issued by another installation;"
+        " `without-seal`: issued by none, issued before seals existed, or saved again by another program"
     )
 
 

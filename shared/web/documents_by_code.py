@@ -44,7 +44,7 @@ class SignatureShown(BaseModel):
     """The name of a person who signed a document, and when they signed."""
 
     name: str = Field(examples=["Гүлнар Омарова"])
-    at: str = Field(description="The day and the hour, in words")
+    at: str = Field(description="The date and time, as text")
 
 
 @published_as("shared__web__papers_by_code__PaperShown")
@@ -54,7 +54,7 @@ class PaperShown(BaseModel):
     kind: str = Field(examples=["contract"])
     title: str = Field(examples=["шарт"])
     number: str | None = Field(examples=["KRG/2019/000001"])
-    provider: str = Field(description="Who gave it out")
+    provider: str = Field(description="The provider that issued it")
     drawn: date
     signed: list[SignatureShown]
 
@@ -79,7 +79,7 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
             request, work, int(rendering_number or 1) if issued.file else None, *location_parts
         ), issued
 
-    @router.get("", name="show", summary="Which paper has this code")
+    @router.get("", name="show", summary="Look up a document by its verification code")
     async def describe_document_by_code(request: Request, code: str, language: RequestLanguage) -> PaperShown:
         """Return a summary of the document with this code.
 
@@ -98,7 +98,9 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
             ],
         )
 
-    @router.get("/file", name="read", summary="The paper with this code, as it stands now", **PDF_ROUTE_OPTIONS)
+    @router.get(
+        "/file", name="read", summary="Download the current PDF of the document with this code", **PDF_ROUTE_OPTIONS
+    )
     async def download_document_by_code(request: Request, code: str) -> Response:
         document, issued = await find_document(request, code)
         return await serve_pdf(

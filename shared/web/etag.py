@@ -24,7 +24,7 @@ async def parse_if_match(
     if_match: Annotated[
         str | None,
         Header(
-            description='Optional: the version decided on, such as "7", as ETag gave it; or several',
+            description='Optional: one or more expected versions, such as "7", as returned in ETag',
             json_schema_extra={"pattern": IF_MATCH_PATTERN},
         ),
     ] = None,

@@ -100,7 +100,7 @@ async def without_a_socket() -> None:
 def describe_websocket(first_message: type[BaseModel], *frames: type[BaseModel]) -> dict[str, Any]:
     """Return the `openapi_extra` for a WebSocket route that receives `first_message` and sends `frames`."""
     schemas = [{"$ref": f"#/components/schemas/{frame.__name__}"} for frame in frames]
-    description = f"A WebSocket from here on. It hears {first_message.__name__} first, and Renewed later"
+    description = f"Switches to WebSocket. The client sends {first_message.__name__} first, and Renewed later"
     return {
         "responses": {
             "101": {"description": description, "content": {"application/json": {"schema": {"oneOf": schemas}}}}

@@ -21,27 +21,27 @@ SCHEMA_REF_TEMPLATE = "#/components/schemas/{model}"
 STRING_SCHEMA = {"type": "string"}
 RESPONSE_HEADERS: dict[str, dict[str, Any]] = {
     LEGAL_TIME_HEADER: {
-        "description": "Legal time when it was answered. An installation for trying things out has a clock of its own",
+        "description": "The legal time of the response. A demo installation has its own clock",
         "schema": {"type": "string", "format": "date-time"},
     },
     "X-Correlation-Id": {
-        "description": "Names this request in the log",
+        "description": "Identifies this request in the logs",
         "schema": {"type": "string", "format": "uuid"},
     },
-    "ETag": {"description": 'The version shown, such as "7", as If-Match takes it', "schema": STRING_SCHEMA},
+    "ETag": {"description": 'The version of the record, such as "7", for use in If-Match', "schema": STRING_SCHEMA},
     "Content-Language": {
-        "description": "The language of what is said to people",
+        "description": "The language of the human-readable texts",
         "schema": {"type": "string", "enum": ["kk", "ru", "en"]},
     },
-    BEHIND_HEADER: {"description": "`true`: what `after` names isn't in the answer yet", "schema": {"const": "true"}},
-    "Retry-After": {"description": "Seconds after which it makes sense to ask again", "schema": {"type": "integer"}},
-    "WWW-Authenticate": {"description": "With 401: what to log in by", "schema": STRING_SCHEMA},
-    "Allow": {"description": "With 405: the methods that this address takes", "schema": STRING_SCHEMA},
+    BEHIND_HEADER: {"description": "The response does not include the `after` event yet", "schema": {"const": "true"}},
+    "Retry-After": {"description": "Seconds to wait before retrying", "schema": {"type": "integer"}},
+    "WWW-Authenticate": {"description": "With 401: the authentication scheme", "schema": STRING_SCHEMA},
+    "Allow": {"description": "With 405: the methods that this URL accepts", "schema": STRING_SCHEMA},
 }
 PROBLEM_HEADERS = ("Content-Language", "Retry-After")
 PROBLEM_DESCRIPTIONS = {
     "4XX": "Refused: the problem says why and what to do",
-    "5XX": "Our fault, or the store doesn't answer",
+    "5XX": "A server error, or the database is unavailable",
 }
 
 
@@ -128,7 +128,7 @@ def _add_responses(
         response["headers"] = _build_header_refs(names)
     if DRY_RUN_HEADER.lower() in parameter_names:
         responses["204"] = {
-            "description": "It was only tried, and would be taken",
+            "description": "Dry run: the command would be accepted",
             "headers": _build_header_refs(common_headers),
         }
     for status, description in PROBLEM_DESCRIPTIONS.items():

@@ -33,9 +33,9 @@ class FieldProblem(BaseModel):
     place: Literal["body", "query", "path", "header", "cookie"] = Field(serialization_alias="in")
     pointer: str = Field(description="JSON pointer to the value within that place", examples=["/applicant/iin"])
     what: str = Field(description="What is wrong")
-    how: str = Field(description="How to mend it")
-    code: str | None = Field(default=None, description="The reason, where it has a code of its own")
-    title: str | None = Field(default=None, description="Of a cell in a table: the heading of its column")
+    how: str = Field(description="How to fix it")
+    code: str | None = Field(default=None, description="The error code, if the error has its own")
+    title: str | None = Field(default=None, description="For a table cell, the heading of its column")
 
 
 class Problem(BaseModel):
@@ -47,12 +47,12 @@ class Problem(BaseModel):
     title: str
     status: int
     detail: str | None = None
-    code: str = Field(description="Stable name of the reason, for programs")
+    code: str = Field(description="A stable error code for programs")
     fix: str = Field(description="What to do about it")
-    errors: list[FieldProblem] | None = Field(default=None, description="The wrong fields, each with its place")
+    errors: list[FieldProblem] | None = Field(default=None, description="The invalid fields, each with its location")
     paragraph: str | None = Field(default=None, description="Act and paragraph that the rule comes from")
-    correlation: str | None = Field(default=None, description="Names this request in the log")
-    text: str | None = Field(default=None, description="What is to be signed, byte for byte in UTF-8")
+    correlation: str | None = Field(default=None, description="Identifies this request in the logs")
+    text: str | None = Field(default=None, description="The text to sign, byte for byte in UTF-8")
     bin: str | None = Field(default=None, description="The organisation for which it is to be signed")
 
 

@@ -59,8 +59,8 @@ class ReadYourWrites:
         after: Annotated[
             str | None,
             Query(
-                description="`after` of a command's answer: waits 2 s at most, then says `Reglament-Behind: true`,"
-                " or, where there is nothing yet, answers 404 with `Retry-After`"
+                description="The `after` token of a command's response. Waits up to 2 s, then sets `Reglament-Behind: true`,"
+                " or, if there is nothing to return yet, responds 404 with `Retry-After`"
             ),
         ] = None,
     ) -> None:

@@ -106,7 +106,7 @@ def _build_probe_router(prefix: str) -> APIRouter:
     router = APIRouter(prefix=prefix, tags=["service"], dependencies=[Depends(allow_anyone)])
     not_ready: dict[int | str, dict[str, Any]] = {503: {"model": Ready, "description": "Not ready"}}
     router.get("/health", summary="Is the process alive?")(_health)
-    router.get("/ready", summary="Can it do its work?", responses=not_ready)(_ready)
+    router.get("/ready", summary="Is the service ready?", responses=not_ready)(_ready)
     return router
 
 

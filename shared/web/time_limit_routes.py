@@ -52,9 +52,9 @@ class ExtendTerm(TimeLimitChange):
 def build_time_limit_router(prefix: str) -> APIRouter:
     """Build the router that suspends, resumes and extends cases, for a service that can have custody of them."""
     router = APIRouter(prefix=f"{prefix}/applications/{{application}}", tags=["terms"])
-    router.post("/suspension", summary="Suspend the case until an instant")(suspend)
-    router.post("/resumption", summary="Let a suspended case go on before the instant stated")(resume)
-    router.post("/extensions", summary="Give an open action a longer term")(extend)
+    router.post("/suspension", summary="Suspend the case until a given time")(suspend)
+    router.post("/resumption", summary="Resume a suspended case early")(resume)
+    router.post("/extensions", summary="Extend the time limit of an open action")(extend)
     return router
 
 

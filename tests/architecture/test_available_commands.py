@@ -19,17 +19,17 @@ from tests.architecture.test_services import APPS
 
 UNLISTED_COMMANDS = {
     r"\w+/v1/(parked|records|views)/.*": "the operator's page lists them with the service's state",
-    r"intake/v1/(sessions.*|accounts/claims)": "who logs in or out does nothing in a case",
-    r"intake/v1/(accounts/(me|passwords|codes).*|accounts/{account}/(revocations|password)|persons.*)": "no page gives them",
-    r"intake/v1/installation/operator": "a new installation opens with it",
-    r"intake/v1/accounts/searches": "it looks somebody up and changes nothing",
-    r"intake/v1/executors/.*": "about people, not about a case: the head says who is away",
-    r"intake/v1/((applications/{application}|drafts/{draft})/)?documents": "a part of forms: they say where scans go",
-    r"intake/v1/applications/searches": "it changes nothing: what is searched for only mustn't stand in an address",
-    r"intake/v1/acts(/checks)?": "an act comes as an archive, on a page of its own",
-    r"intake/v1/papers/checks": "for whoever was handed a paper, on a page of its own",
+    r"intake/v1/(sessions.*|accounts/claims)": "logging in or out is not part of a case",
+    r"intake/v1/(accounts/(me|passwords|codes).*|accounts/{account}/(revocations|password)|persons.*)": "no page lists them",
+    r"intake/v1/installation/operator": "it is the start page of a new installation",
+    r"intake/v1/accounts/searches": "it is a search and changes nothing",
+    r"intake/v1/executors/.*": "the head records absences, which are not part of a case",
+    r"intake/v1/((applications/{application}|drafts/{draft})/)?documents": "forms name this URL for uploading scans",
+    r"intake/v1/applications/searches": "it is a POST only to keep the search text out of URLs",
+    r"intake/v1/acts(/checks)?": "an act is uploaded as an archive, on its own page",
+    r"intake/v1/papers/checks": "documents are verified on their own public page",
     r"scoring/v1/evaluations(/{evaluation}/organisations/{bin})?": "pages open a whole year, and report by a row of the table",
-    r"scoring/v1/.*/effects": "it asks what would be, and changes nothing",
+    r"scoring/v1/.*/effects": "it is a what-if query and changes nothing",
 }
 """Path patterns of commands that are never listed as available, each with the reason."""
 PREFILLED_FIELDS = {"procedure", "digest", "party", "papers", "role", "password", "must_be_new", "seat"}

@@ -17,18 +17,18 @@ from shared.web.commands import Command
 from tests.architecture.sources import ROOT, Source, list_services, list_sources
 
 FILE_ROLES = {
-    "access": "who may: roles, their dependencies, what somebody may see",
+    "access": "authorisation: roles, their dependencies, what a caller may read",
     "api": "routes",
-    "commands": "what a command brings: its models",
+    "commands": "request models of commands",
     "domain": "rules: aggregates and what they decide",
     "handlers": "load, decide, save",
-    "main": "the service, wired",
-    "available_commands": "which commands somebody is offered",
-    "publish": "private facts to public ones",
-    "reactions": "what follows when others' facts come",
-    "refusals": "why something is refused",
-    "schemas": "what a reader sees: its models, and how they are made",
-    "projections": "a read model's table, fold and queries",
+    "main": "wiring of the service",
+    "available_commands": "which commands are available to a caller",
+    "publish": "mapping of domain events to integration events",
+    "reactions": "reactions to other services' events",
+    "refusals": "business errors",
+    "schemas": "response schemas and the functions that build them",
+    "projections": "a read model's table, projection and queries",
 }
 """The standard file names in a service, and what each holds. Rules that need several files use domain names instead."""
 

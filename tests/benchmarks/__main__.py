@@ -57,9 +57,9 @@ def main() -> int:
 
 def _parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m tests.benchmarks")
-    parser.add_argument("--only", default="", help=f"some of {','.join(BENCHMARK_NAMES)}")
-    parser.add_argument("--beside", default="", help="a commit whose files are measured too, where a row can")
-    parser.add_argument("--quick", action="store_true", help="a few minutes: shows that everything works")
+    parser.add_argument("--only", default="", help=f"comma-separated subset of {','.join(BENCHMARK_NAMES)}")
+    parser.add_argument("--beside", default="", help="an earlier commit to compare with, where supported")
+    parser.add_argument("--quick", action="store_true", help="smoke test of a few minutes; saves no results")
     return parser.parse_args()
 
 

@@ -30,11 +30,11 @@ async def take_screenshots(folder: Path, languages: list[Language], name_filter:
 
 def main() -> None:
     parser = argparse.ArgumentParser(
-        prog="python -m tests.browser.shots", description="Pictures of every kind of page."
+        prog="python -m tests.browser.shots", description="Take a screenshot of every kind of page."
     )
     parser.add_argument("folder", type=Path)
-    parser.add_argument("--language", choices=LANGUAGES, action="append", help="else all three")
-    parser.add_argument("--only", default="", help="pages whose name has this in it")
+    parser.add_argument("--language", choices=LANGUAGES, action="append", help="default: all three")
+    parser.add_argument("--only", default="", help="only pages whose name contains this text")
     arguments = parser.parse_args()
     arguments.folder.mkdir(parents=True, exist_ok=True)
     with TemporaryDirectory(prefix="reglament-shots-") as home:

@@ -83,9 +83,9 @@ class TestCheckCommand:
     @pytest.mark.parametrize(
         ("file", "issuer", "status", "message"),
         [
-            (sealed_pdf, None, 0, "can't be told offline"),
-            (sealed_pdf, INSTALLATION_SECRET, 0, "whole, and this issuer's"),
-            (sealed_pdf, FORGER_SECRET, 1, "another issuer's"),
+            (sealed_pdf, None, 0, "To verify its issuer"),
+            (sealed_pdf, INSTALLATION_SECRET, 0, "intact and comes from this issuer"),
+            (sealed_pdf, FORGER_SECRET, 1, "comes from another issuer"),
             (unsealed_pdf, None, 1, "no seal"),
             (lambda: sealed_pdf().replace(b"PT", b"TP"), INSTALLATION_SECRET, 1, "was changed"),
         ],

@@ -76,9 +76,7 @@ def test_unsigned_document_has_no_signature_sheet():
     assert render_with_signatures(document)[0] == render_with_signatures(document)[1]
 
 
-@pytest.mark.parametrize(
-    ("text", "code", "message"), [(TEXT, 0, "doesn't name these pages"), ("Шарт № 2", 1, "doesn't hold")]
-)
+@pytest.mark.parametrize(("text", "code", "message"), [(TEXT, 0, "not these pages"), ("Шарт № 2", 1, "is invalid")])
 async def test_signature_copied_from_another_document_is_detected(tmp_path: Path, text: str, code: int, message: str):
     centre = FakeAuthority("rsa")
     evidence = Personal(

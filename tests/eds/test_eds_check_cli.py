@@ -94,7 +94,7 @@ def test_eds_check_reports_an_expired_issuer_and_a_web_page_at_the_ocsp_url(tmp_
     assert output[1:] == [
         "✗ ЕСКІ: its certificate holds only from 01.01.2015 to 01.01.2020",
         "✗ revocation: what answers at `ocsp` is no authority",
-        "– your signature: not tried; only --signed and --signature show that this authority answers for your keys",
+        "– your signature: not tested; pass --signed and --signature to check that this authority covers your keys",
     ]
 
 

@@ -32,7 +32,7 @@ class TestRunningSystem:
             other.start()
         for other in (elsewhere, on_its_port):
             assert await other.wait_for_exit() == 2
-            assert other.read_output() == f"It runs already: open {system.url}/\n"
+            assert other.read_output() == f"Reglament is already running: open {system.url}/\n"
         await system.wait_until_ready()
         assert await system.stop(signal.SIGINT) == 0
         assert system.read_output().endswith("Stopped.\n")

@@ -45,7 +45,7 @@ class TestEveryHistory:
             other = [o.term for o in action.other_terms if o.outcome.outcome == step.outcome]
             term = other[0] if other else action.term
             if term is None:
-                assert action.until, "what has no term is due on a day that the case names"
+                assert action.until, "an action without a time limit must have a due day"
                 continue
             assert step.since is not None
             assert compute_deadline(step.since, term, days).at == step.due

@@ -165,7 +165,7 @@ class CommandCheckingDriver(CaseDriver):
             await self.stage.get_client(handle), self.application, path.split("/")[2]
         )
         if not any(c["href"] == path and c["blocked"] is None for c in available):
-            self.problems.append(f"{handle} isn't offered {path}, but has to do it")
+            self.problems.append(f"{handle} has to do {path}, but it is not offered")
         return await super().send_command(handle, path, body, **options)
 
     async def wait_for_automatic_steps(self, after: str) -> Json:

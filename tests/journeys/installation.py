@@ -159,7 +159,7 @@ class Installation:
             len({await self._get_processed_event_ids(self.system.nodes[service], subject) for service in CASE_SERVICES})
             > 1
         ):
-            assert _loop_time() < deadline, "facts stay on their way"
+            assert _loop_time() < deadline, "the events did not reach every service in time"
             await asyncio.sleep(0.005)
 
     async def _get_processed_event_ids(self, node: Node, subject: str) -> tuple[UUID, ...]:

@@ -115,10 +115,10 @@ def test_copy_has_no_announced_calls(tmp_path: Path) -> None:
         ("abai-2027", {"unit": "Ақсуат\nақсуат"}, "Line 2. List each settlement once"),
         ("abai-2027", {"unit": "Ақсуат, Қарауыл"}, "Line 1. List each settlement once"),
         ("abai-2027", {"also": "none"}, "no procedure karaganda-2019/none"),
-        ("abai-2027", {"unit": "Ақсуат"}, "knows no settlements; leave --unit out"),
+        ("abai-2027", {"unit": "Ақсуат"}, "has no settlements; omit --unit"),
         ("Абай 2027", {}, "the folder's name, which is the act's code"),
         (f"{__file__}/abai-2027", {}, "can't be written: Not a directory"),
-        (".", {}, "is there already; name a new one"),
+        (".", {}, "already exists; choose a new folder"),
     ],
 )
 def test_invalid_options_are_reported_and_nothing_is_written(

@@ -101,7 +101,7 @@ async def test_backup_and_restore_work_on_a_managed_server(
 ) -> None:
     await stores.prepare_databases(settings, True, PASSWORDS)
     home = Home.open(tmp_path / "home", demonstration=True).path
-    with pytest.raises(HomeUnusable, match="name that by POSTGRES_HOST"):
+    with pytest.raises(HomeUnusable, match="set POSTGRES_HOST"):
         await create_backup(home, tmp_path / "kept")
     for name, value in {
         **MANAGED_ENVIRONMENT,
@@ -110,7 +110,7 @@ async def test_backup_and_restore_work_on_a_managed_server(
     }.items():
         monkeypatch.setenv(name, value)
     assert len(await create_backup(home, tmp_path / "kept")) == len(stores.DATABASES)
-    with pytest.raises(CannotRestore, match="holds grants_reglament_commission already"):
+    with pytest.raises(CannotRestore, match="already has the database grants_reglament_commission"):
         await restore_all(tmp_path / "anew", tmp_path / "kept")
     admin = await asyncpg.connect(settings.dsn("postgres"))
     for name in stores.DATABASES:

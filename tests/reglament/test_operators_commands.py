@@ -273,7 +273,7 @@ class TestBackupAndRestore:
     async def test_restore_refuses_to_overwrite_an_installation(self, demo: RunningDemo, tmp_path: Path) -> None:
         result = demo.run("restore", str(tmp_path))
         assert result.returncode == 2
-        assert "holds something already" in result.stderr
+        assert "is not empty" in result.stderr
 
     async def test_restore_with_a_missing_dump_leaves_nothing_behind(self, demo: RunningDemo, tmp_path: Path) -> None:
         demo.run("backup", str(tmp_path / "kept"))
@@ -299,7 +299,7 @@ class TestBackupAndRestore:
         (tmp_path / "kept" / "vault" / "taken.json").write_text('{"at": "2019-12-02T10:00:00+00:00"}')
         result = demo.run("restore", str(tmp_path / "kept"), home=tmp_path / "anew")
         assert result.returncode == 2
-        assert "good for 30" in result.stderr
+        assert "the limit is 30 days" in result.stderr
         assert not (tmp_path / "anew").exists()
 
 

@@ -21,7 +21,7 @@ class Appoint(Command):
     since: date = Field(description="First day in the seat", examples=["2019-11-01"])
     name: Text | None = Field(
         None,
-        description="As it is to be read beside the protocol; as their account has it, if left out",
+        description="The name to show beside the protocol; defaults to the name on the account",
         examples=["А. Сериков"],
     )
 

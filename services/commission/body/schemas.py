@@ -24,7 +24,7 @@ class BodyShown(BaseModel):
     id: UUID
     kind: str = Field(examples=["competition-commission"])
     provider: str = Field(examples=["karaganda-region"])
-    title: Names | None = Field(description="What the procedures call it")
+    title: Names | None = Field(description="The body's title in the procedures")
     provider_title: Names | None
     seats: list[TenureShown]
     today: Composition

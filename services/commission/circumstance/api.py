@@ -26,9 +26,7 @@ router = APIRouter(prefix=PREFIX + "/payments/{provider}/circumstances", tags=["
 entitlement_router = APIRouter(prefix=PREFIX + "/entitlements/{entitlement}", tags=["entitlements"])
 
 
-@router.post(
-    "", name="tell", status_code=201, summary="Tell that somebody died, or left: all that they are given stops"
-)
+@router.post("", name="tell", status_code=201, summary="Record that a person died or left, and stop all their benefits")
 async def report_circumstance(provider: str, request: Request, by: ByExecutor, command: TellCircumstance) -> Accepted:
     entry = registry.RegistryEntry(iin=command.number, since=command.since)
     return await by.execute(handlers.record_circumstances, request.app.state.secret, provider, command.ground, [entry])
@@ -38,7 +36,7 @@ async def report_circumstance(provider: str, request: Request, by: ByExecutor, c
     "/tables",
     name="tell_all",
     status_code=201,
-    summary="The same of all in a registry's table",
+    summary="Record circumstances from a table",
     dependencies=[Depends(UPLOAD_SLOTS)],
 )
 async def import_registry(
@@ -54,7 +52,7 @@ async def import_registry(
         return build_cell_errors_response(request, WrongRegistry(problems=len(wrong.checked.problems)), wrong)  # type: ignore[return-value]
 
 
-@router.post("/lifted", status_code=201, summary="Tell that it was a mistake, or is so no longer")
+@router.post("/lifted", status_code=201, summary="Lift a circumstance that was a mistake or no longer applies")
 async def lift(provider: str, request: Request, by: ByExecutor, command: LiftCircumstance) -> Accepted:
     return await by.execute(handlers.lift_circumstance, request.app.state.secret, provider, command)
 
@@ -62,7 +60,7 @@ async def lift(provider: str, request: Request, by: ByExecutor, command: LiftCir
 @router.get(
     "/template.xlsx",
     name="empty_table",
-    summary="An empty table to fill in",
+    summary="An empty registry table to fill in",
     response_class=Response,
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )

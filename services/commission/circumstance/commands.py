@@ -22,5 +22,5 @@ class TellCircumstance(Command):
 class LiftCircumstance(Command):
     number: IinOrBin
     ground: GroundCode
-    why: Literal["mistaken", "no-longer-so"] = Field(description="Only after a mistake what was stopped goes on")
+    why: Literal["mistaken", "no-longer-so"] = Field(description="Stopped payments resume only after a mistake")
     reason: Text

@@ -25,7 +25,7 @@ class ContractShown(BaseModel):
     text: str
     digest: str
     signatures: list[SignatureShown]
-    says: list[Said] = Field(description="What it says, for people")
+    says: list[Said] = Field(description="Human-readable summary of the contract")
     missing: list[str] = Field(description="Parties that haven't signed", examples=[["applicant"]])
     state: Literal["open", "in-force", "declined", "closed"]
     version: int

@@ -43,19 +43,17 @@ async def refuse(application: UUID, by: ByOfficial, command: RefuseService) -> A
     return await by.execute(handlers.refuse, application, command, by.document_press)
 
 
-@router.post("/corrections/grant", status_code=201, summary="Grant in the place of a slip, until the applicant is told")
+@router.post("/corrections/grant", status_code=201, summary="Correct a decision to a grant, before notification")
 async def grant_instead(application: UUID, by: ByOfficial, command: GrantInstead) -> Accepted:
     return await by.execute(handlers.grant, application, command, by.document_press)
 
 
-@router.post(
-    "/corrections/refusal", status_code=201, summary="Refuse in the place of a slip, until the applicant is told"
-)
+@router.post("/corrections/refusal", status_code=201, summary="Correct a decision to a refusal, before notification")
 async def refuse_instead(application: UUID, by: ByOfficial, command: RefuseInstead) -> Accepted:
     return await by.execute(handlers.refuse, application, command, by.document_press)
 
 
-@router.get("/paper", name="paper", summary="What was determined, to print", **PDF_ROUTE_OPTIONS)
+@router.get("/paper", name="paper", summary="The decision or refusal as a PDF", **PDF_ROUTE_OPTIONS)
 async def download_decision(application: UUID, request: Request, caller: Reader) -> Response:
     work = await begin_read_work(request, caller)
     case = await load_case(work, application)

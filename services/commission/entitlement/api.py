@@ -26,17 +26,19 @@ from shared.web.command_request import CommandRequest, begin_read_work, command_
 router = APIRouter(prefix=PREFIX + "/budgets/{provider}/{year}", tags=["budgets"])
 entitlement_router = APIRouter(prefix=PREFIX + "/entitlements/{entitlement}", tags=["entitlements"])
 ByExecutor = Annotated[CommandRequest, command_from(Role.EXECUTOR)]
-EntitlementId = Annotated[UUID, Path(description="The application; of somebody on a list as `ShareChanged` names it")]
+EntitlementId = Annotated[
+    UUID, Path(description="The application id or, for a person on a list, the id in `ShareChanged`")
+]
 Year = Annotated[int, Path(ge=2000, le=2098)]
 Reader = Annotated[Caller, Depends(allow(*PROVIDER_ROLES, Role.AUDITOR))]
 
 
-@router.put("", summary="Set what a provider can give in a year")
+@router.put("", summary="Set a provider's budget for a year")
 async def set_budget(provider: str, year: Year, by: ByHead, command: SetBudget) -> Accepted:
     return await by.execute(handlers.set_budget, provider, year, command)
 
 
-@router.get("", name="budget", summary="What a provider can give in a year, and what is left")
+@router.get("", name="budget", summary="A provider's budget for a year and the remaining amount")
 async def get_budget(provider: str, year: Year, request: Request, caller: Reader) -> BudgetShown:
     require_provider_official(caller, provider, *PROVIDER_ROLES)
     return build_budget_response(
@@ -44,7 +46,7 @@ async def get_budget(provider: str, year: Year, request: Request, caller: Reader
     )
 
 
-@entitlement_router.post("/payments", status_code=201, summary="Record that all that is due was paid")
+@entitlement_router.post("/payments", status_code=201, summary="Record that all due payments were made")
 async def pay(entitlement: EntitlementId, by: ByExecutor, command: RecordPayment) -> Accepted:
     return await by.execute(payment_handlers.record_payment, entitlement, command)
 
@@ -61,13 +63,11 @@ async def record_repayment(entitlement: EntitlementId, by: ByExecutor, command: 
     return await by.execute(payment_handlers.record_repayment, entitlement, command)
 
 
-@entitlement_router.post(
-    "/returns/undone", status_code=201, summary="Take back the last return, which was entered wrongly"
-)
+@entitlement_router.post("/returns/undone", status_code=201, summary="Undo the last repayment, which was a mistake")
 async def undo_return(entitlement: EntitlementId, by: ByExecutor, command: UndoReturn) -> Accepted:
     return await by.execute(payment_handlers.undo_repayment, entitlement, command)
 
 
-@entitlement_router.put("/account", name="name_account", summary="Say into which account it is paid")
+@entitlement_router.put("/account", name="name_account", summary="Set the recipient's bank account")
 async def set_bank_account(entitlement: EntitlementId, by: ByExecutor, command: NameAccount) -> Accepted:
     return await by.execute(payment_handlers.set_bank_account, entitlement, command)

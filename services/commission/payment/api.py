@@ -36,7 +36,7 @@ AWAIT_ENTITLEMENTS_PROJECTION = [Depends(ReadYourWrites("entitlements"))]
 CursorOffset = Annotated[int, Field(ge=0, lt=2**31)]
 
 
-@router.get("/payments", name="mine", summary="Which of the providers that I work for pay, and what is due")
+@router.get("/payments", name="mine", summary="My providers that pay benefits, with the amounts due")
 async def list_my_payers(request: Request, caller: Reader, language: RequestLanguage) -> list[PayerShown]:
     work = await begin_read_work(request, caller)
     served = [
@@ -50,7 +50,7 @@ async def list_my_payers(request: Request, caller: Reader, language: RequestLang
 @router.get(
     "/payments/{provider}",
     name="payments",
-    summary="What is due, the budgets, and the pay lists",
+    summary="Amounts due, budgets and pay lists",
     dependencies=AWAIT_ENTITLEMENTS_PROJECTION,
 )
 async def get_payments_overview(
@@ -64,7 +64,7 @@ async def get_payments_overview(
 @router.get(
     "/payments/{provider}/entitlements",
     name="entitlements",
-    summary="Who is due, stopped, or owes",
+    summary="Due, stopped or overpaid entitlements",
     dependencies=AWAIT_ENTITLEMENTS_PROJECTION,
 )
 async def list_entitlements(
@@ -88,9 +88,7 @@ async def list_entitlements(
     return Page(items=items, next=encode_cursor(skip + limit) if len(keys) > limit else None)
 
 
-@router.get(
-    "/entitlements/{entitlement}", name="one_entitlement", summary="What somebody was granted, and how it stands"
-)
+@router.get("/entitlements/{entitlement}", name="one_entitlement", summary="An entitlement and its payment status")
 async def get_entitlement(
     entitlement: EntitlementId, request: Request, caller: Reader, language: RequestLanguage
 ) -> EntitlementShown:
@@ -102,7 +100,7 @@ async def get_entitlement(
 
 
 @router.post(
-    "/payments/{provider}/pay-lists", name="draw", status_code=201, summary="Pay all that is due, by one pay list"
+    "/payments/{provider}/pay-lists", name="draw", status_code=201, summary="Pay everything due with one pay list"
 )
 async def create_pay_list(provider: str, by: ByExecutor, command: DrawPayList) -> Accepted:
     return await by.execute(handlers.issue_pay_list, provider, command)

@@ -19,7 +19,7 @@ router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=AWAIT_ENTITLEM
 
 
 @router.get(
-    "/payments/{provider}/commands", name="of_payments", summary="What I may do now about this provider's payments"
+    "/payments/{provider}/commands", name="of_payments", summary="Commands available to me for this provider's payments"
 )
 async def list_payment_commands(
     provider: str, request: Request, caller: Reader, language: RequestLanguage
@@ -35,7 +35,9 @@ async def list_payment_commands(
 
 
 @router.get(
-    "/entitlements/{entitlement}/commands", name="of_one_entitlement", summary="What I may do now with this entitlement"
+    "/entitlements/{entitlement}/commands",
+    name="of_one_entitlement",
+    summary="Commands available to me for this entitlement",
 )
 async def list_entitlement_commands(
     entitlement: EntitlementId, request: Request, caller: Reader, language: RequestLanguage

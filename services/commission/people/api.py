@@ -22,7 +22,7 @@ from shared.web.openapi import describe_file_response
 router = APIRouter(prefix=PREFIX + "/lists/{application}", tags=["lists"])
 
 
-@router.post("/payment", status_code=201, summary="Pay the list, which settles the table for the bank")
+@router.post("/payment", status_code=201, summary="Pay the list and finalise its table for the bank")
 async def pay(
     application: UUID, by: Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)], command: PayList
 ) -> Accepted:
@@ -30,7 +30,7 @@ async def pay(
 
 
 @router.post(
-    "/sent-back", name="send_back", status_code=201, summary="Record that the bank sent somebody's payment back"
+    "/sent-back", name="send_back", status_code=201, summary="Record that the bank sent back a person's payment"
 )
 async def record_bank_return(
     application: UUID, request: Request, by: ByExecutor, command: RecordShareSentBack
@@ -41,7 +41,7 @@ async def record_bank_return(
 @router.get(
     "/pay-list.xlsx",
     name="pay_list",
-    summary="Who is to be paid how much",
+    summary="The table of payees and sums",
     response_class=Response,
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )

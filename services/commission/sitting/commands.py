@@ -19,7 +19,7 @@ class ConveneSitting(BackdatableCommand):
 
 
 class PostponeSitting(Command):
-    starts_at: Instant | None = Field(None, description="The new date; none: the agenda is emptied")
+    starts_at: Instant | None = Field(None, description="The new date; null empties the agenda")
     reason: Text
 
 
@@ -36,7 +36,7 @@ class MoveItem(Command):
 
 
 class CallRoll(BackdatableCommand):
-    present: tuple[UUID, ...] = Field(max_length=1000, description="Members who are there")
+    present: tuple[UUID, ...] = Field(max_length=1000, description="The members who are present")
 
 
 class Recuse(Command):
@@ -63,7 +63,7 @@ class Vote(Command):
 class CloseVote(BackdatableCommand):
     reasons: Text = Field(description="Why the grant is given or not")
     silent: tuple[UUID, ...] = Field((), max_length=1000, description="Present and not voting: counted as abstaining")
-    conclusion: Digest | None = Field(None, description="The version voted on, where a later one has come since")
+    conclusion: Digest | None = Field(None, description="The version voted on, if a later one has arrived since")
 
 
 class DrawProtocol(BackdatableCommand):
@@ -89,7 +89,9 @@ class ApproveProtocol(BackdatableCommand):
 class CorrectRollCall(Command):
     present: tuple[UUID, ...] = Field(max_length=1000, description="Members who were there")
     reason: Text
-    reasons: dict[UUID, Text] = Field({}, description="New reasons, by application, where an outcome turns round")
+    reasons: dict[UUID, Text] = Field(
+        {}, description="New reasons, by application, if the correction reverses an outcome"
+    )
 
 
 class CorrectNote(Command):
@@ -101,7 +103,7 @@ class CorrectVote(Command):
     member: UUID
     choice: Choice
     reason: Text
-    reasons: Text | None = Field(None, description="New reasons, when the outcome turns round")
+    reasons: Text | None = Field(None, description="New reasons, if the correction reverses the outcome")
 
 
 class CorrectReasons(Command):

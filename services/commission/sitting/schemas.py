@@ -58,17 +58,15 @@ class ItemShown(BaseModel):
 
     application: UUID
     number: str | None = Field(examples=["KRG/2019/000001"])
-    title: str | None = Field(description="What the project is called", examples=["Наубайхана"])
-    amount: str | None = Field(description="What is asked for, in tenge", examples=["3000000.00"])
+    title: str | None = Field(description="The project's title", examples=["Наубайхана"])
+    amount: str | None = Field(description="The requested amount in tenge", examples=["3000000.00"])
     state: ItemState = Field(description="ahead, voting, granted, refused, or as `off`")
     state_name: str = Field(examples=["Дауыс беру жүріп жатыр"])
     voters: list[UUID] = Field(description="Who may vote on it: present, and not recused")
     off: str | None
     recused: dict[UUID, PersonalText]
     note: PersonalText
-    proposed: str | None = Field(
-        description="What is to be given, where the procedure gives something", examples=["60 АЕК"]
-    )
+    proposed: str | None = Field(description="The proposed benefit, if the procedure grants one", examples=["60 АЕК"])
     discussed_at: AwareDatetime | None
     votes: dict[UUID, Choice]
     count: Count | None
@@ -95,10 +93,8 @@ class SittingShown(BaseModel):
     present: list[UUID] | None
     quorum: bool | None
     state_name: str = Field(examples=["Өтіп жатыр"])
-    title: str | None = Field(description="What the body is called", examples=["Конкурстық комиссия"])
-    names: dict[UUID, PersonalText] = Field(
-        description="What all those are called who are named here by their accounts"
-    )
+    title: str | None = Field(description="The body's title", examples=["Конкурстық комиссия"])
+    names: dict[UUID, PersonalText] = Field(description="The names for the account ids in this response")
     items: list[ItemShown]
     version: int
 
@@ -145,7 +141,7 @@ class ConclusionShown(BaseModel):
     digest: str
     recommended: bool
     points: dict[str, int]
-    words: str | None = Field(description="Absent once they were erased")
+    words: str | None = Field(description="The experts' text; null after erasure")
     reason: str | None = Field(description="Why there is a later version")
     seen: bool
     later: bool

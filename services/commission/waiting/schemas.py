@@ -26,10 +26,10 @@ class Waiting(BaseModel):
     It covers all of its `applications`. A queue entry for one of them with the same `kind` and `part` is the same task.
     """
 
-    application: UUID = Field(description="The most urgent of `applications`: `number` and `about` are its")
+    application: UUID = Field(description="The most urgent of `applications`; `number` and `about` describe it")
     applications: list[UUID]
     number: str = Field(examples=["KRG/2019/000001"])
-    about: str | None = Field(description="What the project is called", examples=["Наубайхана"])
+    about: str | None = Field(description="The project's title", examples=["Наубайхана"])
     procedure: Procedure
     action: str
     title: str = Field(description="What there is to do", examples=["Дауыс беру"])
@@ -41,7 +41,7 @@ class Waiting(BaseModel):
     paragraph: str | None
     since: AwareDatetime | None
     due: AwareDatetime | None = Field(
-        description="When a sitting begins that the caller is to come to; else the term's end"
+        description="The start of the sitting that the caller must attend, otherwise the deadline"
     )
     overdue: bool
     sitting: UUID | None

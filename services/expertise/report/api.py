@@ -15,28 +15,28 @@ from shared.web.command_request import CommandRequest, command_from
 router = APIRouter(prefix=PREFIX + "/applications/{application}", tags=["reports"])
 
 
-@router.post("/reports", name="file", status_code=201, summary="Report what was found")
+@router.post("/reports", name="file", status_code=201, summary="File a report with findings")
 async def file_report(
     application: UUID, by: Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)], command: FileReport
 ) -> Accepted:
     return await by.execute(handlers.file_report, application, command, by.document_press)
 
 
-@router.post("/passed-papers", status_code=201, summary="Pass the papers on to whoever is next")
+@router.post("/passed-papers", status_code=201, summary="Pass the documents on to the next office")
 async def pass_on(
     application: UUID, by: Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)], command: PassOn
 ) -> Accepted:
     return await by.execute(handlers.pass_on, application, command)
 
 
-@router.post("/inquiries", status_code=201, summary="Say whether another body has to be asked for a missing paper")
+@router.post("/inquiries", status_code=201, summary="Record whether a missing document was requested elsewhere")
 async def inquire(
     application: UUID, by: Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)], command: Inquire
 ) -> Accepted:
     return await by.execute(handlers.inquire, application, command)
 
 
-@router.post("/income", status_code=201, summary="Work out the household's income per head")
+@router.post("/income", status_code=201, summary="Calculate the household's income per head")
 async def compute_income(
     application: UUID, by: Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)], command: ComputeIncome
 ) -> Accepted:
@@ -50,9 +50,7 @@ async def correct_report(
     return await by.execute(corrections.correct_report, application, command, by.document_press)
 
 
-@router.post(
-    "/income/corrections", status_code=201, summary="Work out the income anew, until the application is decided"
-)
+@router.post("/income/corrections", status_code=201, summary="Recalculate the income, until the application is decided")
 async def correct_income(
     application: UUID, by: Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)], command: CorrectIncome
 ) -> Accepted:

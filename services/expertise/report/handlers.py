@@ -62,7 +62,7 @@ async def assess_household_income(
 ) -> tuple[Finding, Income]:
     """Compare the household's income with the threshold in force at `at`. Raises IncomesMissing or MissingFigure."""
     means, members = case.procedure.means, len(list_household_names(case))
-    assert means, "lint refuses a procedure that computes an income and doesn't say how it is judged"
+    assert means, "lint rejects a procedure that computes an income but defines no threshold"
     if command.incomes.keys() != set(map(str, range(members))):
         raise IncomesMissing(members=members)
     base_figure = get_figure(

@@ -19,12 +19,12 @@ async def record_absence(executor: UUID, by: ByHead, command: commands.RecordAbs
     return await by.execute(handlers.record_absence, executor, command)
 
 
-@router.post("/return", name="back", summary="Record that an executor is back earlier")
+@router.post("/return", name="back", summary="Record that an executor returned earlier than planned")
 async def end_absence_early(executor: UUID, by: ByHead, command: commands.RecordReturn) -> Accepted:
     return await by.execute(handlers.record_return, executor, command)
 
 
-@router.get("/absences", name="absences", summary="When this executor is or was away")
+@router.get("/absences", name="absences", summary="List an executor's absences")
 async def list_absences(request: Request, executor: UUID, provider: str, caller: HeadCaller) -> list[AbsenceShown]:
     caller.require_provider_role(Role.HEAD, provider=provider)
     aggregate = await (await get_node(request).begin_work()).find(Absences, Absences.create_id(executor, provider))

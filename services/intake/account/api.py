@@ -54,7 +54,9 @@ async def log_in(request: Request, command: commands.LogIn) -> Session:
     return await get_authenticator(request).log_in(await get_node(request).begin_work(), command, device)
 
 
-@router.get("/sessions/ways", name="ways", summary="How one can log in here", dependencies=[Depends(allow_anyone)])
+@router.get(
+    "/sessions/ways", name="ways", summary="List the available login methods", dependencies=[Depends(allow_anyone)]
+)
 async def list_login_methods(request: Request) -> list[LoginMethod]:
     return ["password", "certificate"] if request.app.state.notary.trust.issuers else ["password"]
 
@@ -62,7 +64,7 @@ async def list_login_methods(request: Request) -> list[LoginMethod]:
 @router.post(
     "/sessions/challenges",
     name="challenge",
-    summary="What to sign to log in by certificate",
+    summary="Get the challenge text to sign for a certificate login",
     dependencies=[Depends(allow_anyone), Depends(no_key_needed)],
 )
 async def create_login_challenge(request: Request) -> ChallengeShown:
@@ -72,7 +74,7 @@ async def create_login_challenge(request: Request) -> ChallengeShown:
 
 @router.post(
     "/sessions/certificate",
-    summary="Log in by certificate; who has no account gets one",
+    summary="Log in by certificate, opening an account if there is none",
     dependencies=[Depends(allow_anyone), Depends(no_key_needed), LOGIN_CONCURRENCY_LIMIT],
 )
 async def log_in_by_certificate(
@@ -95,7 +97,9 @@ async def log_in_by_certificate(
 
 
 @router.post(
-    "/sessions/renewals", summary="Have the next token", dependencies=[Depends(allow_anyone), Depends(no_key_needed)]
+    "/sessions/renewals",
+    summary="Refresh the access token",
+    dependencies=[Depends(allow_anyone), Depends(no_key_needed)],
 )
 async def renew(request: Request, command: commands.Renew) -> Session:
     """Exchange a refresh token (`renewal`) for a new access token and the next refresh token.
@@ -106,7 +110,7 @@ async def renew(request: Request, command: commands.Renew) -> Session:
     return await get_authenticator(request).renew(await get_node(request).begin_work(), command)
 
 
-@router.get("/sessions", name="my_sessions", summary="The caller's own sessions, the last used first")
+@router.get("/sessions", name="my_sessions", summary="List the caller's sessions, most recently used first")
 async def list_my_sessions(request: Request, caller: AnyCaller, language: RequestLanguage) -> list[SessionShown]:
     work = await get_node(request).begin_work()
     return await sessions.list_active(
@@ -182,7 +186,7 @@ async def _perform_with_attempt_limit(
 @router.get(
     "/installation",
     name="installation",
-    summary="Whether somebody runs this installation by now",
+    summary="Check if the installation has an operator yet",
     dependencies=[Depends(allow_anyone)],
 )
 async def get_installation_state(request: Request) -> InstallationShown:
@@ -208,14 +212,14 @@ async def become_operator(
     return await _perform_with_attempt_limit(request, key, command.number, handler)
 
 
-@router.get("/accounts/me", name="me", summary="The caller's own account")
+@router.get("/accounts/me", name="me", summary="Get the caller's own account")
 async def get_my_account(request: Request, caller: AnyCaller) -> AccountShown:
     return build_account_response(
         await accounts.load_by_id(await get_node(request).begin_work(), caller.account), is_own=True
     )
 
 
-@router.post("/accounts/me/contact", summary="Say where letters to oneself go")
+@router.post("/accounts/me/contact", summary="Set the caller's email address and language")
 async def give_my_contact(by: ByAnyCaller, command: commands.GiveContact) -> Accepted:
     return await by.execute(handlers.set_contact, by.actor_context.account, command)
 
@@ -233,12 +237,12 @@ async def change_my_password(request: Request, by: ByAnyCaller, command: command
     return accepted
 
 
-@router.post("/accounts", status_code=201, summary="Open an account, or add to one")
+@router.post("/accounts", status_code=201, summary="Open an account, or update an existing one")
 async def open_account(request: Request, by: ByOperator, command: commands.OpenAccount) -> Accepted:
     return await by.execute(handlers.open_account, get_installation_secret(request), command)
 
 
-@router.post("/accounts/codes", status_code=201, summary="Give somebody a one-time code to choose a password with")
+@router.post("/accounts/codes", status_code=201, summary="Issue a one-time code for setting a password")
 async def give_password_code(request: Request, by: ByOperator, command: commands.GivePasswordCode) -> PasswordCodeShown:
     secret = get_installation_secret(request)
     accepted = await by.execute(handlers.issue_password_code, secret, command)
@@ -262,12 +266,12 @@ async def grant(account: UUID, by: ByOperator, command: Grant) -> Accepted:
     return await by.execute(handlers.grant_role, account, command)
 
 
-@router.post("/accounts/{account}/revocations", summary="Take a role away; tokens given out run on to their end")
+@router.post("/accounts/{account}/revocations", summary="Revoke a role; issued tokens stay valid until they expire")
 async def revoke(account: UUID, by: ByOperator, command: Grant) -> Accepted:
     return await by.execute(handlers.revoke_role, account, command)
 
 
-@router.post("/accounts/{account}/contact", summary="Say where letters to an official go")
+@router.post("/accounts/{account}/contact", summary="Set an official's email address and language")
 async def give_contact(account: UUID, by: ByOperator, command: commands.GiveContact) -> Accepted:
     return await by.execute(handlers.set_contact, account, command)
 
@@ -277,7 +281,7 @@ async def set_password(account: UUID, by: ByOperator, command: commands.SetPassw
     return await by.execute(handlers.set_password, account, command)
 
 
-@router.post("/persons/{account}/erasure", summary="Erase a person for ever")
+@router.post("/persons/{account}/erasure", summary="Permanently erase a person's data")
 async def erase(request: Request, account: UUID, by: ByOperatorNoDryRun) -> Accepted:
     """Close the account and delete the person's encryption key.
 
@@ -289,7 +293,7 @@ async def erase(request: Request, account: UUID, by: ByOperatorNoDryRun) -> Acce
     return await by.execute(erasure.publish_erasure, account)
 
 
-@router.get("/people", name="people", summary="Who holds a role for a provider, by name")
+@router.get("/people", name="people", summary="List the holders of a role at a provider, sorted by name")
 async def list_role_holders(
     request: Request, role: Role, provider: str, caller: Annotated[Caller, Depends(allow(*ASSIGNING_ROLES))]
 ) -> list[Option]:

@@ -15,7 +15,7 @@ IinOrBin = Annotated[
     str,
     AfterValidator(parse_iin),
     Field(
-        description="IIN or BIN, whose last digit checks the others",
+        description="IIN or BIN, with a check digit at the end",
         json_schema_extra={"pattern": TWELVE_DIGITS_PATTERN},
         examples=["900101300017"],
     ),
@@ -74,7 +74,7 @@ class LogInByCertificate(Command):
 
 
 class Renew(Command):
-    renewal: str = Field(max_length=200, description="The one that came with the last token")
+    renewal: str = Field(max_length=200, description="The refresh token that came with the last access token")
 
 
 class OpenAccount(Command):
@@ -82,11 +82,11 @@ class OpenAccount(Command):
 
     number: IinOrBin
     name: Name
-    language: Language | None = Field(None, description="None: as before; of a new account Kazakh")
-    email: Email | None = Field(None, description="Where letters about sittings go")
+    language: Language | None = Field(None, description="If null, unchanged; Kazakh for a new account")
+    email: Email | None = Field(None, description="Address for emails about sittings")
     password: Password | None = None
     grants: tuple[Grant, ...] = Field((), examples=[[{"role": "executor", "provider": "karaganda-region"}]])
-    must_be_new: bool = Field(False, description="Change nothing where this number has an account")
+    must_be_new: bool = Field(False, description="Refuse if this IIN or BIN already has an account")
 
 
 class ClaimAccount(Command):
@@ -116,8 +116,8 @@ class BecomeOperator(Command):
 class GiveCodeAtTheCounter(Command):
     """Issue a one-time code to an applicant or representative who has no password yet or has forgotten it."""
 
-    identity_seen: bool = Field(description="The clerk has seen who it is")
-    representative: bool = Field(False, description="To the representative, not to the applicant")
+    identity_seen: bool = Field(description="The clerk has checked the person's identity")
+    representative: bool = Field(False, description="Issue the code to the representative, not the applicant")
 
 
 class GiveFirstCode(Command):
@@ -127,7 +127,7 @@ class GiveFirstCode(Command):
 
     number: IinOrBin
     name: Name
-    identity_seen: bool = Field(description="The clerk has seen who it is")
+    identity_seen: bool = Field(description="The clerk has checked the person's identity")
 
 
 class ChoosePassword(Command):

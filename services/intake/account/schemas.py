@@ -23,7 +23,7 @@ class AccountShown(BaseModel):
     language: Language
     email: str | None
     grants: tuple[Grant, ...]
-    has_password: bool = Field(description="Without one they log in by certificate alone")
+    has_password: bool = Field(description="If false, the user can log in only by certificate")
     claimed: bool
     erased: bool
 
@@ -35,7 +35,7 @@ class Session(BaseModel):
     expires_at: AwareDatetime
     account: UUID
     renewal: str = Field(
-        description="Secret. Gives the next token, once, at `/sessions/renewals`",
+        description="Refresh token; keep it secret. Exchange it once at `/sessions/renewals`",
         examples=["0f8fad5b-d9cb-469f-a165-70867728950e.0.pYvN3…"],
     )
 
@@ -43,31 +43,31 @@ class Session(BaseModel):
 class ChallengeShown(BaseModel):
     """The challenge text that a user signs to log in by certificate."""
 
-    text: str = Field(description="Good once, for two minutes", examples=['{"at":"2026-03-02T09:00:00Z","log-in":"…"}'])
+    text: str = Field(description="Valid once, for 2 minutes", examples=['{"at":"2026-03-02T09:00:00Z","log-in":"…"}'])
 
 
 class SessionShown(BaseModel):
     """One of the caller's login sessions. Times are in system time."""
 
     id: UUID
-    since: AwareDatetime = Field(description="When the log-in was")
-    used: AwareDatetime = Field(description="When it last gave a token")
-    device: str = Field(description="Where from, in the caller's language", examples=["Android phone, Chrome"])
-    current: bool = Field(description="Whether this request was made in it")
+    since: AwareDatetime = Field(description="When the user logged in")
+    used: AwareDatetime = Field(description="When the session last issued a token")
+    device: str = Field(description="Device and browser, in the caller's language", examples=["Android phone, Chrome"])
+    current: bool = Field(description="Whether this request belongs to the session")
 
 
 class InstallationShown(BaseModel):
     """Whether the installation has an operator and officials yet."""
 
-    operated: bool = Field(description="There was an operator: the code that was printed at its start is good no more")
-    staffed: bool = Field(description="Somebody was given an office here")
+    operated: bool = Field(description="An operator was created, so the installation code is no longer valid")
+    staffed: bool = Field(description="An official role has been granted")
 
 
 class PasswordCodeShown(BaseModel):
     """A one-time code for setting a password. Give it only to the account's holder."""
 
     code: str = Field(examples=["7K3QD-M0XRT-9AB"])
-    days: int = Field(description="How long it is good, once; the next one ends it", examples=[7])
+    days: int = Field(description="Days of validity; a newer code cancels it", examples=[7])
 
 
 class Option(BaseModel):

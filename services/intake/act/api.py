@@ -29,7 +29,7 @@ router = APIRouter(prefix=PREFIX, tags=["acts"])
 
 @router.post(
     "/acts/checks",
-    summary="Whether an act could be published, and what is still to be decided about it",
+    summary="Validate an act and list its open questions, without publishing it",
     dependencies=[ACT_PARSING_CONCURRENCY_LIMIT, Depends(allow(Role.OPERATOR)), Depends(no_key_needed)],
 )
 async def check(file: UploadFile, language: RequestLanguage) -> ActChecked:
@@ -38,10 +38,7 @@ async def check(file: UploadFile, language: RequestLanguage) -> ActChecked:
 
 
 @router.post(
-    "/acts",
-    status_code=201,
-    summary="Publish an act: all of it, or nothing",
-    dependencies=[ACT_PARSING_CONCURRENCY_LIMIT],
+    "/acts", status_code=201, summary="Publish an act atomically", dependencies=[ACT_PARSING_CONCURRENCY_LIMIT]
 )
 async def publish(file: UploadFile, by: ByOperator, language: RequestLanguage) -> ActAccepted:
     """Publish an act from a ZIP archive of its folder.
@@ -54,7 +51,7 @@ async def publish(file: UploadFile, by: ByOperator, language: RequestLanguage) -
     return ActAccepted(**accepted.model_dump(), **build_check_response(act, language).model_dump())
 
 
-@router.get("/acts", summary="Every act, with what is still to be decided about it")
+@router.get("/acts", summary="List all acts with their open questions")
 async def list_acts(request: Request, _: OperatorCaller, language: RequestLanguage) -> list[ActShown]:
     return await list_act_responses(await get_node(request).begin_work(), language)
 
@@ -62,7 +59,7 @@ async def list_acts(request: Request, _: OperatorCaller, language: RequestLangua
 @router.get(
     "/acts/{act}/archive",
     name="had_back",
-    summary="The archive in which an act was published last, to be amended",
+    summary="Download an act's most recently published archive, to amend it",
     response_class=Response,
     responses=openapi.describe_file_response(ZIP_MEDIA_TYPE),
 )
@@ -78,7 +75,7 @@ async def download_act_archive(act: str, request: Request, caller: OperatorCalle
 @router.post(
     "/procedures/{act}/{procedure}/takeover",
     name="take_over",
-    summary="Publish a region's own act with this procedure: what is asked is its own, all else is taken over",
+    summary="Publish a region's own act as an adapted copy of this procedure",
 )
 async def publish_regional_copy(act: str, procedure: str, by: ByOperator, command: TakeOver) -> Accepted:
     """Copy an act for another region, replace the details given in the request, and publish the copy.
@@ -94,7 +91,7 @@ async def announce_call(act: str, procedure: str, by: ByOperator, command: Annou
     return await by.execute(handlers.announce_call, f"{act}/{procedure}", command)
 
 
-@router.post("/acts/{act}/figures", summary="Say how much a figure is by which this act counts, from a day on")
+@router.post("/acts/{act}/figures", summary="Set a statutory figure that the act uses, from a given day")
 async def set_figure(act: str, by: ByOperator, command: SetFigure) -> Accepted:
     """Set the amount of a figure such as the monthly calculation index (MCI).
 

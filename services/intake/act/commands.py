@@ -26,27 +26,25 @@ def _validate_time_zone(zone: str) -> str:
 class TakeOver(Command):
     """Create a region's own act from an existing act. These fields are replaced and everything else is copied."""
 
-    code: Code = Field(description="Of the act", examples=["abai-2027"])
-    name: Names = Field(description="Who provides the service")
-    prefix: str = Field(pattern="^[A-Z]{2,6}$", description="Begins each application's number", examples=["ABA"])
+    code: Code = Field(description="Code of the new act", examples=["abai-2027"])
+    name: Names = Field(description="Name of the service provider")
+    prefix: str = Field(pattern="^[A-Z]{2,6}$", description="Prefix of application numbers", examples=["ABA"])
     number: str = Field(
-        min_length=1, max_length=40, pattern=STORABLE_TEXT_PATTERN, description="The act's", examples=["12/3"]
+        min_length=1, max_length=40, pattern=STORABLE_TEXT_PATTERN, description="Act number", examples=["12/3"]
     )
     adopted: Day = Field(examples=["2027-01-10"])
     registered: Day = Field(examples=["2027-01-17"])
     registered_as: str = Field(min_length=1, max_length=40, pattern=STORABLE_TEXT_PATTERN, examples=["7001"])
     since: Day = Field(description="First day in force", examples=["2027-02-01"])
     zone: Annotated[str, AfterValidator(_validate_time_zone)] = Field("Asia/Almaty", max_length=40)
-    also: tuple[Code, ...] = Field(
-        (), max_length=50, description="Other procedures of the same act, to be taken with it"
-    )
+    also: tuple[Code, ...] = Field((), max_length=50, description="Other procedures of the same act, to copy as well")
     units: str | None = Field(
         None,
         max_length=10_000,
-        description="Its own settlements, a line each, where the act has any; else their names are kept",
+        description="The region's settlements, one per line, if the act has any; omit to keep the names",
         examples=["Ақсуат / Аксуат / Aksuat"],
     )
-    offices: dict[Code, Names] = Field({}, description="What its own are called, in place of the act's single offices")
+    offices: dict[Code, Names] = Field({}, description="New names for the act's region-wide offices")
 
     @field_validator("registered")
     @classmethod
@@ -78,7 +76,7 @@ class AnnounceCall(Command):
 
     opens: Instant = Field(examples=["2031-03-03T09:00:00+05:00"])
     closes: Instant = Field(examples=["2031-03-14T17:59:00+05:00"])
-    instead: Code | None = Field(None, description="The code of the call that was announced wrongly, or is moved")
+    instead: Code | None = Field(None, description="Code of an earlier call to correct or move")
 
 
 class SetFigure(Command):

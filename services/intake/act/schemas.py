@@ -23,7 +23,7 @@ class ActChecked(BaseModel):
 
     act: str = Field(examples=["example-2031"])
     procedures: list[str] = Field(examples=[["support"]])
-    undecided: list[FieldProblem] = Field(description="What `reglament lint` says of it beside; it hinders nothing")
+    undecided: list[FieldProblem] = Field(description="Findings of `reglament lint`; they do not block publishing")
 
 
 class ActAccepted(Accepted, ActChecked):
@@ -37,8 +37,8 @@ class FigureShown(BaseModel):
     title: Names
     tenge: str | None = Field(examples=["4325.00"])
     source: Names | None
-    ahead: dict[date, str] = Field(description="What was entered for days to come, in tenge")
-    lacking_from: date | None = Field(description="Nothing can be counted by it from this day on, until it is entered")
+    ahead: dict[date, str] = Field(description="Amounts entered for future dates, in tenge")
+    lacking_from: date | None = Field(description="No amount is known from this day on; it must be entered")
 
 
 class ActShown(BaseModel):
@@ -50,8 +50,8 @@ class ActShown(BaseModel):
     adopted: date
     procedures: list[ProcedureLine]
     figures: list[FigureShown]
-    archive: bool = Field(description="Whether it was published in an archive, which can be had back")
-    undecided: list[FieldProblem] = Field(description="What `reglament lint` said of that")
+    archive: bool = Field(description="Whether it was published from an archive that can be downloaded")
+    undecided: list[FieldProblem] = Field(description="Findings of `reglament lint` on that archive")
 
 
 def build_check_response(act: ParsedAct, language: Language) -> ActChecked:

@@ -17,7 +17,9 @@ router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadY
 
 
 @router.get(
-    "/applications/{application}/commands", name="of_application", summary="What I may do now with this application"
+    "/applications/{application}/commands",
+    name="of_application",
+    summary="List the commands available for this application",
 )
 async def list_application_commands(
     request: Request, application: UUID, caller: AnyCaller, language: RequestLanguage

@@ -30,7 +30,7 @@ Reasons = Annotated[
     ),
 ]
 EffectiveTime = Annotated[
-    Instant | None, Field(description="Legal instant of what was done on paper first; now, if left out")
+    Instant | None, Field(description="Legal time of an action first done on paper; defaults to now")
 ]
 
 
@@ -39,7 +39,7 @@ class ApplicantGiven(Command):
     number: IinOrBin
     name: Name
     phone: Phone
-    email: Email | None = Field(None, description="Who has none is told in the cabinet and on paper")
+    email: Email | None = Field(None, description="If absent, notices go to the cabinet and on paper")
     language: Language
 
 
@@ -52,9 +52,9 @@ class RepresentativeGiven(Command):
     until: date | None = Field(
         None,
         lt=date(2099, 1, 1),
-        description="Last day of the power of attorney; without it they act at the counter alone",
+        description="Last day of the power of attorney; if absent, they can act only at the counter",
     )
-    signs: bool = Field(False, description="It lets them sign the contract, or decline it")
+    signs: bool = Field(False, description="Whether they may sign or decline the contract")
 
 
 class RelativeGiven(Command):
@@ -103,16 +103,16 @@ class RegisterApplication(Command):
     applicant: ApplicantGiven
     representative: RepresentativeGiven | None = None
     project: dict[str, FormField] = Field(
-        description="As the procedure's form asks",
+        description="Answers to the procedure's form",
         examples=[{"title": "Наубайхана", "kind_of_activity": "Нан пісіру", "amount": "3000000.00"}],
     )
-    consent: bool = Field(description="To the processing of personal data")
+    consent: bool = Field(description="Consent to the processing of personal data")
     documents: tuple[DocumentGiven, ...] = Field(min_length=1, max_length=100)
     unit: CodeInput | None = None
     counter: CodeInput | None = None
-    what: CodeInput | None = Field(None, description="What everybody on a list is to be given, where it is one")
+    what: CodeInput | None = Field(None, description="For a list of people: code of the benefit they will receive")
     household: tuple[RelativeGiven, ...] = Field(
-        (), max_length=30, description="Who lives with the applicant, if that counts"
+        (), max_length=30, description="Household members, if the procedure needs them"
     )
 
 

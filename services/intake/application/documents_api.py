@@ -49,7 +49,7 @@ verification_router = APIRouter(prefix=f"{PREFIX}/papers", tags=["papers"])
 
 
 @verification_router.get(
-    "/key", summary="The key by which this installation's papers are told", dependencies=[Depends(allow_anyone)]
+    "/key", summary="Get the public key that verifies issued documents", dependencies=[Depends(allow_anyone)]
 )
 async def show_key(request: Request) -> PaperKey:
     return PaperKey(key=public_key(get_installation_secret(request)))
@@ -57,7 +57,7 @@ async def show_key(request: Request) -> PaperKey:
 
 @verification_router.post(
     "/checks",
-    summary="Whether a paper was issued here and is as it was",
+    summary="Check that a document was issued here and is unchanged",
     dependencies=[Depends(allow_anyone), Depends(no_key_needed)],
 )
 async def check_paper(request: Request, file: UploadFile) -> PaperChecked:
@@ -65,7 +65,7 @@ async def check_paper(request: Request, file: UploadFile) -> PaperChecked:
     return verify_document(await file.read(), get_installation_secret(request))
 
 
-@router.get("/{application}/papers", name="printable", summary="What I may print of it here")
+@router.get("/{application}/papers", name="printable", summary="List the documents I can print")
 async def list_printable_documents(
     request: Request, application: UUID, caller: CaseReader, language: RequestLanguage
 ) -> list[PaperListed]:
@@ -80,7 +80,7 @@ async def list_printable_documents(
 @router.get(
     "/{application}/application/paper",
     name="application_paper",
-    summary="The application from home, as it was signed",
+    summary="Get the signed online application as a PDF",
     **PDF_ROUTE_OPTIONS,
 )
 async def download_application(request: Request, application: UUID, caller: CaseReader) -> Response:

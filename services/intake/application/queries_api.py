@@ -69,7 +69,7 @@ async def get_receipt(
 @router.get(
     "/{application}/documents/{digest}",
     name="document",
-    summary="The bytes of a scan",
+    summary="Download a scan",
     response_class=Response,
     responses=describe_file_response(*documents.MEDIA_TYPE_BY_MAGIC_BYTES.values()),
 )
@@ -80,9 +80,7 @@ async def download_scan(request: Request, application: UUID, digest: str, caller
     return await build_scan_response(request, case.person, digest)
 
 
-@router.get(
-    "/{application}/facts", name="facts", summary="Every public fact about it, as it stands; personal fields sealed"
-)
+@router.get("/{application}/facts", name="facts", summary="List its integration events, with personal fields encrypted")
 async def list_application_events(
     request: Request, application: UUID, caller: EventHistoryReader, language: RequestLanguage
 ) -> list[FactShown]:

@@ -34,7 +34,7 @@ class Receipt(BaseModel):
     number: str = Field(examples=["KRG/2019/000001"])
     procedure: str
     title: str = Field(description="The public service, as the act names it")
-    short: str = Field(description="As people call the procedure", examples=["Grant for a new business idea"])
+    short: str = Field(description="Short name of the procedure", examples=["Grant for a new business idea"])
     provider: str
     received_at: AwareDatetime
     registered_at: AwareDatetime
@@ -42,9 +42,9 @@ class Receipt(BaseModel):
     documents: tuple[Document, ...]
     register_by: Deadline | None
     total: Deadline | None
-    code: str | None = Field(description="Opens the cabinet, once; none when it is open", examples=["7K3QD-M0XRT-9AB"])
-    code_for: str | None = Field(None, description="Whose cabinet; none: the applicant's")
-    warning: str | None = Field(description="For the clerk: what looks odd in the applicant's number")
+    code: str | None = Field(description="One-time cabinet code; null once it is open", examples=["7K3QD-M0XRT-9AB"])
+    code_for: str | None = Field(None, description="Name of the cabinet's owner; null for the applicant")
+    warning: str | None = Field(description="For the clerk: an anomaly in the applicant's IIN or BIN")
 
 
 def build_receipt_response(case: Case, clerk: UUID | None, code: ReceiptCode | None, language: Language) -> Receipt:

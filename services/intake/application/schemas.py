@@ -48,7 +48,7 @@ class RepresentativeShown(BaseModel):
     name: PersonalText
     number: PersonalText
     power_of_attorney: str
-    until: date | None = Field(description="The last day of the power of attorney; none: they act at the counter alone")
+    until: date | None = Field(description="Last day of the power of attorney; if null, they act only at the counter")
     signs: bool = Field(description="Whether they may sign the contract")
 
 
@@ -80,7 +80,7 @@ class ApplicationShown(BaseModel):
     id: UUID
     number: str = Field(examples=["KRG/2019/000001"])
     procedure: str
-    service: str = Field(description="What people call the procedure", examples=["Grant for a new business idea"])
+    service: str = Field(description="Short name of the procedure", examples=["Grant for a new business idea"])
     edition: str
     provider: str
     channel: str

@@ -29,12 +29,12 @@ ByApplicantNoDryRun = Annotated[CommandRequest, plain_command_from(Role.APPLICAN
 router = APIRouter(prefix=f"{PREFIX}/drafts", tags=["drafts"])
 
 
-@router.post("", status_code=201, summary="Begin an application, or go on with the one that was begun")
+@router.post("", status_code=201, summary="Start a draft application, or resume the existing one")
 async def begin(by: ByApplicant, command: commands.BeginApplication) -> Accepted:
     return await by.execute(handlers.start_draft, command)
 
 
-@router.get("", name="mine", summary="The caller's own drafts, the last changed first")
+@router.get("", name="mine", summary="List the caller's drafts, most recently changed first")
 async def list_my_drafts(request: Request, caller: ApplicantCaller, language: RequestLanguage) -> list[DraftLine]:
     return [
         build_draft_summary(current_draft, language)
@@ -42,7 +42,7 @@ async def list_my_drafts(request: Request, caller: ApplicantCaller, language: Re
     ]
 
 
-@router.get("/{draft}", name="show", summary="One draft: what it says, and what it lacks")
+@router.get("/{draft}", name="show", summary="Get a draft with its answers and missing parts")
 async def get_draft(request: Request, draft: UUID, caller: ApplicantCaller, language: RequestLanguage) -> DraftShown:
     work = await get_node(request).begin_work()
     current_draft = await handlers.load_own_draft(work, caller.account, draft)
@@ -54,22 +54,22 @@ async def get_draft(request: Request, draft: UUID, caller: ApplicantCaller, lang
     return build_draft_response(current_draft, scans, call, language)
 
 
-@router.post("/{draft}/own-data", summary="Say who applies")
+@router.post("/{draft}/own-data", summary="Set the applicant's details")
 async def give_own_data(draft: UUID, by: ByApplicant, command: commands.GiveOwnData) -> Accepted:
     return await by.execute(handlers.set_applicant_details, draft, command)
 
 
-@router.post("/{draft}/project", summary="Say what the application is about")
+@router.post("/{draft}/project", summary="Set the answers to the procedure's form")
 async def give_project(draft: UUID, by: ByApplicant, command: commands.GiveProject) -> Accepted:
     return await by.execute(handlers.set_project, draft, command)
 
 
-@router.post("/{draft}/package", summary="Attach documents, or take some out")
+@router.post("/{draft}/package", summary="Attach or remove documents")
 async def give_documents(draft: UUID, by: ByApplicant, command: commands.GiveDocuments) -> Accepted:
     return await by.execute(handlers.update_documents, draft, command)
 
 
-@router.post("/{draft}/representative", summary="Say who acts for the applicant, or nobody")
+@router.post("/{draft}/representative", summary="Set or remove the applicant's representative")
 async def give_representative(draft: UUID, by: ByApplicant, command: commands.GiveRepresentative) -> Accepted:
     return await by.execute(handlers.set_representative, draft, command)
 
@@ -84,7 +84,7 @@ async def upload(draft: UUID, by: ByApplicantNoDryRun, file: UploadFile) -> Acce
 @router.get(
     "/{draft}/documents/{digest}",
     name="document",
-    summary="The bytes of a scan",
+    summary="Download a scan",
     response_class=Response,
     responses=file_of(*documents.MEDIA_TYPE_BY_MAGIC_BYTES.values()),
 )
@@ -95,7 +95,7 @@ async def download_scan(request: Request, draft: UUID, digest: str, caller: Appl
     return await build_scan_response(request, caller.account, digest)
 
 
-@router.get("/{draft}/paper", name="paper", summary="The application as it would be signed", **PDF_ROUTE_OPTIONS)
+@router.get("/{draft}/paper", name="paper", summary="Preview the application form to be signed", **PDF_ROUTE_OPTIONS)
 async def download_draft_application(request: Request, draft: UUID, caller: ApplicantCaller) -> Response:
     work = await get_node(request).begin_work()
     current_draft = await handlers.load_own_draft(work, caller.account, draft)

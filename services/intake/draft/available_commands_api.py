@@ -16,7 +16,7 @@ from shared.web.language import RequestLanguage
 router = APIRouter(prefix=f"{PREFIX}/drafts", tags=["commands"])
 
 
-@router.get("/{draft}/commands", name="of_draft", summary="What I may do now with this draft")
+@router.get("/{draft}/commands", name="of_draft", summary="List the commands available for this draft")
 async def list_draft_commands(
     request: Request, draft: UUID, caller: ApplicantCaller, language: RequestLanguage
 ) -> list[CommandShown]:

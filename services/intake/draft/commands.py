@@ -52,7 +52,7 @@ class GiveOwnData(Command):
 class GiveProject(Command):
     digest: ExpectedDigest = None
     project: dict[str, FormField] = Field(
-        description="As the procedure's form asks", examples=[{"title": "Наубайхана"}]
+        description="Answers to the procedure's form", examples=[{"title": "Наубайхана"}]
     )
 
 
@@ -77,7 +77,7 @@ class FileApplication(Command):
     """Sign and file a draft. `digest` is the digest of the whole draft as the client last read it."""
 
     digest: Digest
-    consent: bool = Field(description="To the processing of personal data")
+    consent: bool = Field(description="Consent to the processing of personal data")
     signature: Signature | None = None
 
 

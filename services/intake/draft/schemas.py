@@ -35,10 +35,10 @@ class DraftLine(BaseModel):
 
     id: UUID
     procedure: str = Field(examples=["karaganda-2019/new-business-ideas"])
-    service: str = Field(description="What people call the procedure", examples=["Grant for a new business idea"])
+    service: str = Field(description="Short name of the procedure", examples=["Grant for a new business idea"])
     saved: AwareDatetime = Field(description="System time of the last change")
     handed_in: AwareDatetime | None
-    refused: Blocked | None = Field(description="Why it came back after it was handed in")
+    refused: Blocked | None = Field(description="Why the draft was returned after it was submitted")
 
 
 class ScanShown(BaseModel):
@@ -67,10 +67,8 @@ class DraftShown(DraftLine):
     parts: list[PartShown]
     documents: list[ScanShown]
     complete: bool
-    opens: AwareDatetime | None = Field(
-        description="Of the next call, where applications are taken in calls and none is open"
-    )
-    closes: AwareDatetime | None = Field(description="Of the call that is open")
+    opens: AwareDatetime | None = Field(description="When the next call for applications opens, if none is open now")
+    closes: AwareDatetime | None = Field(description="When the open call closes")
 
 
 def build_draft_summary(draft: Draft, language: Language) -> DraftLine:

@@ -33,16 +33,16 @@ class CallShown(BaseModel):
 class ProcedureLine(BaseModel):
     code: str = Field(examples=["karaganda-2019/new-business-ideas"])
     edition: str
-    title: Names = Field(description="As the act has it")
-    short: Names = Field(description="As people call it")
+    title: Names = Field(description="Official title, as in the act")
+    short: Names = Field(description="Short everyday name")
     provider: str
     provider_title: Names
-    total: Names | None = Field(description="The stated total term, in words", examples=[EXAMPLE_TOTAL_TIME_LIMIT])
+    total: Names | None = Field(description="Total time limit, in words", examples=[EXAMPLE_TOTAL_TIME_LIMIT])
     channels: tuple[Literal["paper", "portal"], ...]
     interval: InForce
-    in_force: bool = Field(description="On the day asked about")
+    in_force: bool = Field(description="Whether it is in force on the requested day")
     calls: list[CallShown] | None = Field(
-        None, description="Open now or ahead; null where applications are taken on any day"
+        None, description="Open and future calls; null if applications are accepted on any day"
     )
 
 
@@ -69,9 +69,9 @@ class ProcedureShown(ProcedureLine):
     """A procedure in full, with its act. `procedure.contradictions` lists the contradictions in the legal text."""
 
     documents: list[Paper]
-    fields: dict[str, Word] = Field(description="What the form asks of the project, as far as the act has words for it")
+    fields: dict[str, Word] = Field(description="Titles and hints of the form's fields, where the act defines them")
     steps: list[Ahead]
-    gives: list[Names] = Field(description="What a decision can give, each with how much")
+    gives: list[Names] = Field(description="The benefits that a decision can grant, with amounts")
     act: Act
     procedure: Procedure
 

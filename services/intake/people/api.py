@@ -38,7 +38,7 @@ MAX_TABLE_MEGABYTES = 60
 UPLOAD_LIMITS_MEGABYTES = {f"{PREFIX}/applications/[^/]+/people": MAX_TABLE_MEGABYTES}
 UPLOAD_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
 """Limits concurrent list uploads per process. Each takes seconds of CPU time and space for its file."""
-UnitIndex = Annotated[int | None, Query(ge=1, description="Its place among the list's `units`")]
+UnitIndex = Annotated[int | None, Query(ge=1, description="Position in the list's `units`, from 1")]
 PageNumber = Annotated[int, Query(ge=1)]
 
 router = APIRouter(prefix=PREFIX + "/applications/{application}", tags=["people"])
@@ -70,7 +70,7 @@ async def strike(application: UUID, request: Request, by: ByOfficial, command: S
     return await by.execute(handlers.strike, get_installation_secret(request), application, command)
 
 
-@router.get("/people", name="people", summary="The people on the list, a page of them")
+@router.get("/people", name="people", summary="Get a page of the people on the list")
 async def list_people(
     application: UUID,
     request: Request,
@@ -84,9 +84,7 @@ async def list_people(
     return build_people_page(case, state, await load_page(work, state, positions, page), page, len(positions), language)
 
 
-@router.get(
-    "/people/repeated", name="repeated", summary="Who stood in the table more than once: their further rows were struck"
-)
+@router.get("/people/repeated", name="repeated", summary="List people who were in the table more than once")
 async def list_repeated_people(
     application: UUID, request: Request, caller: ListReader, language: RequestLanguage, page: PageNumber = 1
 ) -> PeopleShown:
@@ -96,7 +94,7 @@ async def list_repeated_people(
     return build_people_page(case, state, on_page, page, len(positions), language)
 
 
-@router.get("/people/struck", name="struck", summary="Who of them gets nothing, and why")
+@router.get("/people/struck", name="struck", summary="List people who get no benefit, with the reason")
 async def list_struck_people(
     application: UUID, request: Request, caller: ListReader, language: RequestLanguage, page: PageNumber = 1
 ) -> PeopleShown:
@@ -106,9 +104,7 @@ async def list_struck_people(
     )
 
 
-@router.get(
-    "/people/letters", summary="Letters to those on a page of the list who are given something", **PDF_ROUTE_OPTIONS
-)
+@router.get("/people/letters", summary="Print letters to the beneficiaries on a page of the list", **PDF_ROUTE_OPTIONS)
 async def print_letters(
     application: UUID, request: Request, caller: OfficialCaller, unit: UnitIndex = None, page: PageNumber = 1
 ) -> Response:

@@ -31,15 +31,15 @@ class PersonShown(BaseModel):
 class PeopleShown(BaseModel):
     """One page of a list."""
 
-    people: int = Field(description="On the whole list")
-    struck: int = Field(description="From the whole list, those too who have it from another")
-    repeated: int = Field(description="Stood in the table more than once, and are on the list once")
+    people: int = Field(description="Number of people on the whole list")
+    struck: int = Field(description="Excluded from the whole list, also as served by another list")
+    repeated: int = Field(description="People who were in the table more than once; listed once")
     units: list[tuple[str, int]] = Field(
-        description="How many live in each; a unit is asked for by its place here, from 1 on"
+        description="Settlements with their numbers of people; filter by position here, from 1"
     )
     page: int
     pages: int
-    letters: int = Field(description="To how many on this page there is a letter to print")
+    letters: int = Field(description="Number of letters to print for this page")
     lines: list[PersonShown]
 
 

@@ -45,7 +45,7 @@ async def list_applications(
     return await build_page_response(work, rows, asked.limit, query.order, language)
 
 
-@router.get("/counts", summary="How many of these applications there are, how many are overdue, how many due today")
+@router.get("/counts", summary="Count matching applications: in total, overdue, and due today")
 async def count_applications(request: Request, caller: RegisterReader, asked: Annotated[Filter, Query()]) -> Counted:
     work = await begin_read_work(request, caller)
     query = asked.to_query(await _visible_offices(work, caller), work.now)
@@ -54,7 +54,7 @@ async def count_applications(request: Request, caller: RegisterReader, asked: An
 
 @router.post(
     "/searches",
-    summary="Applications by a number, a name or words of their titles",
+    summary="Search applications by number, applicant or title",
     dependencies=[Depends(no_key_needed)],
 )
 async def search(

@@ -20,11 +20,11 @@ class Filter(BaseModel):
 
     state: RunningOrEndCode | None = None
     procedure: FilterText | None = Field(None, examples=["karaganda-2019/new-business-ideas"])
-    executor: UUID | None = Field(None, description="Whom the head named, or else who acted last as one")
-    term: Literal["overdue", "today"] | None = Field(None, description="Of what is due next: over, or ending today")
+    executor: UUID | None = Field(None, description="The assigned executor, or else the last one who acted")
+    term: Literal["overdue", "today"] | None = Field(None, description="Filter by the next deadline")
     sort: Literal["received", "due"] = Field(
         "received",
-        description="The newest first; or, of those that run, the most urgent, as wherever a `term` is asked for",
+        description="Newest first, or running cases by deadline. With `term`, always by deadline",
     )
     cursor: Cursor = None
     limit: PageSize = 50

@@ -34,21 +34,21 @@ class Line(BaseModel):
     state: RunningOrEndCode
     open: list[str]
     state_name: str = Field(examples=["Under consideration"])
-    service: str = Field(description="What people call the procedure", examples=["Grant for a new business idea"])
-    about: str | None = Field(description="What the project is called", examples=["Наубайхана"])
-    doing: str | None = Field(description="What is due next", examples=["Checking the documents"])
-    due: AwareDatetime | None = Field(description="Until when that can be done in time")
+    service: str = Field(description="Short name of the procedure", examples=["Grant for a new business idea"])
+    about: str | None = Field(description="Title of the project", examples=["Наубайхана"])
+    doing: str | None = Field(description="The action that is due next", examples=["Checking the documents"])
+    due: AwareDatetime | None = Field(description="Deadline of the action that is due next")
     overdue: bool
     executor: Official | None
-    applicant: str | None = Field(None, description="Told to whoever searched, which is recorded")
+    applicant: str | None = Field(None, description="Applicant's name; only in search results, which are logged")
 
 
 class Counted(BaseModel):
     """Counts of matching applications. Counting stops at 1000, so that value means "1000 or more"."""
 
     all: int
-    overdue: int = Field(description="What is due next was to be done by now")
-    today: int = Field(description="It is to be done today")
+    overdue: int = Field(description="Applications whose next deadline has passed")
+    today: int = Field(description="Applications whose next deadline is later today")
 
 
 async def build_page_response(

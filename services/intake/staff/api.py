@@ -37,7 +37,7 @@ ACCOUNT_PATH = "/accounts/{account}"
 router = APIRouter(prefix=PREFIX, tags=["staff"])
 
 
-@router.get("/posts", summary="Roles that the procedures in force need, where, and how many hold each")
+@router.get("/posts", summary="List the roles that current procedures need, with holder counts")
 async def list_posts(request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage) -> list[PostShown]:
     work = await begin_read_work(request, caller)
     current = (published.edition for published, _ in await list_current_editions(work.store, work.now))
@@ -71,7 +71,7 @@ async def list_officials(
     return await search_officials(work, language, None, account_ids, cursor, limit)
 
 
-@router.post("/accounts/searches", summary="Look somebody up", dependencies=[Depends(no_key_needed)])
+@router.post("/accounts/searches", summary="Search for an account", dependencies=[Depends(no_key_needed)])
 async def look_up(
     request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage, command: commands.LookUp
 ) -> Page[OfficialLine]:
@@ -102,21 +102,19 @@ async def get_account(
     )
 
 
-@router.put(f"{ACCOUNT_PATH}/grants", name="hold_roles", summary="Say which roles somebody holds")
+@router.put(f"{ACCOUNT_PATH}/grants", name="hold_roles", summary="Replace an account's roles")
 async def set_roles(account: UUID, by: ByOperator, command: commands.HoldRoles) -> Accepted:
     """Set the full list of the account's roles. Tokens already issued stay valid until they expire."""
     return await by.execute(handlers.replace_roles, account, command)
 
 
-@router.post(f"{ACCOUNT_PATH}/name", name="call", summary="Put somebody's name right")
+@router.post(f"{ACCOUNT_PATH}/name", name="call", summary="Correct the name on an account")
 async def correct_name(account: UUID, by: ByOperator, command: commands.Call) -> Accepted:
     """Change the name of the account's holder."""
     return await by.execute(handlers.rename_account, account, command)
 
 
-@router.post(
-    f"{ACCOUNT_PATH}/codes", status_code=201, summary="Give somebody a one-time code to choose a password with"
-)
+@router.post(f"{ACCOUNT_PATH}/codes", status_code=201, summary="Issue a one-time code for setting a password")
 async def give_code(request: Request, account: UUID, by: ByOperator) -> PasswordCodeShown:
     accepted = await by.execute(handlers.issue_code, account)
     return PasswordCodeShown(

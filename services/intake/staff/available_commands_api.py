@@ -17,7 +17,7 @@ from shared.web.read_your_writes import ReadYourWrites
 router = APIRouter(prefix=f"{PREFIX}/accounts", tags=["commands"], dependencies=[Depends(ReadYourWrites())])
 
 
-@router.get("/commands", name="about_accounts", summary="What I may do about accounts")
+@router.get("/commands", name="about_accounts", summary="List the commands available for accounts")
 async def get_account_collection_commands(
     request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage
 ) -> list[CommandShown]:
@@ -27,7 +27,7 @@ async def get_account_collection_commands(
     )
 
 
-@router.get("/{account}/commands", name="about_account", summary="What I may do with this account")
+@router.get("/{account}/commands", name="about_account", summary="List the commands available for this account")
 async def get_account_commands(
     request: Request, account: UUID, caller: OperatorOrAuditorCaller, language: RequestLanguage
 ) -> list[CommandShown]:

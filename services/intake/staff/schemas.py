@@ -20,15 +20,15 @@ class OfficeShown(BaseModel):
 
     role: RoleCode = Field(examples=["executor"])
     role_name: str = Field(examples=["жауапты орындаушы"])
-    provider: str | None = Field(description="Its code; of a reporter the organisation's BIN")
+    provider: str | None = Field(description="Provider code; for a reporter, the organisation's BIN")
     body: UUID | None
-    place: str | None = Field(description="What provider or office is called, where a procedure names it")
+    place: str | None = Field(description="Title of the provider or office, if a procedure defines it")
 
 
 class OfficialLine(BaseModel):
     account: UUID
     name: str | None = Field(examples=["Ерлан Сағатов"])
-    offices: list[OfficeShown] = Field(description="None: they hold none any more, or have only filed applications")
+    offices: list[OfficeShown] = Field(description="Empty for a former official or an applicant")
 
 
 class Filed(BaseModel):
@@ -43,14 +43,14 @@ class PersonShown(AccountShown):
     """An account as the operator and the auditor see it."""
 
     offices: list[OfficeShown]
-    applications: list[Filed] = Field(description="What they have filed, or others for them")
-    named_in: list[Filed] = Field(description="Where they act for another, or stand on a list")
+    applications: list[Filed] = Field(description="Applications filed by or for this person")
+    named_in: list[Filed] = Field(description="Applications in which they are a representative or on a list")
 
 
 class PostShown(OfficeShown):
     """A post that a current procedure needs, with the number of officials who hold it."""
 
-    people: int = Field(description="How many hold it; 0: its steps can't be done")
+    people: int = Field(description="Number of holders; if 0, its steps cannot be done")
 
 
 def build_office_response(grant: Grant, titles: Mapping[str, Names], language: Language) -> OfficeShown:

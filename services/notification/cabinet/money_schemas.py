@@ -12,7 +12,7 @@ class IncomeShown(BaseModel):
 
     members: int
     months: int
-    per_head: str | None = Field(description="Absent once it was erased", examples=["11400.00"])
+    per_head: str | None = Field(description="Null after the person's data is erased", examples=["11400.00"])
     at_most: str = Field(examples=["12818.40"])
     percent: int
     of: str
@@ -30,9 +30,9 @@ class Gives(BaseModel):
     sum: str | None = Field(None, examples=["118 920 тенге"])
     reckoning: str | None = Field(None, examples=["60 МРП × 1 982 тенге, подпункт 11) пункта 9"])
     months: str | None = Field(
-        None, description="Where it is paid again and again", examples=["январь 2016 – декабрь 2016"]
+        None, description="The period of a recurring payment", examples=["январь 2016 – декабрь 2016"]
     )
-    limit: str | None = Field(None, description="Why it isn't more")
+    limit: str | None = Field(None, description="Why the amount is not higher")
     last: str | None = Field(None, examples=["25 марта 2027 г."])
     renew: str | None = Field(None, examples=["24 февраля 2027 г."])
 

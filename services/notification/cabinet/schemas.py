@@ -39,7 +39,7 @@ class StatusShown(Named):
 
 class Applicant(BaseModel):
     kind: str = Field(examples=["entrepreneur"])
-    name: str | None = Field(description="Absent once it was erased", examples=["Алия Сериккызы"])
+    name: str | None = Field(description="Null after the person's data is erased", examples=["Алия Сериккызы"])
 
 
 class RepresentedBy(BaseModel):
@@ -48,7 +48,7 @@ class RepresentedBy(BaseModel):
     `until` is the last day on which they can act online. If it is null, they can act only at the counter.
     """
 
-    name: str | None = Field(description="Absent once it was erased", examples=["Дана Серікова"])
+    name: str | None = Field(description="Null after the person's data is erased", examples=["Дана Серікова"])
     until: date | None
 
 
@@ -57,7 +57,7 @@ class Answer(BaseModel):
 
     field: str = Field(examples=["kind_of_activity"])
     title: str = Field(examples=["Kind of activity"])
-    value: str | None = Field(description="As corrected; absent once it was erased", examples=["10.71"])
+    value: str | None = Field(description="Includes corrections. Null after erasure", examples=["10.71"])
 
 
 class Withdrawal(BaseModel):
@@ -95,7 +95,7 @@ class OfStep(BaseModel):
     step: str = Field(examples=["check"])
     kind: StepKindCode = Field(examples=["check"])
     action: str = Field(examples=["check"])
-    title: str = Field(description="What the action is called", examples=["Checking the documents"])
+    title: str = Field(description="The title of the action", examples=["Checking the documents"])
 
 
 class ReportShown(OfStep):
@@ -103,7 +103,7 @@ class ReportShown(OfStep):
 
     outcome: StepOutcomeCode = Field(examples=["positive"])
     outcome_title: str = Field(examples=["a positive report"])
-    findings: str | None = Field(description="Absent once it was erased")
+    findings: str | None = Field(description="Null after the person's data is erased")
     income: IncomeShown | None
     at: AwareDatetime
 
@@ -118,17 +118,17 @@ class Open(OfStep):
     role: RoleCode
     role_name: str
     paragraph: str | None = Field(examples=["§5.2"])
-    missing: list[str] = Field(description="Parts that haven't answered: parties, members")
-    since: AwareDatetime | None = Field(description="From when the term runs; absent for one without a term")
+    missing: list[str] = Field(description="The parties or members who have not responded yet")
+    since: AwareDatetime | None = Field(description="When the time limit started; null if there is none")
     due: AwareDatetime | None
     because: list[str]
-    why: list[str] = Field(description="The same in the few lines that people need")
+    why: list[str] = Field(description="A short version of `because`, for display")
     by_outcome: list[ByOutcome]
-    provisional: bool = Field(description="The calendar isn't confirmed that far")
-    once_in_time: bool = Field(description="It was done in time before, under the same term")
+    provisional: bool = Field(description="The official calendar is not yet confirmed up to the deadline")
+    once_in_time: bool = Field(description="The step was already done on time under this time limit")
     overdue: bool
     escalated: bool
-    assumed: bool = Field(description="No text names this step")
+    assumed: bool = Field(description="The step is assumed: no legal text states it")
 
 
 class Entry(OfStep):
@@ -197,7 +197,7 @@ class Result(BaseModel):
     at: AwareDatetime
     event: str
     papers: dict[str, str | None] = Field(default_factory=dict, examples=[{"extract": "KRG-1/2019"}])
-    href: str | None = Field(None, description="Where its papers are read")
+    href: str | None = Field(None, description="The API path of the result documents")
     protocol: str | None = None
     ground: str | None = None
     reasons: str | None = None
@@ -230,18 +230,18 @@ class State(BaseModel):
     number: str = Field(examples=["KRG/2019/000001"])
     provider: Named
     procedure: Service
-    edition: str = Field(description="Digest of the procedure's text that the case runs on")
+    edition: str = Field(description="Digest of the procedure edition that the case runs on")
     zone: str
     channel: str
     applicant: Applicant
-    unit: str | None = Field(description="The settlement whose offices act")
-    household: list[str | None] = Field(description="Who lives with the applicant; each absent once it was erased")
+    unit: str | None = Field(description="The settlement whose offices handle the case")
+    household: list[str | None] = Field(description="Names of household members; null for an erased person")
     representative: RepresentedBy | None
     project: dict[str, str | None] = Field(
-        description="What the procedure's form asks, as corrected; amounts in tenge",
+        description="The answers to the application form, including corrections. Amounts are in tenge",
         examples=[{"title": "Пекарня", "kind_of_activity": "10.71", "amount": "3000000.00"}],
     )
-    answers: list[Answer] = Field(description="The same in words, all but the title")
+    answers: list[Answer] = Field(description="The fields of `project` with their titles, except the project title")
     status: StatusShown
     withdrawal: Withdrawal | None
     corrections_asked: CorrectionsAsked | None
@@ -258,7 +258,7 @@ class State(BaseModel):
     open: list[Open]
     actions: list[ActionDone]
     timeline: list[Entry]
-    offices: list[str] = Field(description="Beside the provider, whose turn in it has come")
+    offices: list[str] = Field(description="The offices other than the provider that the case has reached")
     reopened: list[str]
     escalations: list[Escalation]
     messages: list[Message]
@@ -269,7 +269,7 @@ class State(BaseModel):
 class Opened(State):
     """The full state of an application as officials see it, including its executor."""
 
-    executor: Official | None = Field(description="Whom the head named, or else who acted last as executor")
+    executor: Official | None = Field(description="The assigned executor, or else the last one who acted")
 
 
 class Summary(BaseModel):
@@ -280,7 +280,7 @@ class Summary(BaseModel):
     number: str
     procedure: Service
     status: StatusShown
-    about: str | None = Field(description="What the project is called", examples=["Наубайхана"])
+    about: str | None = Field(description="The title of the project", examples=["Наубайхана"])
     registered_at: AwareDatetime
     total_due: AwareDatetime | None
     overdue: bool

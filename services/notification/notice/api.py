@@ -26,14 +26,14 @@ router = APIRouter(prefix=PREFIX, tags=["notices"])
 available_commands_router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
 
 
-@router.post("/notices", status_code=201, summary="Tell the applicant the outcome")
+@router.post("/notices", status_code=201, summary="Notify the applicant of the outcome")
 async def give_notice(
     application: UUID, command: NoticeGiven, by: Annotated[CommandRequest, command_from(*NOTIFYING_ROLES)]
 ) -> Accepted:
     return await by.execute(handlers.notify_applicant, application, command, by.document_press)
 
 
-@available_commands_router.get("/commands", name="of_application", summary="What I may tell the applicant now")
+@available_commands_router.get("/commands", name="of_application", summary="The notice commands available to me now")
 async def list_application_commands(
     request: Request, application: UUID, _: Annotated[Caller, Depends(allow(*Role))]
 ) -> list[CommandShown]:

@@ -12,5 +12,5 @@ class NoticeGiven(Command):
     model_config = ConfigDict(json_schema_extra={"examples": [{"channel": "paper"}]})
 
     channel: Channel = Field(description="`paper`: handed over or posted; `cabinet`: shown there only")
-    at: Instant | None = Field(default=None, description="Legal time of the telling; default now")
+    at: Instant | None = Field(default=None, description="Legal time of the notice; default is now")
     signature: Signature | None = None

@@ -26,13 +26,13 @@ class Work(BaseModel):
 
     application: UUID
     number: str = Field(examples=["KRG/2019/000001"])
-    about: str | None = Field(description="What the project is called", examples=["Наубайхана"])
+    about: str | None = Field(description="The title of the project", examples=["Наубайхана"])
     procedure: Service
     action: str
-    title: str = Field(description="What the action is called")
+    title: str = Field(description="The title of the action")
     step: str
     kind: StepKindCode
-    part: str | None = Field(description="The party or member whose turn it is")
+    part: str | None = Field(description="The contract party or member who must act")
     role: RoleCode
     role_name: str
     provider: str
@@ -40,10 +40,10 @@ class Work(BaseModel):
     since: AwareDatetime | None
     due: AwareDatetime | None
     by_outcome: list[ByOutcome]
-    overdue: bool = Field(description="By legal time at the moment of reading; never of what was once done in time")
+    overdue: bool = Field(description="By current legal time. False if the step was already done on time once")
     escalated: bool
-    reminded: bool = Field(description="A long term ends soon, and a reminder was given")
-    holder: Official | None = Field(description="Who alone is to do it, where somebody was named")
+    reminded: bool = Field(description="The deadline is near and a reminder was sent")
+    holder: Official | None = Field(description="The official to whom the task is assigned, if any")
 
 
 class Term(BaseModel):
@@ -51,7 +51,7 @@ class Term(BaseModel):
 
     application: str
     number: str = Field(examples=["KRG/2019/000001"])
-    title: str = Field(description="What has to be done until then")
+    title: str = Field(description="The title of the action that is due")
     due: AwareDatetime
 
 
@@ -59,9 +59,9 @@ class Counted(BaseModel):
     """The numbers of open tasks. Counting stops at 1000, so 1000 means "1000 or more"."""
 
     all: int
-    overdue: int = Field(description="With a term that is over, if only that for one outcome")
-    today: int = Field(description="It is due today, later than now")
-    colleagues: int = Field(description="Of executors who are away and whose deputy the caller is")
+    overdue: int = Field(description="Tasks past a deadline, even one for a single outcome")
+    today: int = Field(description="Tasks that are due later today")
+    colleagues: int = Field(description="Tasks of absent executors whose deputy is the caller")
 
 
 class MyWork(Page[Work]):

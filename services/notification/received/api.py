@@ -21,7 +21,7 @@ router = APIRouter(prefix="/api/cabinet/v1", tags=["cabinet"])
 @router.get(
     "/received",
     name="received",
-    summary="What I am given, by lists and on my applications, the newest first",
+    summary="My benefits, from beneficiary lists and my own applications, newest first",
     dependencies=[Depends(ReadYourWrites("received"))],
 )
 async def list_my_benefits(request: Request, caller: ApplicantCaller, language: RequestLanguage) -> list[Received]:

@@ -36,12 +36,12 @@ class Received(BaseModel):
     """
 
     application: UUID | None
-    number: str = Field(description="Of the application, or of the list", examples=["SZK/2016/000004"])
+    number: str = Field(description="The number of the application or of the list", examples=["SZK/2016/000004"])
     provider: str
     what: str = Field(examples=["Участники и инвалиды Великой Отечественной войны"])
     sum: str = Field(examples=["212 100 тенге"])
     reckoning: str | None = Field(examples=["100 МРП × 2 121 тенге, подпункт 9) пункта 9"])
-    most: str | None = Field(description="What the act allows, in tenge, where whoever decides says how much")
+    most: str | None = Field(description="The legal maximum in tenge, if the decision sets the amount")
     months: str | None
     limit: str
     goods: str | None

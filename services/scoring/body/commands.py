@@ -45,4 +45,4 @@ class RegisterBody(Command):
     bin: Bin
     name: GivenNames
     kind: BodyKind
-    must_be_new: bool = Field(False, description="One that has this BIN already isn't renamed, and that is told")
+    must_be_new: bool = Field(False, description="Refuse instead of renaming a body that has this BIN")

@@ -11,16 +11,16 @@ from shared.texts.texts import display_name
 
 
 class BodyOption(BaseModel):
-    const: str = Field(description="Its id")
+    const: str = Field(description="Id of the state body")
     title: str = Field(examples=["Денсаулық сақтау басқармасы"])
 
 
 class RoleOption(BaseModel):
     """Form option for granting a role that is scoped to one state body."""
 
-    const: dict[str, Any] = Field(description="As `grants` of an account have it")
-    title: str = Field(description="The body", examples=["Денсаулық сақтау басқармасы"])
-    group: str = Field(description="The role", examples=["бағаланатын мемлекеттік орган"])
+    const: dict[str, Any] = Field(description="The grant, as in an account's `grants`")
+    title: str = Field(description="Name of the state body", examples=["Денсаулық сақтау басқармасы"])
+    group: str = Field(description="Name of the role", examples=["бағаланатын мемлекеттік орган"])
 
 
 def build_body_option(body: BodyShown, language: Language) -> BodyOption:

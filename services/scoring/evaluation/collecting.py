@@ -44,7 +44,7 @@ class FileTaken(BaseModel):
     rows: int
     organisations: int
     facts: int
-    new: int = Field(description="Organisations of which it said something that wasn't reported before")
+    new: int = Field(description="Number of organisations for which the file held new data")
 
 
 class CollectionPhase(Aggregate):

@@ -10,7 +10,7 @@ from shared.web.commands import Command, Digest, Text
 Reason = Annotated[
     Text,
     StringConstraints(max_length=1000),
-    Field(description="Why; names no person: with an approval everybody may read it, for ever"),
+    Field(description="The reason. Do not name people: after approval it is public and permanent"),
 ]
 
 
@@ -36,14 +36,14 @@ class Object(Command):
     """Request to file an objection to the sheet, optionally about one row or one organisation."""
 
     ground: str = Field(max_length=64, examples=["fact-wrong"])
-    words: Text = Field(description="What is wrong; names no person")
+    words: Text = Field(description="What is wrong. Do not name people")
     row: str | None = Field(None, max_length=8, examples=["3.1"])
     organisation: str | None = Field(None, pattern="^[0-9]{12}$", description="BIN")
 
 
 class AnswerObjection(Command):
     upheld: bool
-    words: Text = Field(description="Why; names no person")
+    words: Text = Field(description="Reasons for the answer. Do not name people")
 
 
 class Approve(Command):

@@ -66,15 +66,15 @@ class Line(BaseModel):
     part: str = Field(examples=["state-enterprises"])
     stage: Stage
     since: AwareDatetime
-    due: AwareDatetime | None = Field(description="Until when the body may object")
-    number: int = Field(description="Of the version under way, or approved")
+    due: AwareDatetime | None = Field(description="Deadline for the body's objections")
+    number: int = Field(description="Number of the version in progress or approved")
     computed: int | None
     total: int | None
     max: int | None
     awaits: NextStep | None = Field(
         None,
-        description="What has to come next. `facts`: there is no organisation yet; `body`: it may object; `answer`: to an "
-        "objection; `correction`: after one was upheld. A reporter isn't told",
+        description="The next step. `facts`: no organisation is reported yet; `body`: the body may object; `answer`: to an "
+        "objection; `correction`: after an upheld objection. Hidden from reporters",
     )
 
 

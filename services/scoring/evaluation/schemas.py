@@ -32,7 +32,7 @@ class ObjectionShown(BaseModel):
 
     number: int
     by: UUID
-    against: str = Field(description="Digest of the sheet that it was made against")
+    against: str = Field(description="Digest of the sheet that was objected to")
     ground: str
     title: str = Field(description="The ground in the caller's language")
     row: str | None
@@ -67,7 +67,7 @@ class EvaluationShown(BaseModel):
     stage: Stage
     since: AwareDatetime
     importing: str | None
-    due: AwareDatetime | None = Field(description="Until when the body may object: a term that no text states, assumed")
+    due: AwareDatetime | None = Field(description="Deadline for objections. It is assumed; no act states it")
     agreed: bool
     objections: list[ObjectionShown]
     to_sign: ToSign | None

@@ -48,18 +48,14 @@ SVG_MEDIA_TYPE = "image/svg+xml"
 SHEET_PATH = "/evaluations/{evaluation}/sheet"
 WHOLE_SHEET_PATH = "/evaluations/{evaluation}/whole-sheet"
 
-VersionQuery = Annotated[
-    int | None, Query(ge=1, le=10_000, description="An approved version; the present count without it")
-]
-LanguageQuery = Annotated[Language | None, Query(description="Of the paper; the caller's own without it")]
+VersionQuery = Annotated[int | None, Query(ge=1, le=10_000, description="Approved version; default: the current sheet")]
+LanguageQuery = Annotated[Language | None, Query(description="Language of the document; default: the caller's")]
 YearQuery = Annotated[int | None, Query(ge=1992, le=9998)]
 router = APIRouter(prefix=API_PREFIX, tags=["sheets"])
 
 
 @router.get(
-    SHEET_PATH,
-    name="sheet",
-    summary="The sheet: each row with its outcome, points, paragraph, reason and who decided it",
+    SHEET_PATH, name="sheet", summary="Get the sheet: each row's outcome, points, reason and deciding organisations"
 )
 async def get_sheet(
     evaluation: UUID, request: Request, caller: Overseer, language: RequestLanguage, number: VersionQuery = None
@@ -71,7 +67,7 @@ async def get_sheet(
 @router.get(
     f"{SHEET_PATH}.xlsx",
     name="as_workbook",
-    summary="The sheet in the order's form as a workbook",
+    summary="Download the sheet in the official form as XLSX",
     response_class=Response,
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
@@ -87,7 +83,7 @@ async def download_part_workbook(
 @router.get(
     f"{SHEET_PATH}.pdf",
     name="as_pdf",
-    summary="The sheet in the order's form as PDF",
+    summary="Download the sheet in the official form as PDF",
     response_class=Response,
     responses=describe_file_response("application/pdf"),
 )
@@ -105,7 +101,7 @@ async def download_part_pdf(
 @router.get(
     f"{SHEET_PATH}.html",
     name="as_page",
-    summary="The sheet as a page: the form, charts, and tables that say the same",
+    summary="Get the sheet as an HTML page, with charts and equivalent tables",
     response_class=Response,
     responses=describe_file_response("text/html"),
 )
@@ -123,7 +119,7 @@ async def get_sheet_page(
 @router.get(
     f"{WHOLE_SHEET_PATH}.xlsx",
     name="whole_as_workbook",
-    summary="The order's form with all its parts as a workbook",
+    summary="Download all parts of the official form as XLSX",
     response_class=Response,
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
@@ -139,7 +135,7 @@ async def download_full_workbook(
 @router.get(
     f"{WHOLE_SHEET_PATH}.pdf",
     name="whole_as_pdf",
-    summary="The order's form with all its parts as PDF",
+    summary="Download all parts of the official form as PDF",
     response_class=Response,
     responses=describe_file_response("application/pdf"),
 )
@@ -157,7 +153,7 @@ async def download_full_pdf(
 @router.get(
     f"{SHEET_PATH}/points.svg",
     name="points",
-    summary="Points by criterion, drawn",
+    summary="Get a chart of the points by criterion",
     response_class=Response,
     responses=describe_file_response(SVG_MEDIA_TYPE),
 )
@@ -168,12 +164,14 @@ async def get_points_chart(
     return Response(await asyncio.to_thread(render_points_chart, form), media_type=SVG_MEDIA_TYPE)
 
 
-@router.get("/parts", name="parts", summary="Parts of the sheet, to choose from", dependencies=[REQUIRE_READER])
+@router.get(
+    "/parts", name="parts", summary="List the parts of the sheet as form options", dependencies=[REQUIRE_READER]
+)
 async def list_sheet_parts(language: RequestLanguage) -> list[PartOption]:
     return [build_part_option(code, language) for code in known_parts()]
 
 
-@router.get("/comparison", name="comparison", summary="What was approved of a body in one part, period by period")
+@router.get("/comparison", name="comparison", summary="List a body's approved results in one part, by period")
 async def get_comparison(body: UUID, part: str, request: Request, caller: Overseer) -> list[projections.Period]:
     require_body_access(caller, body)
     require_known_part(part)
@@ -183,7 +181,7 @@ async def get_comparison(body: UUID, part: str, request: Request, caller: Overse
 @router.get(
     "/comparison.svg",
     name="comparison_drawn",
-    summary="The same, drawn",
+    summary="Get a chart of a body's approved totals by period",
     response_class=Response,
     responses=describe_file_response(SVG_MEDIA_TYPE),
 )
@@ -203,7 +201,7 @@ async def get_comparison_chart(
 @router.get(
     "/ranking",
     name="ranking",
-    summary="Bodies by what was approved of them in one part: for a period, or for each",
+    summary="Rank the bodies by approved total in one part, for one period or each",
     dependencies=[REQUIRE_OVERSEER],
 )
 async def get_ranking(part: str, request: Request, period: YearQuery = None) -> list[projections.Ranked]:

@@ -44,8 +44,8 @@ class SheetVersion(NamedTuple):
 class PartOption(BaseModel):
     const: str = Field(examples=["state-enterprises"])
     title: str
-    short: str = Field(description="What people call it", examples=["Enterprises"])
-    criteria: dict[str, str] = Field(description="What they call its rows, by the official titles")
+    short: str = Field(description="Short, everyday name of the part", examples=["Enterprises"])
+    criteria: dict[str, str] = Field(description="Short names of its rows, keyed by official title")
 
 
 class SheetShown(BaseModel):

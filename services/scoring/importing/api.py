@@ -36,7 +36,7 @@ router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}/imports", tags
 
 @router.post(
     "",
-    summary="Import facts from XLSX or CSV: all of the file, or a list of what is wrong in it",
+    summary="Import facts from XLSX or CSV: the whole file, or nothing and a list of errors",
     dependencies=[Depends(IMPORT_LIMITER)],
 )
 async def import_file(
@@ -60,7 +60,7 @@ async def import_file(
 @router.get(
     "/template.xlsx",
     name="empty_table",
-    summary="An empty table to fill in and import",
+    summary="Download the empty import template",
     response_class=Response,
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
@@ -74,7 +74,7 @@ async def download_import_template(evaluation: UUID, caller: Reader, lang: Langu
     return Response(content, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": name})
 
 
-@router.get("", name="imports", summary="How far the newest imports have come; a reporter sees the own ones")
+@router.get("", name="imports", summary="List recent imports and their progress; reporters see only their own")
 async def list_imports(evaluation: UUID, request: Request, caller: Reader, language: RequestLanguage) -> list[Import]:
     work = await begin_read_work(request, caller)
     sees_all_imports = get_visible_organisations(caller, (await load_evaluation(work, evaluation)).body) is None

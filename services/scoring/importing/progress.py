@@ -63,8 +63,8 @@ class Import(BaseModel):
     stage: Stage
     done: int
     rows: int
-    at: AwareDatetime = Field(description="When it was last heard of")
-    title: str = Field(description="The stage in words", examples=["Being checked"])
+    at: AwareDatetime = Field(description="Time of the last progress update")
+    title: str = Field(description="Translated name of the stage", examples=["Being checked"])
 
 
 class ProgressTracker:

@@ -39,7 +39,7 @@ ROWS_PER_BATCH = 20
 class Imported(FileTaken):
     """Result of importing a file."""
 
-    again: bool = Field(False, description="The file was taken whole before, and nothing was changed this time")
+    again: bool = Field(False, description="The file was already imported, so nothing changed")
 
 
 @dataclass(frozen=True)

@@ -97,11 +97,11 @@ class OrganisationLine(BaseModel):
     missing: list[str] = Field(description="Numbers of rows")
     lacks: dict[str, str] = Field(
         default={},
-        description="Why facts that those wait for can't be used, by what they are about",
+        description="Why each needed fact is unusable, by fact key",
         examples=[{"audits:areas": "not-reported"}],
     )
-    left_out: str | None = Field(description="Why it counts no more")
-    set_aside: int = Field(description="Reports that say otherwise than what was settled")
+    left_out: str | None = Field(description="Reason for its exclusion, if it is excluded")
+    set_aside: int = Field(description="Number of reports overruled by a settlement")
 
 
 class OrganisationFilter(NamedTuple):

@@ -41,10 +41,10 @@ class RowShown(BaseModel):
 class FactShown(BaseModel):
     """A fact that this part of the sheet requires of every organisation."""
 
-    fact: str = Field(description="What it is about", examples=["audits:areas"])
+    fact: str = Field(description="Key of the fact", examples=["audits:areas"])
     title: str = Field(examples=["Audits: areas"])
-    whom: str = Field(serialization_alias="from", description="Who has it")
-    rows: list[str] = Field(description="Numbers of the rows that it answers", examples=[["3.1"]])
+    whom: str = Field(serialization_alias="from", description="Who can supply the fact")
+    rows: list[str] = Field(description="Numbers of the rows that it decides", examples=[["3.1"]])
 
 
 class ReportShown(BaseModel):
@@ -52,9 +52,9 @@ class ReportShown(BaseModel):
 
     fact: str
     told: str = Field(examples=["12 September 2022, violations: 0"])
-    source: str = Field(description="Where that stands, or why it was assumed", examples=["audit: Act 5"])
+    source: str = Field(description="The source, or the reason for assuming the fact", examples=["audit: Act 5"])
     date: date
-    counts: bool = Field(description="No settlement stands in its place")
+    counts: bool = Field(description="False if a settlement overrules this report")
 
 
 class Happened(BaseModel):
@@ -69,8 +69,8 @@ class Happened(BaseModel):
     role: str
     recorded_at: AwareDatetime
     said: dict[str, Any]
-    title: str = Field("", description="What happened, in words")
-    told: list[str] = Field([], description="What was said then, in words")
+    title: str = Field("", description="Translated name of the event")
+    told: list[str] = Field([], description="The event's facts and reason, as text")
 
 
 class OrganisationShown(BaseModel):
@@ -90,7 +90,7 @@ class OrganisationShown(BaseModel):
     left_out: str | None
     version: int
     reports: list[ReportShown] = []
-    lacks: dict[str, str] = Field(default={}, description="Why facts that rows wait for can't be used")
+    lacks: dict[str, str] = Field(default={}, description="Why each needed fact is unusable, by fact key")
 
 
 def build_required_facts_response(edition: ScaleEdition, part: str, period: int, language: Language) -> list[FactShown]:

@@ -54,13 +54,13 @@ router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}", tags=["organ
 
 @router.post(
     ORGANISATION_PATH,
-    summary="Report facts of an organisation; a later report from the same source takes the own earlier's place",
+    summary="Report facts of an organisation; they replace your side's earlier report from the same source",
 )
 async def report(evaluation: UUID, bin: BinPath, by: ByReportingRole, command: commands.ReportFacts) -> Accepted:
     return await by.execute(handlers.report_facts, evaluation, bin, command)
 
 
-@router.post("/organisations", status_code=201, summary="Report of an organisation as a row of the table does")
+@router.post("/organisations", status_code=201, summary="Report an organisation as one row of the import table")
 async def report_row(evaluation: UUID, request: Request, by: ByReportingRole, command: commands.ReportRow) -> Accepted:
     try:
         return await by.execute(handlers.report_row, evaluation, command)
@@ -69,21 +69,18 @@ async def report_row(evaluation: UUID, request: Request, by: ByReportingRole, co
 
 
 @router.post(
-    f"{ORGANISATION_PATH}/settlements",
-    summary="Settle what is missing or contradictory: one fact in place of all, with a reason",
+    f"{ORGANISATION_PATH}/settlements", summary="Settle a missing or contradictory fact, overruling all reports of it"
 )
 async def settle(evaluation: UUID, bin: BinPath, by: ByEvaluator, command: commands.SettleFact) -> Accepted:
     return await by.execute(handlers.settle_fact, evaluation, bin, command)
 
 
-@router.post(f"{ORGANISATION_PATH}/exclusion", summary="Leave out an organisation that the body doesn't manage")
+@router.post(f"{ORGANISATION_PATH}/exclusion", summary="Exclude an organisation that the body does not manage")
 async def leave_out(evaluation: UUID, bin: BinPath, by: ByEvaluator, command: GiveReason) -> Accepted:
     return await by.execute(handlers.exclude_organisation, evaluation, bin, command)
 
 
-@router.post(
-    f"{ORGANISATION_PATH}/inclusion", name="count_again", summary="Count an organisation again that was left out"
-)
+@router.post(f"{ORGANISATION_PATH}/inclusion", name="count_again", summary="Include an excluded organisation again")
 async def include_again(evaluation: UUID, bin: BinPath, by: ByEvaluator, command: GiveReason) -> Accepted:
     return await by.execute(handlers.reinclude_organisation, evaluation, bin, command)
 
@@ -91,7 +88,7 @@ async def include_again(evaluation: UUID, bin: BinPath, by: ByEvaluator, command
 @router.get(
     "/organisations",
     name="organisations",
-    summary="Organisations; those that cost points in a row, or whose facts are missing",
+    summary="List organisations, optionally those that cost points or lack facts",
     dependencies=[WAIT_IF_FRESH],
 )
 async def list_organisations(
@@ -102,7 +99,7 @@ async def list_organisations(
     row: str | None = None,
     cursor: Cursor = None,
     limit: PageSize = 50,
-    set_aside: Annotated[bool, Query(description="Those alone that report otherwise than was settled")] = False,
+    set_aside: Annotated[bool, Query(description="Only those with reports overruled by a settlement")] = False,
     named: Annotated[
         str, Query(max_length=200, pattern=STORABLE_TEXT_PATTERN, description="A part of the name or BIN")
     ] = "",
@@ -116,7 +113,7 @@ async def list_organisations(
     return await projections.list_organisations(pool, evaluation, edition.rows(aggregate.part), filters, cursor, limit)
 
 
-@router.get("/facts", name="facts", summary="What is asked of every organisation, and from whom it is to be had")
+@router.get("/facts", name="facts", summary="List the facts required of every organisation, and who supplies them")
 async def list_required_facts(
     evaluation: UUID, request: Request, caller: Reader, language: RequestLanguage
 ) -> list[FactShown]:
@@ -129,9 +126,7 @@ async def list_required_facts(
 
 
 @router.get(
-    ORGANISATION_PATH,
-    name="one",
-    summary="One organisation: its facts, how it stands in each row, and what was said before",
+    ORGANISATION_PATH, name="one", summary="Get an organisation: its facts, its standing in each row and its history"
 )
 async def get_organisation(
     evaluation: UUID, bin: BinPath, request: Request, response: Response, caller: Reader, language: RequestLanguage
@@ -152,7 +147,7 @@ async def get_organisation(
 @router.post(
     f"{ORGANISATION_PATH}/effects",
     name="suppose",
-    summary="What another fact would change in the sheet",
+    summary="Simulate how a changed fact would affect the sheet",
     dependencies=[Depends(no_key_needed)],
 )
 async def preview_fact_effect(

@@ -34,12 +34,12 @@ class ReportRow(Command):
     bin: CheckedBin
     name: ShortText
     region: ShortText
-    date: Day = Field(description="Of which day the facts are")
+    date: Day = Field(description="Date as of which the facts are reported")
     source: Source
     cells: dict[str, Cell] = Field(
         {},
         max_length=100,
-        description="By the codes of the table's columns, written as there",
+        description="Values by column code, written as in the import table",
         examples=[{"net-result": "1500.00", "audits-areas": "2022-09-12: 0"}],
     )
 

@@ -21,7 +21,7 @@ class RowShown(BaseModel):
     because: str
     organisations: list[str]
     decided: int
-    assumed: int = Field(description="How many organisations stand by a fact that was assumed")
+    assumed: int = Field(description="Number of organisations with an assumed fact in this row")
 
 
 class MissingShown(BaseModel):

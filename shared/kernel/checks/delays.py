@@ -45,7 +45,7 @@ class Late:
     kind: Annotated[str, Field(examples=["source", "reader", "gap", "log"])]
     name: str
     subject: str | None
-    since: Annotated[datetime | None, Field(description="None: never")]
+    since: Annotated[datetime | None, Field(description="Start of the delay; null if nothing was ever received")]
 
 
 @dataclass(frozen=True, slots=True)

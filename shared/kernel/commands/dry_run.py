@@ -60,4 +60,4 @@ class ReadOnlyVault(Vault):
         raise ReadOnlySQLTransactionError("people would get keys")
 
     async def delete_key(self, person: UUID) -> None:
-        raise ReadOnlySQLTransactionError(f"{person} would be forgotten")
+        raise ReadOnlySQLTransactionError(f"{person} would be erased")

@@ -277,7 +277,9 @@ class UnitOfWork:
         if self._assumed_new_streams and (
             existing_stream := await self.store.find_existing_stream(self._assumed_new_streams)
         ):
-            raise SubjectNotRead(f"{existing_stream} isn't new: `await work.about(subject)` before recording")
+            raise SubjectNotRead(
+                f"{existing_stream} isn't new: `await work.prepare_to_record(subject)` before recording"
+            )
 
     def has_changes(self, row_count_before: int) -> bool:
         """Return True if more than `row_count_before` events are queued, or if a loaded aggregate has unsaved

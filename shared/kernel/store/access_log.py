@@ -24,7 +24,7 @@ class Opening(BaseModel):
 
     at: datetime
     account: UUID
-    subject: str = Field(description="The application, or the account itself")
+    subject: str = Field(description="Id of the application or account whose data was read")
     route: str = Field(examples=["/api/intake/v1/applications/{application}"])
 
 

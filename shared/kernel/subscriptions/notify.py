@@ -41,7 +41,7 @@ async def exchange_notifications(store: EventStore) -> None:
         wait_for_loss.cancel()
         notify_task.cancel()
         connection.terminate()
-    raise ConnectionError("the bells' connection is lost")
+    raise ConnectionError("the LISTEN/NOTIFY connection was lost")
 
 
 async def _listen_and_notify(connection: DbConnection, store: EventStore, on_notification: Callable[..., None]) -> None:

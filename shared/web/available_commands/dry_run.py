@@ -47,7 +47,7 @@ async def dry_run_command(
         return result
     except RequestValidationError as error:
         raise ValueError(f"the example of {offer.name} isn't what its route takes: {error}") from error
-    raise ValueError(f"{offer.name} can't be tried")
+    raise ValueError(f"{offer.name} does not support dry runs")
 
 
 async def _discard_response(_: Any) -> None:

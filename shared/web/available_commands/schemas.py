@@ -60,7 +60,7 @@ class Said(BaseModel):
 
     title: str
     value: str
-    format: str | None = Field(description="`money`: in tenge")
+    format: str | None = Field(description="`money` means an amount in tenge")
 
 
 class CommandShown(BaseModel):
@@ -68,26 +68,26 @@ class CommandShown(BaseModel):
 
     model_config = ConfigDict(json_schema_extra={"examples": [_EXAMPLE]})
 
-    name: str = Field(description="Stable, for programs")
-    title: str = Field(description="What one does, as on a button")
-    effect: str = Field(description="What comes of it")
+    name: str = Field(description="A stable identifier for programs")
+    title: str = Field(description="The label for the command's button")
+    effect: str = Field(description="What happens when the command runs")
     method: Literal["POST", "PUT", "PATCH", "DELETE"]
-    href: str = Field(description="Where it is sent, with an Idempotency-Key")
+    href: str = Field(description="The URL to send the command to, with an Idempotency-Key")
     media_type: Literal["application/json", "multipart/form-data"]
     form: dict[str, Any] = Field(
         description="JSON Schema of the body. Every field has a title; a `const` is sent as it is; `options` is the address "
-        "of a list of choices; a wrong field's `pointer` in a problem is its place here; `format` is also `money`, `digits`, "
+        "of a list of choices; a wrong field's `pointer` in a problem refers to this schema; `format` is also `money`, `digits`, "
         "`tel`, `file` (`accept` says which), or `documents`: each by the digest of a scan or a count of sheets (`paper: false`: "
-        "by a scan); of a table `empty` is the address of one to fill in, `progress` of how far those that were sent have come"
+        "by a scan); for a table, `empty` is the URL of a blank template and `progress` the URL of the upload progress"
     )
-    zone: str | None = Field(description="Where the moments that are asked for are told")
+    zone: str | None = Field(description="The time zone for the times that the form asks for")
     item: str | None = Field(
-        description="Which of several, where the same command stands for each: an application of a sitting, a seat"
+        description="The item that the command is for, if several have it: an application in a sitting, or a seat"
     )
     step: StepShown | None
-    blocked: Blocked | None = Field(description="It is the caller's to do, but not yet; null: now")
-    says: list[Said] = Field(description="What is agreed to by the command, to be read before")
-    papers: list[PaperListed] = Field(description="What is signed by it, as it is printed")
+    blocked: Blocked | None = Field(description="Why the caller cannot run it yet; null if it can run now")
+    says: list[Said] = Field(description="What the user agrees to; show it before submitting")
+    papers: list[PaperListed] = Field(description="The documents that the command signs, as they are printed")
 
 
 def build_command_response(

@@ -17,9 +17,9 @@ class StepShown(BaseModel):
 
     title: str
     paragraph: str | None
-    due: AwareDatetime | None = Field(description="In the act's zone; null: the step has no term")
-    because: list[str] = Field(description="Why it is due then, for people")
-    by_outcome: list[ByOutcome] = Field(description="Outcomes that are due sooner, or alone have a term")
+    due: AwareDatetime | None = Field(description="The deadline in the act's time zone; null if the step has none")
+    because: list[str] = Field(description="A human-readable explanation of the deadline")
+    by_outcome: list[ByOutcome] = Field(description="Outcomes with an earlier deadline, or the only ones that have one")
 
 
 def describe_open_step(

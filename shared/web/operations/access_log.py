@@ -21,12 +21,12 @@ MAX_FILTER_SUBJECTS = 100
 class OpeningShown(access_log.Opening):
     """An access log entry for the auditor. `account` is the account that read the data."""
 
-    name: str | None = Field(description="What they are called, where they held an office", examples=["Ерлан Сағатов"])
-    what: str = Field(description="In the caller's language", examples=["өтінім"])
+    name: str | None = Field(description="The reader's name, if they are an official", examples=["Ерлан Сағатов"])
+    what: str = Field(description="What was read, in the caller's language", examples=["өтінім"])
 
 
 def add_access_log_routes(router: APIRouter) -> None:
-    router.get("/openings", summary="Who opened whose data")(_openings)
+    router.get("/openings", summary="List who read whose personal data")(_openings)
 
 
 async def _openings(
@@ -34,7 +34,7 @@ async def _openings(
     _: Auditor,
     language: RequestLanguage,
     subject: Annotated[
-        list[UUID] | None, Query(max_length=MAX_FILTER_SUBJECTS, description="About these alone")
+        list[UUID] | None, Query(max_length=MAX_FILTER_SUBJECTS, description="Only these subjects")
     ] = None,
     cursor: Cursor = None,
     limit: PageSize = 50,

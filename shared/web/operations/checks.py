@@ -23,7 +23,7 @@ from shared.web.operations.access import OperatorOrAuditor
 
 EVENTS_PER_PAGE = 5000
 SUBJECTS_PER_PAGE = 100
-Source = Annotated[str, Query(pattern="^[a-z]{1,40}$", description="The service whose facts they are")]
+Source = Annotated[str, Query(pattern="^[a-z]{1,40}$", description="The service that published the events")]
 Limit = Annotated[int, Query(ge=1, le=EVENTS_PER_PAGE)]
 
 
@@ -40,7 +40,7 @@ class Section(BaseModel):
 
     count: int
     digest: str
-    until: str | None = Field(description="The last of them; none when the part goes to the end")
+    until: str | None = Field(description="Cursor of the last event; null if the range runs to the end")
     facts: list[Fact] | None = None
 
 
@@ -52,13 +52,13 @@ class Lateness(BaseModel):
 
 
 def add_check_routes(router: APIRouter) -> None:
-    router.get("/checks/streams", summary="Are all streams whole?")(_streams)
-    router.get("/checks/effects", summary="Was anything reacted to twice?")(_effects)
-    router.get("/checks/reactions", summary="Has a reaction still something to do?")(_reactions)
-    router.get("/checks/views", summary="Are the read models what their facts say?")(_views)
-    router.get("/checks/papers", summary="Is every paper there that was signed?")(_papers)
-    router.get("/checks/facts", summary="Public facts with a digest, to be compared with a neighbour's")(_events)
-    router.get("/checks/late", summary="What doesn't come or doesn't go on")(_late)
+    router.get("/checks/streams", summary="Check streams for gaps and broken hash chains")(_streams)
+    router.get("/checks/effects", summary="Find events that were reacted to twice")(_effects)
+    router.get("/checks/reactions", summary="Find reactions whose effect is missing")(_reactions)
+    router.get("/checks/views", summary="Compare the read models with their events")(_views)
+    router.get("/checks/papers", summary="Find signed documents whose file is missing")(_papers)
+    router.get("/checks/facts", summary="Get a digest of events, to compare with another service")(_events)
+    router.get("/checks/late", summary="List silent sources, lagging subscriptions and gaps")(_late)
 
 
 async def _streams(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:

@@ -37,9 +37,9 @@ class HeldFact(BaseModel):
 
     reader: str = Field(examples=["intake-reactions"])
     subject: str
-    number: str | None = Field(description="Of the application that it is about", examples=["KRG/2019/000001"])
+    number: str | None = Field(description="The number of its application", examples=["KRG/2019/000001"])
     fact: UUID
-    title: str | None = Field(description="What it says, in the caller's language", examples=["Өтінім тіркелді"])
+    title: str | None = Field(description="Its title, in the caller's language", examples=["Өтінім тіркелді"])
     awaits: tuple[str, ...]
     error: str | None
     since: datetime
@@ -48,7 +48,7 @@ class HeldFact(BaseModel):
 class ParkedRecord(BaseModel):
     """A dead-lettered Kafka record that could not be stored as an event. `kept` says whether its bytes were saved."""
 
-    record: str = Field(description="Names it in the other routes")
+    record: str = Field(description="Identifies the record in the other routes")
     cluster: str
     topic: str
     partition: int
@@ -68,19 +68,21 @@ class RawRecord(BaseModel):
 
 
 def add_dead_letter_routes(router: APIRouter) -> None:
-    router.get("/parked", summary="What readers hold back")(_held)
-    router.post("/parked/{reader}/{subject}/retry", summary="Take it up again", dependencies=REQUIRE_IDEMPOTENCY_KEY)(
-        _retry
-    )
+    router.get("/parked", summary="List the events that subscriptions hold back")(_held)
+    router.post(
+        "/parked/{reader}/{subject}/retry",
+        summary="Retry a subject's held events",
+        dependencies=REQUIRE_IDEMPOTENCY_KEY,
+    )(_retry)
     router.delete(
-        "/parked/{reader}/{subject}/{fact}", summary="Give a parked fact up", dependencies=REQUIRE_IDEMPOTENCY_KEY
+        "/parked/{reader}/{subject}/{fact}", summary="Skip a parked event", dependencies=REQUIRE_IDEMPOTENCY_KEY
     )(_discard)
-    router.get("/records/parked", summary="Records that couldn't enter the log")(_records)
-    router.get("/records/parked/{record}", summary="One of them, raw")(_record)
-    router.post("/records/parked/{record}/retry", summary="Let it enter", dependencies=REQUIRE_IDEMPOTENCY_KEY)(
-        _retry_record
-    )
-    router.delete("/records/parked/{record}", summary="Give it up for ever", dependencies=REQUIRE_IDEMPOTENCY_KEY)(
+    router.get("/records/parked", summary="List dead-lettered Kafka records")(_records)
+    router.get("/records/parked/{record}", summary="Get a dead-lettered record's raw content")(_record)
+    router.post(
+        "/records/parked/{record}/retry", summary="Retry a parked record", dependencies=REQUIRE_IDEMPOTENCY_KEY
+    )(_retry_record)
+    router.delete("/records/parked/{record}", summary="Delete a parked record", dependencies=REQUIRE_IDEMPOTENCY_KEY)(
         _discard_record
     )
 

@@ -44,7 +44,7 @@ class FactShown(BaseModel):
     )
     recorded_at: datetime
     by: str | None = Field(description="The official who did it", examples=["Ерлан Сағатов"])
-    origin: str | None = Field(description="The service that it was copied from; none for an own fact")
+    origin: str | None = Field(description="The service that it was copied from; null for an own event")
     data: Json[Any]
     meta: Json[Any]
 
@@ -99,11 +99,9 @@ def _get_actor_account(row: EventRow) -> str:
 
 
 def add_event_routes(router: APIRouter) -> None:
-    router.post("/views/{view}/rebuild", summary="Build a read model anew", dependencies=REQUIRE_IDEMPOTENCY_KEY)(
-        _rebuild
-    )
-    router.get("/facts", summary="This service's public facts of one trace, or one correlation id")(_together)
-    router.get("/facts/{subject}", summary="Public facts about a subject")(_events)
+    router.post("/views/{view}/rebuild", summary="Rebuild a read model", dependencies=REQUIRE_IDEMPOTENCY_KEY)(_rebuild)
+    router.get("/facts", summary="List own integration events by trace or correlation id")(_together)
+    router.get("/facts/{subject}", summary="List the integration events about a subject")(_events)
 
 
 async def _rebuild(request: Request, view: str, _: Operator) -> Rebuilt:
@@ -115,11 +113,7 @@ async def _together(
     _: OperatorOrAuditor,
     language: RequestLanguage,
     of: Annotated[
-        str,
-        Query(
-            pattern=TRACE_OR_CORRELATION_ID_PATTERN,
-            description="As a log line, a problem or a span names it; a traceparent too",
-        ),
+        str, Query(pattern=TRACE_OR_CORRELATION_ID_PATTERN, description="A trace id, a correlation id or a traceparent")
     ],
 ) -> list[FactShown]:
     """Return the first 200 integration events that this service wrote under a trace id or correlation id."""
