@@ -81,7 +81,7 @@ def test_every_unicode_character_can_be_rendered():
 def test_only_characters_missing_from_the_fonts_are_replaced():
     document = build_sample(EDITION, "refusal")
     text = extract_pdf_text(
-        render_pdf(replace(document, said={**document.values, "reasons": "3 000 000 ₸ 😀, й as й"}))
+        render_pdf(replace(document, values={**document.values, "reasons": "3 000 000 ₸ 😀, й as й"}))
     )
     assert "3 000 000 ₸ \N{REPLACEMENT CHARACTER}, й as й" in text
 

@@ -7,7 +7,7 @@ import asyncpg
 import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from shared.kernel.runtime.gauges import OldestTransactionTracker, refresh_gauges_forever
+from shared.kernel.gauges import OldestTransactionTracker, refresh_gauges_forever
 from shared.kernel.store.event_store import (
     OWN_PUBLIC_EVENTS_FILTER,
     AppendBatch,

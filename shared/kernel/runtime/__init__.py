@@ -1,1 +1,1 @@
-"""Process-level helpers: task cancellation, resource-limited subprocesses, failpoints, gauges and the demo clock."""
+"""Process-level helpers: task cancellation, resource-limited subprocesses, failpoints and the demo clock."""

@@ -26,10 +26,10 @@ class OpeningShown(access_log.Opening):
 
 
 def add_access_log_routes(router: APIRouter) -> None:
-    router.get("/openings", summary="List who read whose personal data")(_openings)
+    router.get("/openings", name="_openings", summary="List who read whose personal data")(_list_accesses)
 
 
-async def _openings(
+async def _list_accesses(
     request: Request,
     _: Auditor,
     language: RequestLanguage,

@@ -52,33 +52,45 @@ class Lateness(BaseModel):
 
 
 def add_check_routes(router: APIRouter) -> None:
-    router.get("/checks/streams", summary="Check streams for gaps and broken hash chains")(_streams)
-    router.get("/checks/effects", summary="Find events that were reacted to twice")(_effects)
-    router.get("/checks/reactions", summary="Find reactions whose effect is missing")(_reactions)
-    router.get("/checks/views", summary="Compare the read models with their events")(_views)
-    router.get("/checks/papers", summary="Find signed documents whose file is missing")(_papers)
-    router.get("/checks/facts", summary="Get a digest of events, to compare with another service")(_events)
-    router.get("/checks/late", summary="List silent sources, lagging subscriptions and gaps")(_late)
+    router.get("/checks/streams", name="_streams", summary="Check streams for gaps and broken hash chains")(
+        _check_streams
+    )
+    router.get("/checks/effects", name="_effects", summary="Find events that were reacted to twice")(
+        _check_duplicate_effects
+    )
+    router.get("/checks/reactions", name="_reactions", summary="Find reactions whose effect is missing")(
+        _check_missing_effects
+    )
+    router.get("/checks/views", name="_views", summary="Compare the read models with their events")(_check_read_models)
+    router.get("/checks/papers", name="_papers", summary="Find signed documents whose file is missing")(
+        _check_signed_documents
+    )
+    router.get("/checks/facts", name="_facts", summary="Get a digest of events, to compare with another service")(
+        _get_event_digest
+    )
+    router.get("/checks/late", name="_late", summary="List silent sources, lagging subscriptions and gaps")(
+        _list_delays
+    )
 
 
-async def _streams(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
+async def _check_streams(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
     after = ChainLink(*decode_cursor(cursor, tuple[str, int, str, int, int])) if cursor else ChainLink()
     problems, last = await check_streams(get_node(request).store, after, EVENTS_PER_PAGE)
     return _build_check_page(problems, encode_cursor(*last) if last else None)
 
 
-async def _effects(request: Request, _: OperatorOrAuditor) -> Checked:
+async def _check_duplicate_effects(request: Request, _: OperatorOrAuditor) -> Checked:
     return _build_check_page(await find_duplicate_effects(get_node(request).store), None)
 
 
-async def _reactions(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
+async def _check_missing_effects(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
     """Run every reaction again without writing, and report those that still have something to write."""
     after = decode_cursor(cursor, tuple[str])[0] if cursor else ""
     problems, last = await find_missing_effects(get_node(request), after, SUBJECTS_PER_PAGE)
     return _build_check_page(problems, encode_cursor(last) if last else None)
 
 
-async def _views(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
+async def _check_read_models(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
     """Compare the read models with a fresh fold of their events, one read model after another."""
     projectors = get_node(request).projectors
     projector_index, after = decode_cursor(cursor, tuple[int, str]) if cursor else (0, "")
@@ -90,13 +102,13 @@ async def _views(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) 
     return _build_check_page(problems, encode_cursor(*next_cursor) if has_more else None)
 
 
-async def _papers(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
+async def _check_signed_documents(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
     node, after = get_node(request), decode_cursor(cursor, tuple[str])[0] if cursor else ""
     problems, last = await find_missing_documents(node.store, node.vault, after, EVENTS_PER_PAGE)
     return _build_check_page(problems, encode_cursor(last) if last else None)
 
 
-async def _events(
+async def _get_event_digest(
     request: Request,
     _: OperatorOrAuditor,
     of: Source,
@@ -121,7 +133,7 @@ async def _events(
     return Section(count=len(event_range.events), digest=event_range.digest, until=end, facts=events)
 
 
-async def _late(request: Request, _: OperatorOrAuditor) -> Lateness:
+async def _list_delays(request: Request, _: OperatorOrAuditor) -> Lateness:
     node = get_node(request)
     subscriptions = [*(view.name for view in node.projections), *([node.reactor.name] if node.reactions else [])]
     return Lateness(

@@ -68,17 +68,23 @@ class RawRecord(BaseModel):
 
 
 def add_dead_letter_routes(router: APIRouter) -> None:
-    router.get("/parked", summary="List the events that subscriptions hold back")(_held)
+    router.get("/parked", name="_held", summary="List the events that subscriptions hold back")(_list_held_events)
     router.post(
         "/parked/{reader}/{subject}/retry",
+        name="_retry",
         summary="Retry a subject's held events",
         dependencies=REQUIRE_IDEMPOTENCY_KEY,
-    )(_retry)
+    )(_retry_held_events)
     router.delete(
-        "/parked/{reader}/{subject}/{fact}", summary="Skip a parked event", dependencies=REQUIRE_IDEMPOTENCY_KEY
-    )(_discard)
-    router.get("/records/parked", summary="List dead-lettered Kafka records")(_records)
-    router.get("/records/parked/{record}", summary="Get a dead-lettered record's raw content")(_record)
+        "/parked/{reader}/{subject}/{fact}",
+        name="_discard",
+        summary="Skip a parked event",
+        dependencies=REQUIRE_IDEMPOTENCY_KEY,
+    )(_skip_held_event)
+    router.get("/records/parked", name="_records", summary="List dead-lettered Kafka records")(_list_records)
+    router.get("/records/parked/{record}", name="_record", summary="Get a dead-lettered record's raw content")(
+        _get_record
+    )
     router.post(
         "/records/parked/{record}/retry", summary="Retry a parked record", dependencies=REQUIRE_IDEMPOTENCY_KEY
     )(_retry_record)
@@ -87,7 +93,7 @@ def add_dead_letter_routes(router: APIRouter) -> None:
     )
 
 
-async def _held(
+async def _list_held_events(
     request: Request, _: OperatorOrAuditor, language: RequestLanguage, waiting: bool = False
 ) -> list[HeldFact]:
     """List the dead-lettered events. With `waiting`, also list the events that are only deferred."""
@@ -114,22 +120,22 @@ async def _held(
     ]
 
 
-async def _retry(request: Request, reader: str, subject: str, _: Operator) -> Done:
+async def _retry_held_events(request: Request, reader: str, subject: str, _: Operator) -> Done:
     """Retry the events that a subscription holds back for a subject, in order."""
     await get_node(request).retry_held_events(reader, subject)
     return Done(id=subject)
 
 
-async def _discard(request: Request, reader: str, subject: str, event: UUID, _: Operator) -> Done:
+async def _skip_held_event(request: Request, reader: str, subject: str, fact: UUID, _: Operator) -> Done:
     """Make a subscription skip an event and continue with those queued behind it.
 
     The event stays in the event store.
     """
-    await get_node(request).retry_held_events(reader, subject, discard_event_id=event)
-    return Done(id=str(event))
+    await get_node(request).retry_held_events(reader, subject, discard_event_id=fact)
+    return Done(id=str(fact))
 
 
-async def _records(request: Request, _: OperatorOrAuditor) -> list[ParkedRecord]:
+async def _list_records(request: Request, _: OperatorOrAuditor) -> list[ParkedRecord]:
     return [
         ParkedRecord(
             record=encode_cursor(*p.location), **p.location._asdict(), reason=p.reason, kept=p.has_content, at=p.at
@@ -138,7 +144,7 @@ async def _records(request: Request, _: OperatorOrAuditor) -> list[ParkedRecord]
     ]
 
 
-async def _record(request: Request, record: str, _: Operator) -> RawRecord:
+async def _get_record(request: Request, record: str, _: Operator) -> RawRecord:
     raw = await dead_letters.load_dead_letter(get_node(request).store, _decode_location(record), _build_cipher(request))
     if raw is None:
         raise NotFound

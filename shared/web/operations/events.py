@@ -100,15 +100,17 @@ def _get_actor_account(row: EventRow) -> str:
 
 def add_event_routes(router: APIRouter) -> None:
     router.post("/views/{view}/rebuild", summary="Rebuild a read model", dependencies=REQUIRE_IDEMPOTENCY_KEY)(_rebuild)
-    router.get("/facts", summary="List own integration events by trace or correlation id")(_together)
-    router.get("/facts/{subject}", summary="List the integration events about a subject")(_events)
+    router.get("/facts", name="_together", summary="List own integration events by trace or correlation id")(
+        _list_correlated_events
+    )
+    router.get("/facts/{subject}", name="_facts", summary="List the integration events about a subject")(_list_events)
 
 
 async def _rebuild(request: Request, view: str, _: Operator) -> Rebuilt:
     return await _rebuild_by_name(get_node(request), view)
 
 
-async def _together(
+async def _list_correlated_events(
     request: Request,
     _: OperatorOrAuditor,
     language: RequestLanguage,
@@ -122,7 +124,9 @@ async def _together(
     return await _build_event_responses(get_node(request), rows, language)
 
 
-async def _events(request: Request, subject: str, _: OperatorOrAuditor, language: RequestLanguage) -> list[FactShown]:
+async def _list_events(
+    request: Request, subject: str, _: OperatorOrAuditor, language: RequestLanguage
+) -> list[FactShown]:
     return await list_subject_events(get_node(request), subject, language)
 
 
