@@ -12,6 +12,8 @@ from aiokafka.admin import AIOKafkaAdminClient, NewTopic
 from deploy.kafka.cluster import BrokerCluster
 from shared.transport.cluster import KafkaCluster, cluster_id
 
+pytestmark = pytest.mark.server
+
 PASSWORD = "admin-password"
 
 

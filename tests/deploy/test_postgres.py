@@ -21,6 +21,8 @@ from deploy.postgres.binaries import find_postgres_binary
 from deploy.postgres.embedded import AlreadyRunning, EmbeddedPostgres
 from deploy.postgres.provision import provision_databases, set_password
 
+pytestmark = pytest.mark.server
+
 ROOT = Path(__file__).parents[2]
 CLONE_NEWUSER = 0x10000000
 

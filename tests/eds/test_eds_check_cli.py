@@ -110,6 +110,7 @@ def test_eds_check_reports_the_http_error_of_the_ocsp_url(tmp_path: Path, ocsp_u
     assert output[1] == "✗ revocation: the address that `ocsp` names answers with HTTP 404"
 
 
+@pytest.mark.server
 @pytest.mark.parametrize("command", ["run", "stack"])
 def test_a_real_installation_doesnt_start_with_a_demonstrations_authority(tmp_path: Path, command: str) -> None:
     demo_root = DemonstrationAuthority(b"somebody's", FixedClock()).root

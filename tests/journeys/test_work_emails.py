@@ -16,7 +16,7 @@ from tests.journeys.conftest import run_installation
 from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDURE, prepare_case
 from tests.notification.fake_smtp import FakeSmtpServer
 
-pytestmark = pytest.mark.both_modes
+pytestmark = [pytest.mark.server, pytest.mark.both_modes]
 
 LANGUAGES = {"head": "kk", "executor": "ru", "institute-head": "en", "expert-1": "kk", "expert-2": "ru", "agency": "en"}
 EMAIL_SUBJECTS = {

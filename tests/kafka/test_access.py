@@ -50,6 +50,8 @@ from tests.kafka.running import KafkaLink, get_comparable_fields, run_loops, wai
 from tests.kafka.sample_events import append_sample_events
 from tests.support.certificates import create_self_signed_certificate
 
+pytestmark = pytest.mark.server
+
 AGENCIES = {"prosecutor": ("ContractSigned", "ApplicationAdmitted"), "taxes": ("ContractSigned",)}
 PASSWORDS = {user: f"{user}-password" for user in (*SERVICES, *AGENCIES)}
 ALL_ACLS_FILTER = AclBindingFilter("ANY", None, "ANY", None, None, "ANY", "ANY")  # type: ignore[arg-type]

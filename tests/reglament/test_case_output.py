@@ -94,7 +94,7 @@ class TestExplainOutput:
         )
         event = {"at": "2024-10-16T09:30:00+05:00", "event": "ApplicationAdmitted", "paragraph": "§5", "lines": [line]}
         events = [{**event, "place": place} for place in (1, 2)]
-        explain.show({**CASE_STATE, "facts": events}, Console(file=output, width=60))
+        explain.show({**CASE_STATE, "facts": events}, Console(file=output, width=66))
         lines = output.getvalue().splitlines()[1:]
         assert [printed_line.strip() for printed_line in lines if "Calendar" in printed_line] == [
             "Time limit: 2 working days; Calendar: of this country, with"

@@ -18,6 +18,8 @@ from reglament.operate.evaluations import fetch_all_evaluations
 from reglament.storage.home import Home
 from tests.faults.process import SystemProcess
 
+pytestmark = pytest.mark.server
+
 CLI_PATH = Path(sys.executable).with_name("reglament")
 SAMPLE_TABLE = load_sample_evaluations()["evaluation-2022/state-institutions"].table
 BODY_NAME = {"kk": "Басқарма", "ru": "Управление", "en": "Department"}

@@ -9,6 +9,7 @@ from reglament.storage.home import Home
 from shared.transport import cluster
 
 
+@pytest.mark.server
 async def test_startup_error_names_the_unreachable_kafka_address(tmp_path, monkeypatch, closed_port):
     monkeypatch.setattr(cluster, "CREATE_TOPICS_TIMEOUT_SECONDS", 0)
     with EmbeddedPostgres(tmp_path) as postgres:
