@@ -156,7 +156,7 @@ class TestTally:
         tallies = {r.number: everyone for r in EDITION.rows(ENTERPRISES)} | {"1": Tally.from_counts(lines)}
         list_deciding: DecidingBinsLookup = lambda r, _: [
             nth_bin(i) for i in ((1, 2) if r.number == "1" else (0, 1, 2))
-        ]  # noqa: E731
+        ]
         assert build_sheet(EDITION, ENTERPRISES, 2022, tallies, list_deciding, lambda _: ()) == in_memory
         assert in_memory.total == 19  # 1 now, 2 the year before: fewer 1 instead of 2
 

@@ -42,11 +42,17 @@ CATEGORY_FILTERS_SQL: Mapping[EntitlementCategory, str] = {
     "stopped": "stopped",
     "owing": "owed > 0",
 }
-FROM_PROVIDER_SQL = "from views.entitlements, lateral (select count(*) as months from unnest(due) m where m <= $2) by_today where provider = $1"
+FROM_PROVIDER_SQL = (
+    "from views.entitlements, lateral (select count(*) as months from unnest(due) m where m <= $2) by_today"
+    " where provider = $1"
+)
 CATEGORY_COUNTS_SQL = ", ".join(
     f"count(*) filter (where {where}) as {part}" for part, where in CATEGORY_FILTERS_SQL.items()
 )
-TOTALS_SQL = f"select {CATEGORY_COUNTS_SQL}, coalesce(sum(sum * months) filter (where not goods), 0) as sum, coalesce(sum(owed), 0) as owed {FROM_PROVIDER_SQL}"
+TOTALS_SQL = (
+    f"select {CATEGORY_COUNTS_SQL}, coalesce(sum(sum * months) filter (where not goods), 0) as sum,"
+    f" coalesce(sum(owed), 0) as owed {FROM_PROVIDER_SQL}"
+)
 
 
 def is_relevant_event(row: EventRow) -> bool:
@@ -92,5 +98,8 @@ async def query_entitlement_keys(
 ) -> list[UUID]:
     """Return the keys of one category's entitlements, ordered by case number. Stopped ones are ordered newest first."""
     order = "changed desc, number" if category == "stopped" else "number"
-    query = f"select entitlement {FROM_PROVIDER_SQL} and {CATEGORY_FILTERS_SQL[category]} order by {order}, entitlement limit $3 offset $4"
+    query = (
+        f"select entitlement {FROM_PROVIDER_SQL} and {CATEGORY_FILTERS_SQL[category]}"
+        f" order by {order}, entitlement limit $3 offset $4"
+    )
     return [row["entitlement"] for row in await store.pool.fetch(query, provider, today, limit, skip)]

@@ -22,7 +22,7 @@ from shared.procedure.format import Step
 from shared.web.commands import ActorContext, BackdatableCommand
 
 REPORT_STEP = "report"
-PASS_ON_STEP = "pass-on"
+PASS_ON_STEP = "pass-on"  # noqa: S105 - a step kind, not a password
 INQUIRE_STEP = "inquire"
 COMPUTE_INCOME_STEP = "compute-income"
 

@@ -36,7 +36,8 @@ UPDATE_PROGRESS_SQL = "update imports set stage = $2, done = $3, rows = $4, at =
 END_IMPORT_SQL = "update imports set stage = $2, at = now() where id = $1"
 HEARTBEAT_SQL = "update imports set at = now() where id = $1"
 LIST_IMPORTS_SQL = (
-    f"select id, file, case when stage in ('checking', 'taking') and not ({IS_RUNNING_SQL}) then 'broken-off' else stage end stage,"
+    f"select id, file, case when stage in ('checking', 'taking') and not ({IS_RUNNING_SQL})"
+    " then 'broken-off' else stage end stage,"
     " done, rows, at from imports where evaluation = $1 and ($2::uuid is null or account = $2)"
     f" order by at desc, id limit {MAX_IMPORTS_KEPT}"
 )
