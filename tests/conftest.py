@@ -20,7 +20,12 @@ from shared.identity import passwords
 from tests.support.containers import ContainerPostgres, postgres_container
 
 settings.register_profile("untimed", deadline=None)  # a loaded machine may pause for a second
-settings.load_profile("untimed")
+settings.register_profile("sample", settings.get_profile("untimed"), max_examples=25)
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    """Let property tests draw 25 examples, or Hypothesis's default of 100 in an exhaustive run."""
+    settings.load_profile("untimed" if config.getoption("exhaustive") else "sample")
 
 
 def pytest_collection_finish() -> None:
