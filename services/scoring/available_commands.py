@@ -9,8 +9,7 @@ from services.scoring.access import API_PREFIX
 from services.scoring.body import api as bodies
 from services.scoring.body.projections import BodyShown
 from services.scoring.evaluation import api
-from services.scoring.evaluation.collecting import Stage
-from services.scoring.evaluation.domain import Evaluation
+from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.handlers import get_local_date, get_part_titles, list_evaluable_years
 from services.scoring.evaluation.objections import load_objection_rules
 from services.scoring.evaluation.stages import build_stage_progress

@@ -6,7 +6,6 @@ from typing import Any
 from services.scoring.evaluation.domain import Evaluation
 from services.scoring.evaluation.figures import SignedSheet
 from services.scoring.evaluation.objections import load_objection_rules
-from services.scoring.evaluation.review import ReviewPhase
 from shared.contracts.common import PublicFact
 from shared.contracts.scoring import CriterionScored, EvaluationApproved, Ground, Named, SheetSent
 from shared.kernel.commands.aggregate import DomainEvent
@@ -15,13 +14,13 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 def publish(event: DomainEvent, aggregate: Any, _: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     """Yield the integration event, with its subject, for a domain event that is being saved. Most events have none."""
-    if isinstance(event, ReviewPhase.SentForObjections):
+    if isinstance(event, Evaluation.SentForObjections):
         yield str(aggregate.evaluation), build_sheet_sent(event, aggregate)
     if isinstance(event, Evaluation.Approved):
         yield str(aggregate.evaluation), build_evaluation_approved(event, aggregate)
 
 
-def build_sheet_sent(event: ReviewPhase.SentForObjections, evaluation: Evaluation) -> SheetSent:
+def build_sheet_sent(event: Evaluation.SentForObjections, evaluation: Evaluation) -> SheetSent:
     sheet = evaluation.signed_sheet
     grounds = load_objection_rules().grounds.items()
     return SheetSent(

@@ -14,8 +14,7 @@ from uuid import UUID
 from shared.calendar.deadline import Pause
 from shared.case.custody import find_custodian, find_handovers, find_late_events
 from shared.case.events import CaseEvent, CaseEventSet, legal_time_key
-from shared.case.pauses import find_extensions, find_pauses
-from shared.contracts.common import ExtendsTerm
+from shared.contracts.common import ExtendsTerm, StartsClock, StopsClock
 from shared.procedure.format import Action, After, Moment, Procedure, Step
 
 SKIPPED_OUTCOME = "passed-over"
@@ -134,8 +133,8 @@ def calculate_progress(procedure: Procedure, events: Iterable[CaseEvent]) -> Pro
         effective_events=effective_events,
         late_events=late_events,
         missing_dependencies=event_set.missing_dependencies,
-        pauses=find_pauses(timely_events),
-        extensions=find_extensions(timely_events),
+        pauses=_find_pauses(timely_events),
+        extensions=_find_extensions(timely_events),
     )
 
 
@@ -299,3 +298,28 @@ class _StepEvaluator:
 def _combine_outcomes(events: list[CaseEvent]) -> str:
     outcomes = {f.step.outcome for f in events if f.step}
     return outcomes.pop() if len(outcomes) == 1 else "done"
+
+
+def _find_pauses(events: Iterable[CaseEvent]) -> tuple[Pause, ...]:
+    """Return the periods in which no time limit ran.
+
+    A pause lasts until its stated end, or until an earlier event restarts the clock. For the reasons, see
+    docs/decisions/0017-every-pause-has-an-end.md.
+    """
+    events = list(events)
+    restarts: dict[UUID, list[CaseEvent]] = {}
+    for event in events:
+        if isinstance(event.body, StartsClock):
+            restarts.setdefault(event.body.stopped_by, []).append(event)
+    periods = []
+    for event in events:
+        if isinstance(event.body, StopsClock):
+            end = min([event.body.until, *(s.at for s in restarts.get(event.id, ()))])
+            periods += [Pause(start=event.at, end=end)] if end > event.at else []
+    return tuple(sorted(periods, key=lambda pause: (pause.start, pause.end)))
+
+
+def _find_extensions(events: Iterable[CaseEvent]) -> dict[str, ExtendsTerm]:
+    """Return the latest time limit extension of each action, by action code."""
+    extension_events = sorted((f for f in events if isinstance(f.body, ExtendsTerm)), key=legal_time_key)
+    return {f.body.action: f.body for f in extension_events if isinstance(f.body, ExtendsTerm)}

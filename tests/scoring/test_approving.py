@@ -10,8 +10,7 @@ import pytest
 from pydantic import ValidationError
 
 from services.scoring.aggregates import EVENT_NAMES
-from services.scoring.evaluation.collecting import Stage
-from services.scoring.evaluation.domain import Evaluation
+from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.figures import Figures, SignedRow
 from services.scoring.evaluation.objections import Objection
 from services.scoring.evaluation.schemas import build_evaluation_response

@@ -1,24 +1,128 @@
-"""Evaluation aggregate: one state body, one period and one part of the sheet, from opening to approval."""
+"""Evaluation aggregate: one state body, one period and one part of the sheet, from opening to approval.
+
+Facts are stored in each organisation's own stream. A report locks the evaluation's stream and checks its version, so
+reporting cannot race with closing.
+
+Objections survive a reopening, so neither reopening nor recomputing the same figures can remove one.
+"""
 
 # ruff: noqa: ARG002 (events carry more fields than the aggregate stores)
 
 from datetime import datetime
+from enum import StrEnum
 from typing import Self
-from uuid import UUID
+from uuid import UUID, uuid5
+from zoneinfo import ZoneInfo
 
 from eventsourcing.domain import event
-from pydantic import model_validator
+from pydantic import BaseModel, ConfigDict, Field, model_validator
 
-from services.scoring.evaluation.collecting import CollectionPhase, Stage
-from services.scoring.evaluation.figures import Approval, SignedSheet
-from services.scoring.evaluation.refusals import FiguresChanged, NotComputed, ObjectionsMayCome
-from services.scoring.evaluation.review import ReviewPhase
+from services.scoring.body.domain import ID_NAMESPACE
+from services.scoring.evaluation.figures import Approval, Figures, SignedSheet
+from services.scoring.evaluation.objections import Answer, Objection
+from services.scoring.evaluation.refusals import (
+    AnsweredAlready,
+    EvaluationIsApproved,
+    FiguresChanged,
+    NoSuchObjection,
+    NotComputed,
+    NotSent,
+    ObjectionsMayCome,
+    ObjectionsOver,
+    ObjectionsUnanswered,
+    ObjectionUpheld,
+    OtherImportUnderWay,
+    ReportingClosed,
+    SentAlready,
+    StillOpen,
+)
+from services.scoring.organisation.reported_facts import Side
+from services.scoring.sheet.facts import OrganisationKind
 from shared.contracts.canonical import digest_of
+from shared.contracts.schema_names import published_as
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
+from shared.procedure.basics import Names
 
 
-class Evaluation(ReviewPhase):
-    """Evaluation of one state body: the computed figures, the body's objections and the authority's approvals."""
+@published_as("services__scoring__evaluation__collecting__Stage")
+class Stage(StrEnum):
+    """Stage of an evaluation's lifecycle."""
+
+    OPEN = "open"
+    CLOSED = "closed"
+    COMPUTED = "computed"
+    SENT = "sent"
+    APPROVED = "approved"
+
+
+class FileTaken(BaseModel):
+    """Summary of an imported file: its digest and how many rows, organisations and facts it held."""
+
+    model_config = ConfigDict(frozen=True)
+
+    file: str = Field(description="SHA-256 of the file")
+    rows: int
+    organisations: int
+    facts: int
+    new: int = Field(description="Number of organisations for which the file held new data")
+
+
+class Evaluation(Aggregate):
+    """Evaluation of one state body: file imports, computed figures, the body's objections and the approvals.
+
+    `name` is the body's name when the figures were computed.
+    """
+
+    is_lockable = True
+
+    class Opened(Aggregate.Created):
+        evaluation: UUID
+        body: UUID
+        bin: str
+        period: int
+        part: str
+        kind: OrganisationKind
+        edition: str
+        at: datetime
+
+    class ImportStarted(Aggregate.Event):
+        file: str
+        rows: int
+        at: datetime
+
+    class ImportCompleted(Aggregate.Event):
+        taken: FileTaken
+        by: Side
+        at: datetime
+
+    class ImportAbandoned(Aggregate.Event):
+        file: str
+        reason: str
+        at: datetime
+
+    class Closed(Aggregate.Event):
+        at: datetime
+
+    class Computed(Aggregate.Event):
+        name: Names
+        figures: Figures
+        at: datetime
+
+    class SentForObjections(Aggregate.Event):
+        due: datetime
+        zone: str
+        at: datetime
+
+    class Agreed(Aggregate.Event):
+        by: UUID
+        at: datetime
+
+    class Objected(Aggregate.Event):
+        objection: Objection
+
+    class ObjectionAnswered(Aggregate.Event):
+        number: int
+        answer: Answer
 
     class Approved(Aggregate.Event):
         """The sheet was approved.
@@ -42,7 +146,127 @@ class Evaluation(ReviewPhase):
         reason: str
         at: datetime
 
-    # -- rules
+    @staticmethod
+    def derive_id(body: UUID, period: int, part: str) -> UUID:
+        return uuid5(ID_NAMESPACE, f"{body}:{period}:{part}")
+
+    @staticmethod
+    def create_id(evaluation: UUID) -> str:
+        return f"evaluation:{evaluation}"
+
+    @event(Opened)
+    def __init__(
+        self,
+        evaluation: UUID,
+        body: UUID,
+        bin: str,
+        period: int,
+        part: str,
+        kind: OrganisationKind,
+        edition: str,
+        at: datetime,
+    ) -> None:
+        self.evaluation, self.body, self.bin = evaluation, body, bin
+        self.period, self.part, self.kind, self.edition = period, part, kind, edition
+        self.stage, self.since = Stage.OPEN, at
+        self.importing: str | None = None
+        self.imported_files: dict[tuple[Side, str], FileTaken] = {}
+        self.name: Names | None = None
+        self.figures: Figures | None = None
+        self.due: datetime | None = None
+        self.agreed = False
+        self.objections: list[Objection] = []
+        self.figures_by_objection: dict[int, Figures] = {}
+        self.approvals: list[Approval] = []
+        self.correction_reason: str | None = None
+
+    # -- rules: collecting facts
+
+    def require_open(self) -> None:
+        if self.stage is not Stage.OPEN:
+            raise ReportingClosed(stage=self.stage)
+
+    def begin_import(self, file: str, rows: int, at: datetime) -> None:
+        """Record that the import of a file has started.
+
+        The same file may resume; any other file is refused meanwhile.
+        """
+        self.require_open()
+        self.require_no_other_import(file)
+        if self.importing is None:
+            self._import_started(file, rows, at)
+
+    def require_no_other_import(self, file: str) -> None:
+        if self.importing not in (None, file):
+            raise OtherImportUnderWay(file=self.importing)
+
+    def complete_import(self, taken: FileTaken, by: Side, at: datetime) -> FileTaken:
+        """Record that a file was fully imported, and return the summary of its first import.
+
+        If the same side sends the file again, nothing changes, so later corrections are not overwritten.
+        """
+        if (by, taken.file) not in self.imported_files:
+            self._import_completed(taken, by, at)
+        return self.imported_files[by, taken.file]
+
+    def abandon_import(self, reason: str, at: datetime) -> None:
+        """Give up an unfinished import whose file cannot be sent again. The facts imported so far remain."""
+        if self.importing:
+            self._import_abandoned(self.importing, reason, at)
+
+    def close(self, at: datetime) -> None:
+        """Stop accepting facts. Do nothing if already closed; raise OtherImportUnderWay during an import."""
+        if self.stage is Stage.OPEN:
+            if self.importing:
+                raise OtherImportUnderWay(file=self.importing)
+            self._closed(at)
+
+    # -- rules: computing, sending and objecting
+
+    def compute(self, name: Names, figures: Figures, at: datetime) -> None:
+        """Record the computed figures. Recording the same figures again changes nothing."""
+        if self.stage is Stage.OPEN:
+            raise StillOpen
+        if (self.name, self.figures) != (name, figures):
+            if self.stage not in (Stage.CLOSED, Stage.COMPUTED):
+                raise SentAlready
+            self._computed(name, figures, at)
+
+    def send(self, due: datetime, zone: str, at: datetime) -> None:
+        """Send the sheet to the body, which may object until `due`. The deadline is shown in the act's time `zone`."""
+        if self.stage in (Stage.OPEN, Stage.CLOSED):
+            raise NotComputed
+        if self.stage is Stage.COMPUTED:
+            self._require_objections_corrected()
+            self._sent(due, zone, at)
+
+    def agree(self, by: UUID, at: datetime) -> None:
+        """Record that the body has no objections, so that approval need not wait for the deadline."""
+        self.require_sent()
+        if not self.agreed:
+            self._agreed(by, at)
+
+    def add_objection(self, objection: Objection) -> None:
+        """Record an objection. Repeating the same objection to the same sheet changes nothing."""
+        self.require_sent()
+        if any(objection.is_duplicate_of(existing) for existing in self.objections):
+            return
+        if self.is_objection_period_over(objection.at):
+            raise ObjectionsOver(due=self.due)
+        self._objected(objection)
+
+    def answer_objection(self, number: int, answer: Answer) -> None:
+        """Record the answer to an objection. It is allowed at any stage before approval, also after a reopening."""
+        self._require_not_approved()
+        objection = next((o for o in self.objections if o.number == number), None)
+        if objection is None:
+            raise NoSuchObjection
+        if objection.answer is None:
+            self._answered(number, answer)
+        elif (objection.answer.upheld, objection.answer.words) != (answer.upheld, answer.words):
+            raise AnsweredAlready
+
+    # -- rules: approving and reopening
 
     def reopen(self, by: UUID, reason: str, at: datetime) -> None:
         """Reopen the evaluation for reporting.
@@ -70,6 +294,19 @@ class Evaluation(ReviewPhase):
         self._approved(by, text, digest, at)
 
     # -- reading
+
+    def is_objection_period_over(self, at: datetime) -> bool:
+        """Return True if the body has agreed to the sent sheet or the deadline for objections has passed."""
+        return self.agreed or (self.due is not None and at > self.due)
+
+    @property
+    def unanswered_objections(self) -> list[int]:
+        return [o.number for o in self.objections if o.answer is None]
+
+    @property
+    def uncorrected_objections(self) -> list[int]:
+        """Numbers of the upheld objections whose challenged figures are still the current ones."""
+        return [o.number for o in self.objections if o.upheld and self.figures_by_objection[o.number] == self.figures]
 
     @property
     def version_number(self) -> int:
@@ -101,7 +338,68 @@ class Evaluation(ReviewPhase):
             reason=self.correction_reason,
         )
 
+    # -- preconditions
+
+    def require_sent(self) -> None:
+        self._require_not_approved()
+        if self.stage is not Stage.SENT:
+            raise NotSent
+
+    def _require_not_approved(self) -> None:
+        if self.stage is Stage.APPROVED:
+            raise EvaluationIsApproved
+
+    def _require_objections_answered(self) -> None:
+        if self.unanswered_objections:
+            raise ObjectionsUnanswered(numbers=self.unanswered_objections)
+
+    def _require_objections_corrected(self) -> None:
+        if self.uncorrected_objections:
+            raise ObjectionUpheld(numbers=self.uncorrected_objections)
+
     # -- state
+
+    @event(ImportStarted)
+    def _import_started(self, file: str, rows: int, at: datetime) -> None:
+        self.importing = file
+
+    @event(ImportCompleted)
+    def _import_completed(self, taken: FileTaken, by: Side, at: datetime) -> None:
+        self.imported_files[by, taken.file] = taken
+        if self.importing == taken.file:
+            self.importing = None
+
+    @event(ImportAbandoned)
+    def _import_abandoned(self, file: str, reason: str, at: datetime) -> None:
+        self.importing = None
+
+    @event(Closed)
+    def _closed(self, at: datetime) -> None:
+        self.stage, self.since = Stage.CLOSED, at
+
+    @event(Computed)
+    def _computed(self, name: Names, figures: Figures, at: datetime) -> None:
+        self.stage, self.since, self.name, self.figures = Stage.COMPUTED, at, name, figures
+
+    @event(SentForObjections)
+    def _sent(self, due: datetime, zone: str, at: datetime) -> None:
+        self.stage, self.since, self.due = Stage.SENT, at, due.astimezone(ZoneInfo(zone))
+
+    @event(Agreed)
+    def _agreed(self, by: UUID, at: datetime) -> None:
+        self.agreed = True
+
+    @event(Objected)
+    def _objected(self, objection: Objection) -> None:
+        assert self.figures
+        self.objections.append(objection)
+        self.figures_by_objection[objection.number] = self.figures
+
+    @event(ObjectionAnswered)
+    def _answered(self, number: int, answer: Answer) -> None:
+        self.objections = [
+            o.model_copy(update={"answer": answer}) if o.number == number else o for o in self.objections
+        ]
 
     @event(Approved)
     def _approved(self, by: UUID, text: str, digest: str, at: datetime) -> None:
@@ -118,15 +416,15 @@ class Evaluation(ReviewPhase):
 
 STORED: dict[str, type[DomainEvent]] = {
     "evaluation.opened": Evaluation.Opened,
-    "evaluation.import-begun": CollectionPhase.ImportStarted,
-    "evaluation.import-completed": CollectionPhase.ImportCompleted,
-    "evaluation.import-abandoned": CollectionPhase.ImportAbandoned,
-    "evaluation.closed": CollectionPhase.Closed,
-    "evaluation.computed": ReviewPhase.Computed,
-    "evaluation.sent-for-objections": ReviewPhase.SentForObjections,
-    "evaluation.agreed": ReviewPhase.Agreed,
-    "evaluation.objected": ReviewPhase.Objected,
-    "evaluation.objection-answered": ReviewPhase.ObjectionAnswered,
+    "evaluation.import-begun": Evaluation.ImportStarted,
+    "evaluation.import-completed": Evaluation.ImportCompleted,
+    "evaluation.import-abandoned": Evaluation.ImportAbandoned,
+    "evaluation.closed": Evaluation.Closed,
+    "evaluation.computed": Evaluation.Computed,
+    "evaluation.sent-for-objections": Evaluation.SentForObjections,
+    "evaluation.agreed": Evaluation.Agreed,
+    "evaluation.objected": Evaluation.Objected,
+    "evaluation.objection-answered": Evaluation.ObjectionAnswered,
     "evaluation.approved": Evaluation.Approved,
     "evaluation.taken-up-again": Evaluation.Reopened,
 }

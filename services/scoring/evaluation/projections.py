@@ -7,8 +7,7 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field, TypeAdapter
 
 from services.scoring.aggregates import accept_every_event, load_no_context, replay_aggregate
-from services.scoring.evaluation.collecting import Stage
-from services.scoring.evaluation.domain import Evaluation
+from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.figures import Scored
 from services.scoring.organisation.projections import check_for_missing_facts
 from shared.kernel.postgres.pool import DbPool

@@ -5,8 +5,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.scoring.evaluation.collecting import Stage
-from services.scoring.evaluation.domain import Evaluation
+from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.figures import Approval
 from services.scoring.evaluation.objections import Answer, Objection
 from services.scoring.evaluation.stages import build_stage_progress

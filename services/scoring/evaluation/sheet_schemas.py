@@ -8,9 +8,8 @@ from pydantic import BaseModel, Field
 
 from services.scoring.aggregates import load_body
 from services.scoring.edition.adopted import load_edition
-from services.scoring.evaluation.collecting import Stage
 from services.scoring.evaluation.counting import MAX_LISTED_ORGANISATIONS, count_sheet, read_snapshot
-from services.scoring.evaluation.domain import Evaluation
+from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.figures import Approval, SignedSheet
 from services.scoring.evaluation.handlers import get_installed_editions, get_part_titles
 from services.scoring.evaluation.refusals import NoSuchVersion

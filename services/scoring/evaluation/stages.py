@@ -2,8 +2,7 @@
 
 from datetime import datetime
 
-from services.scoring.evaluation.collecting import Stage
-from services.scoring.evaluation.domain import Evaluation
+from services.scoring.evaluation.domain import Evaluation, Stage
 from shared.case.timeline import ActionState, Stop
 from shared.identity.roles import Role
 from shared.texts.languages import Language

@@ -8,7 +8,7 @@ from fastapi import APIRouter, Depends, File, Request, Response, UploadFile
 
 from services.scoring.access import API_PREFIX, ByReportingRole, Reader, get_visible_organisations
 from services.scoring.aggregates import load_evaluation
-from services.scoring.evaluation.collecting import FileTaken
+from services.scoring.evaluation.domain import FileTaken
 from services.scoring.importing.progress import Import, list_recent_imports
 from services.scoring.importing.template import build_template
 from services.scoring.importing.upload import Imported, Upload

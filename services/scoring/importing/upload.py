@@ -16,8 +16,7 @@ from pydantic import Field
 
 from services.scoring.access import get_reportable_organisations
 from services.scoring.aggregates import load_evaluation
-from services.scoring.evaluation.collecting import FileTaken
-from services.scoring.evaluation.domain import Evaluation
+from services.scoring.evaluation.domain import Evaluation, FileTaken
 from services.scoring.importing.check import read_validated_rows, validate_fact_file
 from services.scoring.importing.progress import ProgressTracker, track_import
 from services.scoring.importing.row_checks import AllowedOrganisations

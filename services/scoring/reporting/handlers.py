@@ -6,9 +6,8 @@ from uuid import UUID
 
 from services.scoring.access import find_reporting_grant
 from services.scoring.aggregates import load_evaluation, load_organisation
-from services.scoring.evaluation.collecting import FileTaken
 from services.scoring.evaluation.commands import GiveReason
-from services.scoring.evaluation.domain import Evaluation
+from services.scoring.evaluation.domain import Evaluation, FileTaken
 from services.scoring.organisation.domain import ManagedOrganisation
 from services.scoring.organisation.refusals import AssumedByOthers, MisplacedFact, OtherKindOfOrganisation
 from services.scoring.organisation.reported_facts import Side
