@@ -28,8 +28,8 @@ def answer_query(query: Mapping[str, Any], providers: ProviderCalendarLookup, lo
     implied_keys = {"zone"} if "provider" in keys else set()
     if (keys | implied_keys) - {"provider"} != set(QUERY_KEYS):
         raise InvalidQuery(
-            f"a question is an object with {', '.join(QUERY_KEYS)} and nothing else, such as {EXAMPLE_QUERY}; a provider may stand "
-            "beside the zone or in its place"
+            f"a question is an object with {', '.join(QUERY_KEYS)} and nothing else, such as {EXAMPLE_QUERY}; "
+            "a provider may stand beside the zone or in its place"
         )
     work_calendar, moment, term = (
         _select_calendar(query, providers),

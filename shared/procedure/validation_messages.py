@@ -39,7 +39,9 @@ MESSAGES_BY_ERROR_TYPE = {
 }
 """Messages that replace pydantic's English ones in Kazakh and Russian, by pydantic error type."""
 MESSAGES_BY_PATTERN = {
-    CODE_PATTERN: "'{written}' has the wrong format: a code is small Latin letters, digits and hyphens, such as new-business-ideas",
+    CODE_PATTERN: (
+        "'{written}' has the wrong format: a code is small Latin letters, digits and hyphens, such as new-business-ideas"
+    ),
     PARAGRAPH_PATTERN: "'{written}' has the wrong format: write a paragraph as §5.3, or as annex 2 §8.2 if it is in another part",
     MONTH_DAY_PATTERN: "'{written}' has the wrong format: write the month, then the day, such as 02-15",
     r"^[A-Z]{2,6}$": "'{written}' has the wrong format: write two to six capital Latin letters, such as KRG",

@@ -16,8 +16,10 @@ CLAIM_DUE_SCANS_SQL = """update draft_scans set seen = now() where (account, dig
     select account, digest from draft_scans where seen < now() - $1::interval limit 100 for update skip locked
   ) returning account, digest, seen"""
 SCAN_IS_REFERENCED_SQL = "select exists(select from events where subject = any($1::text[]) and strpos(data, $2) > 0)"
-DELETE_SCAN_SQL = """with noted as (delete from draft_scans where account = $1 and digest = $2 and seen = $3 returning account, digest)
-  delete from documents where (person, digest) in (select * from noted)"""
+DELETE_SCAN_SQL = (
+    "with noted as (delete from draft_scans where account = $1 and digest = $2 and seen = $3 returning account, digest)\n"
+    "  delete from documents where (person, digest) in (select * from noted)"
+)
 """Deletes a scan, unless it was uploaded again during the check."""
 
 

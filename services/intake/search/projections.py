@@ -60,12 +60,20 @@ FROM_LANE_SQL = f"""from views.applications a
   where a.{{of}} = lane.whose and a.procedure = lane.procedure and a.state = lane.state and {VISIBLE_ROW_SQL}"""
 ORDER_AND_LIMIT_SQL = "order by {at} {way}, subject {way} limit $5"
 KEYSET_PAGE_SQL = f"({{at}}, subject) {{beyond}} ($6, $7) and {{at}} < $8 {ORDER_AND_LIMIT_SQL}"
-LIST_APPLICATIONS_SQL = f"{LANES_CTE_SQL} select page.* from lane, lateral (select * {FROM_LANE_SQL} and {KEYSET_PAGE_SQL}) page {ORDER_AND_LIMIT_SQL}"
-COUNT_APPLICATIONS_SQL = f"""{LANES_CTE_SQL} select
-  (select count(*) from (select from lane, lateral (select {FROM_LANE_SQL} limit $5) one limit $5) counted) as every,
-  (select count(*) from (select from lane, lateral (select {FROM_LANE_SQL} and due < $6 limit $5) one limit $5) counted) as overdue,
-  (select count(*) from (
-    select from lane, lateral (select {FROM_LANE_SQL} and due >= $6 and due < $7 limit $5) one limit $5) counted) as today"""
+LIST_APPLICATIONS_SQL = (
+    f"{LANES_CTE_SQL} select page.* from lane, lateral (select * {FROM_LANE_SQL} and {KEYSET_PAGE_SQL}) page"
+    f" {ORDER_AND_LIMIT_SQL}"
+)
+COUNT_APPLICATIONS_SQL = (
+    f"{LANES_CTE_SQL} select\n"
+    f"  (select count(*) from (select from lane, lateral (select {FROM_LANE_SQL} limit $5) one limit $5)"
+    " counted) as every,\n"
+    f"  (select count(*) from (select from lane, lateral (select {FROM_LANE_SQL} and due < $6 limit $5) one limit $5)"
+    " counted) as overdue,\n"
+    "  (select count(*) from (\n"
+    f"    select from lane, lateral (select {FROM_LANE_SQL} and due >= $6 and due < $7 limit $5) one limit $5)"
+    " counted) as today"
+)
 DISTINCT_PROVIDERS_SQL = """with recursive p as (
   select min(provider) as provider from views.applications
   union all select (select min(provider) from views.applications where provider > p.provider) from p where provider is not null

@@ -10,9 +10,11 @@ from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.vault import KeyRing, Vault
 from shared.pagination import decode_cursor, encode_cursor
 
-CREATE_TABLE_SQL = """create table {table}(subject text primary key, person uuid not null, sorted text not null, words text not null);
-create index on {table}(person);
-create index on {table}(sorted, person)"""
+CREATE_TABLE_SQL = (
+    "create table {table}(subject text primary key, person uuid not null, sorted text not null, words text not null);\n"
+    "create index on {table}(person);\n"
+    "create index on {table}(sorted, person)"
+)
 LIST_OFFICIALS_SQL = """select person from views.officials
   where not exists(select from unnest($1::text[]) part where position(part in words) = 0)
     and ($2::uuid[] is null or person = any($2))

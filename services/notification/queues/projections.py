@@ -79,23 +79,37 @@ LANES_SQL_TEMPLATE = """(select row.* from unnest($1::text[], $2::text[], $3::uu
   select * from views.queue q where q.office = lane.office and q.role = lane.role and q.holder = lane.holder
     and not (at_sitting and $4) and {own} order by first, subject, step, part limit $5) row
   union all select row.* from unnest($6::text[]) told(provider), lateral (
-  select * from views.queue q where escalated and q.provider = told.provider and {told_of}
+  select * from views.queue q where escalated and q.provider = told.provider and {escalated}
     and (office, role, holder) not in (select * from unnest($1::text[], $2::text[], $3::uuid[]))
     order by first, subject, step, part limit $5) row)"""
 PAGE_FILTER_SQL = "(first, subject, step, part) > ($7, $8, $9, $10) and first < $11"
-SELECT_TASKS_SQL = f"{LANES_SQL_TEMPLATE.format(own=PAGE_FILTER_SQL, told_of=PAGE_FILTER_SQL)} order by first, subject, step, part limit $5"
+SELECT_TASKS_SQL = (
+    f"{LANES_SQL_TEMPLATE.format(own=PAGE_FILTER_SQL, escalated=PAGE_FILTER_SQL)}"
+    " order by first, subject, step, part limit $5"
+)
 ALL_FILTER_SQL = "true"
 OVERDUE_FILTER_SQL = "first < $7"
 TODAY_FILTER_SQL = "first >= $7 and first < $8"
-COUNT_TASKS_SQL = f"""select (select count(*) from {LANES_SQL_TEMPLATE.format(own=ALL_FILTER_SQL, told_of=ALL_FILTER_SQL)} counted) as every,
-  (select count(*) from {LANES_SQL_TEMPLATE.format(own=OVERDUE_FILTER_SQL, told_of=OVERDUE_FILTER_SQL)} counted) as overdue,
-  (select count(*) from {LANES_SQL_TEMPLATE.format(own=TODAY_FILTER_SQL, told_of=TODAY_FILTER_SQL)} counted) as today"""
+COUNT_TASKS_SQL = (
+    f"select (select count(*) from {LANES_SQL_TEMPLATE.format(own=ALL_FILTER_SQL, escalated=ALL_FILTER_SQL)}"
+    " counted) as every,\n"
+    f"  (select count(*) from {LANES_SQL_TEMPLATE.format(own=OVERDUE_FILTER_SQL, escalated=OVERDUE_FILTER_SQL)}"
+    " counted) as overdue,\n"
+    f"  (select count(*) from {LANES_SQL_TEMPLATE.format(own=TODAY_FILTER_SQL, escalated=TODAY_FILTER_SQL)}"
+    " counted) as today"
+)
 NEWLY_ESCALATED_FILTER_SQL = "alarmed > $7 and alarmed <= $8"
 NEW_TASK_FILTER_SQL = f"(came > $7 and came <= $8 or provider = any($6::text[]) and {NEWLY_ESCALATED_FILTER_SQL})"
-SELECT_NEW_TASKS_SQL = f"select * from {LANES_SQL_TEMPLATE.format(own=NEW_TASK_FILTER_SQL, told_of=NEWLY_ESCALATED_FILTER_SQL)} new order by first, subject, step, part"
+SELECT_NEW_TASKS_SQL = (
+    f"select * from {LANES_SQL_TEMPLATE.format(own=NEW_TASK_FILTER_SQL, escalated=NEWLY_ESCALATED_FILTER_SQL)} new"
+    " order by first, subject, step, part"
+)
 NEXT_DEADLINE_SQL_TEMPLATE = """(select shown, {0} as at from views.queue where {0} > $1 and {0} < '9999-01-01'
   order by {0}, subject, step, part limit 1)"""
-SELECT_NEXT_DEADLINE_SQL = f"{NEXT_DEADLINE_SQL_TEMPLATE.format('due')} union all {NEXT_DEADLINE_SQL_TEMPLATE.format('first')} order by at limit 1"
+SELECT_NEXT_DEADLINE_SQL = (
+    f"{NEXT_DEADLINE_SQL_TEMPLATE.format('due')} union all {NEXT_DEADLINE_SQL_TEMPLATE.format('first')}"
+    " order by at limit 1"
+)
 SELECT_OVERDUE_SQL = (
     "select distinct on (untold, subject) untold, subject from views.queue"
     " where untold < $1 and (untold, subject) > ($2, $3) order by untold, subject limit 200"
