@@ -25,8 +25,7 @@ def list_available_commands(
     `edition` is the procedure's latest edition. `sibling_editions` are the other procedures of its act.
     """
     act, _, procedure = edition.code.partition("/")
-    # this code exists, so a dry run writes nothing
-    path_params, example = {"act": act, "procedure": procedure}, {"code": act}
+    path_params = {"act": act, "procedure": procedure}
     local_now = now.astimezone(ZoneInfo(edition.act.zone)).replace(tzinfo=None)
     if calls := edition.procedure.calls:
         upcoming_calls = {
@@ -42,27 +41,29 @@ def list_available_commands(
         )
     for code in list_figure_codes([edition]):
         since = find_missing_figure_date(edition.act, code, local_now.date(), entered) or local_now.date()
-        schema = {"since": {"type": "string", "format": "date", "default": since.isoformat()}}
-        text_params = {"figure": figure_title(code)}
         yield Offer(
             "set-figure",
             api.set_figure,
             {"act": act},
             {"figure": code},
             item=code,
-            schema=schema,
-            summary_values=text_params,
+            schema={"since": {"type": "string", "format": "date", "default": since.isoformat()}},
+            summary_values={"figure": figure_title(code)},
         )
+    yield _build_regional_copy_command(edition, sibling_editions, language)
+
+
+def _build_regional_copy_command(edition: Edition, sibling_editions: Iterable[Edition], language: Language) -> Offer:
+    act, _, procedure = edition.code.partition("/")
     others = {other.procedure.code: getattr(get_display_names(other).short, language) for other in sibling_editions}
     schemas = _optional_field_schemas(edition.act, bool(others), language)
-    preset = {name: default for name, default in OPTIONAL_FIELD_DEFAULTS.items() if name not in schemas}
-    yield Offer(
+    return Offer(
         "take-over-act",
         api.publish_regional_copy,
-        path_params,
-        preset,
-        {"also": others},
-        example=example,
+        {"act": act, "procedure": procedure},
+        preset_fields={name: default for name, default in OPTIONAL_FIELD_DEFAULTS.items() if name not in schemas},
+        choices={"also": others},
+        example={"code": act},  # this act already exists, so a dry run writes nothing
         schema=schemas,
     )
 

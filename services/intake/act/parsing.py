@@ -4,7 +4,7 @@ Only errors that would stop the act from running are fatal. Other lint findings 
 not block publishing.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 from services.intake.act.archive import ACT_FILE_NAME, unpack_act
 from services.intake.act.refusals import ActTakesTooMuch, WrongAct
 from services.intake.act.remark import Remark
+from services.intake.lint.finding import ProcedureText
 from services.intake.lint.notes import collect_open_questions
 from services.intake.lint.report import load_procedure_texts
 from shared.documents.published import REQUISITES_ADAPTER
@@ -111,26 +112,14 @@ async def parse_act(archive: bytes) -> ParsedAct:
 
 
 def _parse_in_subprocess(act: Path, send: SendMessage) -> None:
-    def fault_to_dict(fault: FileFault) -> dict[str, object]:
-        location_prefix = f"{fault.key_path}: " if fault.key_path else ""
-        says = {language: location_prefix + message_in_language(language, fault.message) for language in LANGUAGES}
-        file = ACT_FILE_NAME if fault.path == act else str(fault.path.relative_to(act))
-        return {"file": file, "line": fault.line, "says": says}
-
     try:
-        procedure_texts = load_procedure_texts(act)
-        if not procedure_texts:
-            message = translate("there is no procedure beside act.yaml; add its file")
-            raise InvalidRegulation([FileFault(act / ACT_FILE_NAME, None, "", message)])
-        check_no_conflicts((act, text.edition) for text in procedure_texts)
-        if misplaced := list(_find_misplaced_files(act, {text.procedure.code for text in procedure_texts})):
-            raise InvalidRegulation(misplaced)
+        procedure_texts = _load_valid_procedures(act)
     except InvalidRegulation as error:
         for fault in error.errors:
-            send("wrong", fault_to_dict(fault))
+            send("wrong", _fault_to_dict(act, fault))
         return
     for note in collect_open_questions(act, procedure_texts):
-        send("undecided", fault_to_dict(note))
+        send("undecided", _fault_to_dict(act, note))
     act_wording = load_wording(act)
     for path, text in zip(procedure_files(act), procedure_texts, strict=True):
         procedure_wording = wording.select_wording(act_wording, text.procedure)
@@ -156,6 +145,25 @@ def _parse_in_subprocess(act: Path, send: SendMessage) -> None:
         templates,
         requisites,
     )
+
+
+def _load_valid_procedures(act: Path) -> Sequence[ProcedureText]:
+    """Load the procedures in the act's folder. Raise InvalidRegulation if the act could not run."""
+    procedure_texts = load_procedure_texts(act)
+    if not procedure_texts:
+        message = translate("there is no procedure beside act.yaml; add its file")
+        raise InvalidRegulation([FileFault(act / ACT_FILE_NAME, None, "", message)])
+    check_no_conflicts((act, text.edition) for text in procedure_texts)
+    if misplaced := list(_find_misplaced_files(act, {text.procedure.code for text in procedure_texts})):
+        raise InvalidRegulation(misplaced)
+    return procedure_texts
+
+
+def _fault_to_dict(act: Path, fault: FileFault) -> dict[str, object]:
+    location_prefix = f"{fault.key_path}: " if fault.key_path else ""
+    says = {language: location_prefix + message_in_language(language, fault.message) for language in LANGUAGES}
+    file = ACT_FILE_NAME if fault.path == act else str(fault.path.relative_to(act))
+    return {"file": file, "line": fault.line, "says": says}
 
 
 def _find_line(path: Path, *loc: str) -> int | None:

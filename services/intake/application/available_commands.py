@@ -33,18 +33,15 @@ HOUSEHOLD_SCHEMA = {"type": "array", "format": "people", "items": {"type": "obje
 
 
 def list_available_commands(case: Case, caller: Caller, language: Language) -> Iterator[Offer]:
-    path_params, procedure, package = (
-        {"application": case.application},
-        case.procedure,
-        corrections.get_current_package(case),
-    )
+    path_params = {"application": case.application}
+    package = corrections.get_current_package(case)
     titles = {code: getattr(word.title, language) for code, word in get_display_names(case.edition).documents.items()}
     grounds = get_ground_titles(case, language)
     yield Offer("admit", api.admit, path_params, step_kind="check")
     yield Offer("refuse", api.refuse, path_params, choices={"ground": grounds}, step_kind="check")
-    if procedure.corrections:
-        handed_in = {d.code: titles[d.code] for d in package}
-        yield Offer("ask-for-corrections", api.ask_for_corrections, path_params, choices={"documents": handed_in})
+    if case.procedure.corrections:
+        submitted = {d.code: titles[d.code] for d in package}
+        yield Offer("ask-for-corrections", api.ask_for_corrections, path_params, choices={"documents": submitted})
     yield from _document_submission_commands(case, caller, language)
     executors = f"{PREFIX}/people?role=executor&provider={case.registered.provider}"
     example = {"executor": str(caller.account)}
@@ -64,6 +61,14 @@ def list_available_commands(case: Case, caller: Caller, language: Language) -> I
     )
     yield Offer("send-materials", api.send_materials, path_params, schema=scans, step_kind="send")
     yield Offer("withdraw", api.ask_to_withdraw, path_params, forbid_backdating_for_applicant(caller))
+    yield from _registration_commands(case, language)
+    yield from list_people_commands(case, language)
+    yield from list_time_limit_commands(case, language)
+
+
+def _registration_commands(case: Case, language: Language) -> Iterator[Offer]:
+    """Yield the commands that correct the registration, issue a one-time code and name a representative."""
+    path_params = {"application": case.application}
     representative_preset = {} if case.registered.representative else {"representative_name": None}
     project = {"project": {**build_project_schema(case.edition, language), "required": []}}
     yield Offer(
@@ -72,7 +77,7 @@ def list_available_commands(case: Case, caller: Caller, language: Language) -> I
     representative = get_representative(case)
     code_preset = {} if representative and representative.until else {"representative": False}
     yield Offer("give-code", api.give_code, path_params, code_preset)
-    if POWER_OF_ATTORNEY in [document.code for document in procedure.documents]:
+    if POWER_OF_ATTORNEY in [document.code for document in case.procedure.documents]:
         power_of_attorney_schema = {
             "documents": build_documents_schema(case.edition, language, [POWER_OF_ATTORNEY], [], case)
         }
@@ -85,8 +90,6 @@ def list_available_commands(case: Case, caller: Caller, language: Language) -> I
             schema=power_of_attorney_schema,
             example=EXAMPLE_REPRESENTATIVE,
         )
-    yield from list_people_commands(case, language)
-    yield from list_time_limit_commands(case, language)
 
 
 def _document_submission_commands(case: Case, caller: Caller, language: Language) -> Iterator[Offer]:
@@ -121,9 +124,11 @@ def build_register_command(edition: Edition, caller: Caller, now: str, language:
     procedure = edition.procedure
     codes, compared = [d.code for d in procedure.documents], bool(procedure.originals)
     required = [d.code for d in procedure.documents if d.required]
-    (unit, counter), household = _settlement_and_counter_choices(edition, caller, language), needs_household(procedure)
+    unit, counter = _settlement_and_counter_choices(edition, caller, language)
+    household = needs_household(procedure)
     benefits = procedure.gives.what if procedure.people and procedure.gives else ()
     benefit_titles = {benefit.code: getattr(benefit.title, language) for benefit in benefits}
+    optional_choices = {"unit": unit, "counter": counter, "what": benefit_titles}
     return Offer(
         "register",
         api.register,
@@ -131,19 +136,10 @@ def build_register_command(edition: Edition, caller: Caller, now: str, language:
         preset_fields={
             "procedure": edition.code,
             "power_of_attorney": POWER_OF_ATTORNEY,
-            **{
-                name: None
-                for name, asked in (("unit", unit), ("counter", counter), ("what", benefit_titles))
-                if not asked
-            },
+            **{name: None for name, choices in optional_choices.items() if not choices},
             **({} if household else {"household": []}),
         },
-        choices={
-            "kind": choice_titles(procedure.applicants, language),
-            "unit": unit,
-            "counter": counter,
-            "what": benefit_titles,
-        },
+        choices={"kind": choice_titles(procedure.applicants, language), **optional_choices},
         schema={
             "receipt": {"type": "string", "format": "date-time", "default": now},
             "project": build_project_schema(edition, language),

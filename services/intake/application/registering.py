@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import replace
+from datetime import datetime
 from uuid import UUID, uuid4
 
 from services.intake.account import accounts
@@ -107,16 +108,12 @@ async def prepare_registration(
     step = next(step for _, step in procedure.steps.values() if step.kind == "register")
     provider, channel = procedure.provider.code, submission.PAPER_CHANNEL if caller else submission.PORTAL_CHANNEL
     counter_scope = find_caller_counter(caller, published.edition, step.role, command) if caller else provider
-    work.actor = (
-        build_event_actor(caller, step.role, provider=counter_scope)
-        if caller
-        else replace(SYSTEM_ACTOR, provider=provider)
-    )
+    system_actor = replace(SYSTEM_ACTOR, provider=provider)
+    work.actor = build_event_actor(caller, step.role, provider=counter_scope) if caller else system_actor
     submission.validate_submission(command, published.edition, channel)
     number = command.applicant.number
-    await work.prefetch(
-        (), [accounts.account_stream_id(secret, number), Package.create_id(_compute_package_key(secret, command))]
-    )
+    package_stream = Package.create_id(_compute_package_key(secret, command))
+    await work.prefetch((), [accounts.account_stream_id(secret, number), package_stream])
     person = await accounts.resolve_person_id(work, secret, number)
     scans = [d.digest for d in command.documents if d.digest]
     stored_scans = await documents.find_stored_documents(work.store.pool, person, scans)
@@ -127,14 +124,17 @@ async def prepare_registration(
     draft = draft.model_copy(update={"received_by": None if counter_scope == provider else counter_scope})
     draft = with_household(draft, secret, command, procedure)
     case = _provisional_case(work, application or uuid4(), to_public_registration(draft), published)
-    if command.receipt > work.now:
-        raise InTheFuture(
-            stated=case.format_local_time(command.receipt), now=case.format_local_time(work.now)
-        ).for_field("/receipt")
-    require_plausible_date(command.receipt, work.now, "/receipt")
+    _validate_receipt_time(case, command.receipt, work.now)
     validate_representative(command.representative, number, case.calendar.local_date(at))
     case.require_open_step(step.code, caller, at, work.now)
     return case, draft
+
+
+def _validate_receipt_time(case: Case, receipt: datetime, now: datetime) -> None:
+    """Refuse a time of receipt that is in the future or implausible."""
+    if receipt > now:
+        raise InTheFuture(stated=case.format_local_time(receipt), now=case.format_local_time(now)).for_field("/receipt")
+    require_plausible_date(receipt, now, "/receipt")
 
 
 def _compute_package_key(secret: bytes, command: RegisterApplication) -> str:

@@ -51,26 +51,8 @@ RESULTS_PATH = "/api/commission/v1/results/"
 
 def build_state(case: Case) -> JsonObject:
     events, progress = list(case.events.values()), case.progress
-    registered, corrected = case.registered, case.corrected_fields
-    project = {name: corrected.get(f"project.{name}", text) for name, text in _form_answers(case).items()}
     return {
-        "id": case.subject,
-        "number": registered.number,
-        "provider": {"code": registered.provider, "title": name_placeholder("provider")},
-        "procedure": {
-            "code": registered.procedure,
-            "title": name_placeholder("procedure"),
-            "short": name_placeholder("short"),
-        },
-        "edition": registered.edition,
-        "zone": case.edition.act.zone,
-        "channel": registered.channel,
-        **_applicant_fields(case),
-        "representative": _build_representative(case),
-        "project": project,
-        "answers": [
-            {"field": n, "title": name_placeholder("field", n), "value": v} for n, v in project.items() if n != "title"
-        ],
+        **_registration_fields(case),
         "status": build_status(case),
         "withdrawal": build_pending_withdrawal(case),
         "corrections_asked": build_pending_corrections(case),
@@ -93,6 +75,31 @@ def build_state(case: Case) -> JsonObject:
         "messages": name_placeholder("messages"),
         "result": build_result(case),
         "contradictions": name_placeholder("contradictions"),
+    }
+
+
+def _registration_fields(case: Case) -> JsonObject:
+    """Return the state's fields that say who applied for what, with all corrections applied."""
+    registered, corrected = case.registered, case.corrected_fields
+    project = {name: corrected.get(f"project.{name}", text) for name, text in _form_answers(case).items()}
+    return {
+        "id": case.subject,
+        "number": registered.number,
+        "provider": {"code": registered.provider, "title": name_placeholder("provider")},
+        "procedure": {
+            "code": registered.procedure,
+            "title": name_placeholder("procedure"),
+            "short": name_placeholder("short"),
+        },
+        "edition": registered.edition,
+        "zone": case.edition.act.zone,
+        "channel": registered.channel,
+        **_applicant_fields(case),
+        "representative": _build_representative(case),
+        "project": project,
+        "answers": [
+            {"field": n, "title": name_placeholder("field", n), "value": v} for n, v in project.items() if n != "title"
+        ],
     }
 
 
