@@ -142,6 +142,14 @@ def find_documented_variables() -> set[str]:
     return {name for cell in cells for name in re.findall(r"`(.+?)`", cell)}
 
 
+def find_outdated_snippet_lines(step: str) -> list[str]:
+    """Return the lines of a walk-through step's Python code that are not in the first file that the step names."""
+    snippets = [body for language, body in CODE_BLOCK_PATTERN.findall(step) if language == "python"]
+    source_lines = {line.strip() for line in (ROOT / PATH_PATTERN.findall(step)[0]).read_text().splitlines()}
+    lines = [line.strip() for snippet in snippets for line in snippet.splitlines()]
+    return [line for line in lines if line and line not in source_lines]
+
+
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
 class TestEveryPage:
     def test_links_and_anchors_resolve(self, page: Path) -> None:
@@ -178,9 +186,20 @@ class TestChecksDetectMistakes:
     def test_unknown_make_target_is_reported(self) -> None:
         assert find_unknown_make_targets('`make stack ARGS="--apis 2"`, `DEMO=0 make nothing`') == ["nothing"]
 
+    def test_snippet_line_that_is_not_in_the_named_file_is_reported(self) -> None:
+        step = "In `shared/refusal.py`:\n```python\nstatus: ClassVar[int] = 409\n\nnowhere = 1\n```\n"
+        assert find_outdated_snippet_lines(step) == ["nowhere = 1"]
+
     def test_each_way_of_reading_a_variable_is_found(self) -> None:
         code = 'os.environ["ONE"], os.environ.get("TWO"), os.getenv("THREE"), headers.get("OTHER")'
         assert set(find_variables_read(ast.parse(code))) == {"ONE", "TWO", "THREE"}
+
+
+def test_walk_through_snippets_match_the_source() -> None:
+    sections = re.split(r"^##+ ", (ROOT / "CONTRIBUTING.md").read_text(), flags=re.MULTILINE)
+    steps = [section for section in sections if "```python" in section]
+    assert steps
+    assert [line for step in steps for line in find_outdated_snippet_lines(step)] == []
 
 
 def test_configuration_page_lists_exactly_the_variables_in_use() -> None:
