@@ -6,12 +6,11 @@ person.
 """
 
 from datetime import datetime
+from typing import NamedTuple
 from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.intake.account.first_operator import FirstOperator
-from services.intake.account.password_code import PasswordCode
 from services.intake.account.refusals import (
     AccountErased,
     AccountInUse,
@@ -27,6 +26,20 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.texts.languages import Language
 
 APPLICANT_GRANT = Grant(role=Role.APPLICANT)
+
+
+class PasswordCode(NamedTuple):
+    """A one-time code with which an account's holder sets a password.
+
+    The text that the user types is derived from `id` and the installation's secret. `application` is set if the code
+    was issued at the counter and printed on that application's receipt. `first` is true if it was issued at the counter
+    to a person who has not applied yet.
+    """
+
+    id: UUID
+    until: datetime
+    application: UUID | None = None
+    first: bool = False
 
 
 class Account(Aggregate):
@@ -310,6 +323,24 @@ class Account(Aggregate):
     def _erased(self) -> None:
         self.erased, self.claimed, self.grants = True, False, ()
         self.credential = self.password_code = None
+
+
+class FirstOperator(Aggregate):
+    """The record of the installation's first operator.
+
+    Its single stream ensures that the installation code works only once, even for concurrent requests.
+    """
+
+    class Appointed(Aggregate.Created):
+        account: UUID
+
+    @staticmethod
+    def create_id() -> str:
+        return "first-operator:"
+
+    @event(Appointed)
+    def __init__(self, account: UUID) -> None:
+        self.account = account
 
 
 STORED: dict[str, type[DomainEvent]] = {

@@ -16,8 +16,7 @@ from services.intake.account.commands import (
     OpenAccount,
     SetPassword,
 )
-from services.intake.account.domain import Account
-from services.intake.account.first_operator import FirstOperator
+from services.intake.account.domain import Account, FirstOperator
 from services.intake.account.grants import validate_grant_scope
 from services.intake.account.refusals import (
     AccountThere,

@@ -9,8 +9,12 @@ from datetime import datetime
 from functools import partial
 from typing import Any
 
-from services.notification.cabinet.money import build_granted_benefit, build_list_summary
-from services.notification.cabinet.placeholders import Placeholder, name_placeholder, reason_placeholders
+from services.notification.cabinet.placeholders import (
+    Placeholder,
+    benefit_placeholder,
+    name_placeholder,
+    reason_placeholders,
+)
 from services.notification.cabinet.timeline import (
     CompletedAction,
     TimelineEntry,
@@ -26,6 +30,7 @@ from shared.case.corrections import find_unanswered_correction_request as unansw
 from shared.case.events import CaseEvent
 from shared.case.outcome_deadlines import serialize_outcome_deadlines
 from shared.case.overdue import was_completed_on_time
+from shared.case.payment_status import calculate_debt, calculate_payment_status, get_paid_months
 from shared.case.progress import OpenStep
 from shared.case.reports import ReportHistory, collect_reports
 from shared.case.representation import get_representative, get_representative_name
@@ -37,10 +42,13 @@ from shared.contracts.commission import (
     ApplicationDetermined,
     ApplicationScheduled,
     ContractSigned,
+    PaymentMade,
+    PaymentSentBack,
     ProtocolDrawn,
 )
 from shared.contracts.intake import ApplicationRefused
 from shared.contracts.notification import ActionEscalated, EscalationWithdrawn
+from shared.contracts.people import ListPaid, PeopleProposed, PersonStruck
 from shared.contracts.result import ResultIssued
 from shared.texts.texts import load_display_names
 
@@ -187,6 +195,50 @@ def _build_report(case: Case, code: str, report: ReportHistory) -> JsonObject:
         "findings": body.findings.text,
         "income": income,
         "at": case.format_local_time(body.happened_at),
+    }
+
+
+def build_granted_benefit(case: Case) -> JsonObject | None:
+    """Return the granted benefit with its payments and debt. Return None until the case has ended with a grant."""
+    determined = case.get_latest_event(ApplicationDetermined)
+    if determined is None or determined.gives is None or case.progress.ended is None:
+        return None
+    status = calculate_payment_status(case, determined.gives)
+    return {
+        "gives": benefit_placeholder(determined.gives),
+        "goods": determined.in_kind and determined.in_kind.text,
+        "payments": [_build_payment(case, f) for f in _payment_events(case)],
+        "stopped": status.ground and {"title": name_placeholder("stop", status.ground), "since": str(status.since)},
+        **calculate_debt(determined.gives, status, get_paid_months(case)),
+    }
+
+
+def build_list_summary(case: Case) -> JsonObject | None:
+    """Return how many people on the application's beneficiary list were proposed, removed and paid."""
+    proposed, paid = case.get_latest_event(PeopleProposed), case.get_latest_event(ListPaid)
+    if proposed is None:
+        return None
+    struck_manually = sum(isinstance(f.body, PersonStruck) for f in case.events.values())
+    struck = proposed.people - paid.people if paid else struck_manually
+    counts = {"proposed": proposed.people, "struck": struck, "paid": paid and paid.people, "sum": paid and paid.sum}
+    day = case.calendar.local_date(case.registered.moments["day"])
+    return {"what": name_placeholder("what", case.registered.what or ""), "day": day.isoformat(), **counts}
+
+
+def _payment_events(case: Case) -> list[CaseEvent]:
+    event_types = (PaymentMade, PaymentSentBack)
+    return sorted((f for f in case.events.values() if isinstance(f.body, event_types)), key=lambda f: f.version)
+
+
+def _build_payment(case: Case, event: CaseEvent) -> JsonObject:
+    body = event.body
+    assert isinstance(body, PaymentMade | PaymentSentBack)
+    is_returned, months = (True, [body.month]) if isinstance(body, PaymentSentBack) else (False, list(body.months))
+    return {
+        "at": case.format_local_time(event.at),
+        "sum": body.sum,
+        "back": is_returned,
+        "months": [str(month) for month in months],
     }
 
 
