@@ -5,7 +5,7 @@ from zoneinfo import ZoneInfo
 from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import PREFIX, AnyCaller
-from services.intake.act.available_commands import list_available_commands as of_acts
+from services.intake.act.available_commands import list_available_commands as list_act_commands
 from services.intake.application.available_commands import build_register_command
 from services.intake.draft.available_commands import list_start_commands
 from services.intake.edition.editions import load_edition_in_force, load_editions
@@ -37,7 +37,7 @@ async def list_procedure_commands(
         sibling_editions = [
             other for other in await load_edition_contents(work.store) if other.act.code == act and other.code != code
         ]
-        available += of_acts(
+        available += list_act_commands(
             editions[-1].edition, sibling_editions, await load_entered_figures(work, act), work.now, language
         )
     try:

@@ -12,7 +12,7 @@ from services.intake.account.domain import Account
 from services.intake.application.domain import Application
 from services.intake.application.publish import translate_application_event
 from services.intake.people.domain import ListPart, PeopleList
-from services.intake.people.publish import translate_list_event as of_people
+from services.intake.people.publish import translate_list_event
 from shared.case.loading import get_loaded_case
 from shared.contracts.common import PublicFact
 from shared.contracts.intake import Absence, AbsencesRecorded, ContactGiven
@@ -33,7 +33,7 @@ def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tu
         contact_event = ContactGiven(happened_at=work.now, email=event.email, language=event.language)
         yield str(aggregate.account), contact_event
     if isinstance(aggregate, PeopleList | ListPart):
-        yield from of_people(event, aggregate)
+        yield from translate_list_event(event, aggregate)
     if isinstance(aggregate, Absences):
         yield str(aggregate.executor), _build_absences_recorded(aggregate, work)
 

@@ -4,8 +4,8 @@ from collections.abc import Iterable
 from typing import Any
 
 from services.notification.mail.domain import Delivery
-from services.notification.mail.publish import publish as of_delivery
-from services.notification.notice.publish import publish as of_notice
+from services.notification.mail.publish import publish as publish_delivery
+from services.notification.notice.publish import publish as publish_notice
 from shared.contracts.common import PublicFact
 from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -13,4 +13,8 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     """Return the integration events for a domain event that is being saved. Its case must already be loaded."""
-    return of_delivery(event, aggregate, work) if isinstance(aggregate, Delivery) else of_notice(event, aggregate, work)
+    return (
+        publish_delivery(event, aggregate, work)
+        if isinstance(aggregate, Delivery)
+        else publish_notice(event, aggregate, work)
+    )

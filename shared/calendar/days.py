@@ -34,15 +34,17 @@ def read_year(year: int, rules: CalendarRules) -> CalendarYear:
     if year not in SUPPORTED_YEARS:
         raise UnknownYear(f"the calendar knows the years {SUPPORTED_YEARS[0]} to {SUPPORTED_YEARS[-1]}, not {year}")
     library = _load_holidays(year)
-    worked = {day: Reason(code="worked-instead", params={"days": f"{day}"}) for day in library.weekend_workdays}
-    off = {
+    extra_working_days = {
+        day: Reason(code="worked-instead", params={"days": f"{day}"}) for day in library.weekend_workdays
+    }
+    days_off = {
         day: _weekend_reason(day)
         for day in days_of_year(year)
-        if rules.working_time.is_weekend(day) and day not in worked
+        if rules.working_time.is_weekend(day) and day not in extra_working_days
     }
-    off |= {day: _holiday_reason(day, library.get_list(day), rules) for day in library}
-    _apply_corrections(off, worked, rules)
-    return CalendarYear(_filter_by_year(year, off), _filter_by_year(year, worked))
+    days_off |= {day: _holiday_reason(day, library.get_list(day), rules) for day in library}
+    _apply_corrections(days_off, extra_working_days, rules)
+    return CalendarYear(_filter_by_year(year, off), _filter_by_year(year, extra_working_days))
 
 
 def days_of_year(year: int) -> Iterator[date]:
@@ -81,12 +83,14 @@ def _holiday_reason(day: date, names: list[str], rules: CalendarRules) -> Reason
     )
 
 
-def _apply_corrections(off: dict[date, Reason], worked: dict[date, Reason], rules: CalendarRules) -> None:
+def _apply_corrections(
+    days_off: dict[date, Reason], extra_working_days: dict[date, Reason], rules: CalendarRules
+) -> None:
     for correction in rules.corrections:
         params = {"days": f"{correction.day}", "source": correction.source}
-        off.pop(correction.day, None)
-        worked.pop(correction.day, None)
+        days_off.pop(correction.day, None)
+        extra_working_days.pop(correction.day, None)
         if correction.working:
-            worked[correction.day] = Reason(code="corrected-working-day", params=params)
+            extra_working_days[correction.day] = Reason(code="corrected-working-day", params=params)
         else:
-            off[correction.day] = Reason(code="corrected-day-off", params=params)
+            days_off[correction.day] = Reason(code="corrected-day-off", params=params)

@@ -65,10 +65,14 @@ def explain_days_off(days: Iterable[date], calendar: Calendar) -> tuple[Reason, 
     Consecutive days of one holiday become one reason, and all weekend days become one reason.
     """
     unique_days = sorted(set(days))
-    off = [reason for day in unique_days if (reason := calendar.day_off_reason(day))]
-    worked = [reason for day in unique_days if (reason := calendar.extra_working_day_reason(day))]
-    weekends = [reason for reason in off if reason.code == "weekend"]
-    return (*_merge_consecutive_days(r for r in off if r.code != "weekend"), *_merge_weekends(weekends), *worked)
+    days_off = [reason for day in unique_days if (reason := calendar.day_off_reason(day))]
+    extra_working_days = [reason for day in unique_days if (reason := calendar.extra_working_day_reason(day))]
+    weekends = [reason for reason in days_off if reason.code == "weekend"]
+    return (
+        *_merge_consecutive_days(r for r in days_off if r.code != "weekend"),
+        *_merge_weekends(weekends),
+        *extra_working_days,
+    )
 
 
 def _merge_weekends(weekends: Sequence[Reason]) -> Iterator[Reason]:
@@ -77,10 +81,10 @@ def _merge_weekends(weekends: Sequence[Reason]) -> Iterator[Reason]:
         yield Reason(code="weekend", params={"days": days, "count": str(len(weekends))})
 
 
-def _merge_consecutive_days(off: Iterable[Reason]) -> Iterator[Reason]:
+def _merge_consecutive_days(days_off: Iterable[Reason]) -> Iterator[Reason]:
     """Merge consecutive days off for the same holiday into one reason."""
     run: Reason | None = None
-    for reason in off:
+    for reason in days_off:
         if run and _continues_run(run, reason):
             run = Reason(code=run.code, params={**run.params, "days": f"{_first_day(run)}/{_last_day(reason)}"})
             continue

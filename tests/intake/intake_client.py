@@ -70,7 +70,7 @@ class IntakeClient:
     @asynccontextmanager
     async def connect(cls, app: FastAPI, node: Node) -> AsyncIterator["IntakeClient"]:
         async with AsyncClient(transport=ASGITransport(app), base_url="http://intake") as client:
-            yield cls(client, node, app.state.desk.key, app)
+            yield cls(client, node, app.state.authenticator.key, app)
 
     async def create_official(self, number: str, *grants: Grant) -> UUID:
         """Open an official's account."""

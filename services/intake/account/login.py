@@ -81,7 +81,7 @@ class Authenticator:
 
 
 def get_authenticator(request: Request) -> Authenticator:
-    authenticator: Authenticator = request.app.state.desk
+    authenticator: Authenticator = request.app.state.authenticator
     return authenticator
 
 

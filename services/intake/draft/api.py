@@ -20,7 +20,7 @@ from shared.web.command_execution import Accepted, get_node
 from shared.web.command_request import CommandRequest, command_from, plain_command_from
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf
 from shared.web.language import RequestLanguage
-from shared.web.openapi import describe_file_response as file_of
+from shared.web.openapi import describe_file_response
 
 ApplicantCaller = Annotated[Caller, Depends(allow(Role.APPLICANT))]
 ByApplicant = Annotated[CommandRequest, command_from(Role.APPLICANT)]
@@ -86,7 +86,7 @@ async def upload(draft: UUID, by: ByApplicantNoDryRun, file: UploadFile) -> Acce
     name="document",
     summary="Download a scan",
     response_class=Response,
-    responses=file_of(*documents.MEDIA_TYPE_BY_MAGIC_BYTES.values()),
+    responses=describe_file_response(*documents.MEDIA_TYPE_BY_MAGIC_BYTES.values()),
 )
 async def download_scan(request: Request, draft: UUID, digest: str, caller: ApplicantCaller) -> Response:
     current_draft = await handlers.load_own_draft(await get_node(request).begin_work(), caller.account, draft)

@@ -26,7 +26,7 @@ from shared.calendar.reason import Reason
 from shared.calendar.short_explanation import shorten_explanation
 from shared.case.assignment import get_involved_offices
 from shared.case.case import Case, decode_deadline_reasons, encode_deadline_reasons
-from shared.case.corrections import find_unanswered_correction_request as unanswered_corrections
+from shared.case.corrections import find_unanswered_correction_request
 from shared.case.events import CaseEvent
 from shared.case.outcome_deadlines import serialize_outcome_deadlines
 from shared.case.overdue import was_completed_on_time
@@ -163,7 +163,7 @@ def build_pending_withdrawal(case: Case) -> JsonObject | None:
 
 def build_pending_corrections(case: Case) -> JsonObject | None:
     """Return the request for corrections that the applicant has not answered yet, if any."""
-    waiting = None if case.progress.ended else unanswered_corrections(case)
+    waiting = None if case.progress.ended else find_unanswered_correction_request(case)
     if waiting is None:
         return None
     event, body = waiting

@@ -4,8 +4,7 @@ from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime
 from uuid import UUID
 
-from services.notification.cabinet.documents import build_notice_document as notice_paper
-from services.notification.cabinet.documents import list_notice_ids
+from services.notification.cabinet.documents import build_notice_document, list_notice_ids
 from services.notification.notice.commands import NoticeGiven
 from services.notification.notice.domain import Channel, Notice, notice_id
 from shared.case import refusals
@@ -40,7 +39,7 @@ async def notify_applicant(
     await acting.act_for_step(work, case, step, at)
     new_id = await record_notice(work, case, opened, command.channel, at)
     document_id = new_id if press.pen.uses_certificate(command.signature) else list_notice_ids(case)[-1]
-    document = notice_paper(case, document_id, press.specimens)
+    document = build_notice_document(case, document_id, press.specimens)
     await press.store_and_sign(
         work, case, document, document_location("notice", application, document_id), command.signature
     )
