@@ -1,6 +1,6 @@
 """Translate intake's domain events into integration events.
 
-Events of applications, lists and absences are published. Of an account, only the contact details are. Packages stay
+Events of applications, lists and absences are published. For an account, only the contact details are published. Packages stay
 private.
 """
 

@@ -28,7 +28,7 @@ class MailSettings(BaseModel):
     @model_validator(mode="after")
     def _require_encryption_for_login(self) -> "MailSettings":
         if self.user and not (self.tls or self.starttls):
-            raise ValueError("SMTP_USER needs SMTP_TLS=1 or SMTP_STARTTLS=1: a password isn't sent in clear")
+            raise ValueError("SMTP_USER needs SMTP_TLS=1 or SMTP_STARTTLS=1: the password must not be sent unencrypted")
         return self
 
     @classmethod

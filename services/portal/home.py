@@ -53,7 +53,9 @@ async def _render_work_queue(visit: Visit) -> Response:
     queue, waiting, sittings, payers, applications = await asyncio.gather(
         none_if_hidden(visit.api.get("/api/notification/v1/work", part=part, cursor=cursor, limit=ROWS_PER_PAGE)),
         none_if_hidden(visit.api.get("/api/commission/v1/waiting")),
-        none_if_hidden(visit.api.get("/api/commission/v1/sittings")),  # the latest first: those to come are among them
+        none_if_hidden(
+            visit.api.get("/api/commission/v1/sittings")
+        ),  # latest first, so the first page includes the upcoming ones
         none_if_hidden(visit.api.get(PAYMENTS_PATH)),
         _fetch_own_applications(visit),
     )

@@ -28,7 +28,7 @@ def answer_query(query: Mapping[str, Any], providers: ProviderCalendarLookup, lo
     implied_keys = {"zone"} if "provider" in keys else set()
     if (keys | implied_keys) - {"provider"} != set(QUERY_KEYS):
         raise InvalidQuery(
-            f"a question is an object with {', '.join(QUERY_KEYS)} and nothing else, such as {EXAMPLE_QUERY}; "
+            f"a query is an object with {', '.join(QUERY_KEYS)} and nothing else, such as {EXAMPLE_QUERY}; "
             "a provider may stand beside the zone or in its place"
         )
     work_calendar, moment, term = (
@@ -49,7 +49,7 @@ def _select_calendar(query: Mapping[str, Any], providers: ProviderCalendarLookup
     try:
         work_calendar = providers(str(query["provider"])) if key == "provider" else get_calendar(str(query["zone"]))
     except InvalidCalendar as error:
-        raise InvalidQuery(f"the calendar can't be read, whatever is asked: {error}") from None
+        raise InvalidQuery(f"the calendar can't be read: {error}") from None
     except ValueError as error:
         raise InvalidQuery(f"{key}: {error}") from None
     if query.get("zone", work_calendar.zone.key) != work_calendar.zone.key:
@@ -61,7 +61,7 @@ def _parse_moment(value: Any) -> datetime:
     try:
         moment = datetime.fromisoformat(str(value))
     except ValueError:
-        raise InvalidQuery(f"from: {value!r} is no ISO 8601 instant; write it as 2019-03-07T05:00Z") from None
+        raise InvalidQuery(f"from: {value!r} is not an ISO 8601 instant; write it as 2019-03-07T05:00Z") from None
     if moment.tzinfo is None:
         raise InvalidQuery(f"from: {value!r} has no offset; add Z for UTC or an offset such as +06:00")
     return moment

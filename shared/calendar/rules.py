@@ -148,7 +148,7 @@ class CalendarOverlay(CalendarRevision):
 
     def apply_to(self, rules: CalendarRules) -> CalendarRules:
         if self.revision <= rules.revision:
-            raise ValueError(f"revision: above {rules.revision}, the product's own")
+            raise ValueError(f"revision: must be above the built-in revision, {rules.revision}")
         added = {
             year: confirmation.model_copy(update={"revision": self.revision})
             for year, confirmation in self.confirmed.items()

@@ -1,4 +1,4 @@
-"""Integration events about a benefit after it was granted. Further ones are in `shared.contracts.commission`."""
+"""Integration events about a benefit after it was granted. Other such events are in `shared.contracts.commission`."""
 
 from datetime import date
 from uuid import UUID

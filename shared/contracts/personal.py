@@ -49,7 +49,7 @@ class Personal(BaseModel):
     def _decrypt(cls, value: Any, handler: ModelWrapValidatorHandler["Personal"], info: ValidationInfo) -> "Personal":
         if not isinstance(value, dict) or "sealed" not in value:
             if info.mode == "json":
-                raise ValueError("a personal value travels sealed")
+                raise ValueError("a serialised personal value must be encrypted")
             return handler(value)
         person, keys = UUID(str(value["person"])), info.context
         return handler({"person": person, "text": keys.open(person, value["sealed"]) if keys else None})
@@ -57,9 +57,9 @@ class Personal(BaseModel):
     @model_serializer
     def _encrypt(self, info: SerializationInfo) -> dict[str, str]:
         if info.context is None:
-            raise NoKeys("personal data is written only under its person's key")
+            raise NoKeys("personal data cannot be serialised without its owner's encryption key")
         if self.text is None:
-            raise NoKeys("personal data that could not be read can't be written again")
+            raise NoKeys("personal data that could not be decrypted cannot be serialised again")
         return {"person": str(self.person), "sealed": info.context.seal(self.person, self.text)}
 
     @classmethod

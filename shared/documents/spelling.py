@@ -45,7 +45,7 @@ def spell_number(number: int, language: DocumentLanguage) -> str:
     In Kazakh, 100 is «бір жүз» (one hundred), so that no word can be inserted before it.
     """
     if not 0 <= number <= MAX_SPELLED_NUMBER:
-        raise ValueError(f"{number} isn't written in words")
+        raise ValueError(f"{number} cannot be spelled out in words")
     if number == 0:
         return "нөл" if language == "kk" else "ноль"
     groups = [(power, number // 1000**power % 1000) for power in (3, 2, 1, 0)]

@@ -59,7 +59,7 @@ class Certificate:
             certificates = [cls(der) for der in decode_to_der(content)]
             _ = [(certificate.holder, certificate.validity_period) for certificate in certificates]
         except PARSE_ERRORS:
-            raise ValueError("this is no certificate") from None
+            raise ValueError("this is not a certificate") from None
         return certificates
 
     def __reduce__(self) -> tuple[type["Certificate"], tuple[bytes]]:

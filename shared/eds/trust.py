@@ -43,7 +43,7 @@ def _validate_url(text: str) -> str:
     try:
         HttpUrl(text)
     except ValueError:
-        raise ValueError("this is no address; write it as http://ocsp.pki.gov.kz/") from None
+        raise ValueError("this is not a URL; write it as http://ocsp.pki.gov.kz/") from None
     return text
 
 
@@ -117,9 +117,14 @@ def _find_trust_faults(path: Path, roots: Iterable[Certificate], issuers: Iterab
             yield FileFault(path, None, "issuers", message)
     for issuer in issuers:
         if not issuer.asn1.ca:
-            yield FileFault(path, None, "issuers", f"{issuer.holder.name} is no authority: it can't issue certificates")
+            yield FileFault(
+                path,
+                None,
+                "issuers",
+                f"{issuer.holder.name} is not a certification authority: it can't issue certificates",
+            )
         if not any(_is_issued_by_root(root, issuer) for root in roots):
-            yield FileFault(path, None, "issuers", f"none of the roots vouches for {issuer.holder.name}")
+            yield FileFault(path, None, "issuers", f"none of the roots certifies {issuer.holder.name}")
 
 
 def _is_issued_by_root(root: Certificate, issuer: Certificate) -> bool:

@@ -64,9 +64,7 @@ def check_offices(act: Act, procedure: Procedure) -> Iterator[Fault]:
             message = "the act has no office {office}; there are: {known}"
             yield Fault((*loc, "office"), translate(message, office=unknown[0], known=act.offices))
         elif lists_counters and "portal" in procedure.channels and PROVIDER not in step.outcomes:
-            yield Fault(
-                (*loc, "office"), translate("what is filed from home is registered at the provider; list it too")
-            )
+            yield Fault((*loc, "office"), translate("online applications are registered at the provider; list it too"))
 
 
 def check_units(act: Act) -> Iterator[Fault]:
@@ -120,18 +118,22 @@ def _explain_closed_day(edition: Edition, day: date) -> TranslatedMessage | None
     calls, message_params = edition.procedure.calls, {"day": str(day)}
     if not edition.act.in_force.includes(day):
         return translate(
-            "{day}: the act isn't in force; name a working day, in force, in a call if there are any", **message_params
+            "{day}: the act isn't in force; name a working day when it is in force and any call is open",
+            **message_params,
         )
     try:
         if not edition.provider_calendar.is_working_day(day):
             return translate(
-                "{day} is no working day; name a working day, in force, in a call if there are any", **message_params
+                "{day} is not a working day; name a working day when the act is in force and any call is open",
+                **message_params,
             )
     except UnknownYear:
-        return translate("{day}: the calendar doesn't know this year; name a working day, in force", **message_params)
+        return translate(
+            "{day}: the calendar doesn't know this year; name a working day when the act is in force", **message_params
+        )
     midnight = datetime.combine(day, time())
     if calls and calls.announced and not any(c.opens.date() <= day and c.closes > midnight for c in calls.announced):
         return translate(
-            "{day}: no call is open; name a working day, in force, in a call if there are any", **message_params
+            "{day}: no call is open; name a working day when the act is in force and a call is open", **message_params
         )
     return None

@@ -23,7 +23,9 @@ def check_benefits(procedure: Procedure) -> Iterator[Fault]:
                 ("means", "at_most", "of"), translate(message, figure=procedure.means.at_most.of, known=load_figures())
             )
     if bool(procedure.people) != ("pay" in kinds):
-        message = translate("a list is paid in a step of kind pay, and nothing else is: add it, or leave it out")
+        message = translate(
+            "a step of kind pay and a list of people must be used together: add the step, or leave it out"
+        )
         yield Fault(("actions",), message)
     yield from _check_reference_days(procedure)
     if procedure.gives is None:

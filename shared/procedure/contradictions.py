@@ -34,7 +34,7 @@ class Contradiction(RegulationModel):
         if self.in_use not in {r.value for r in self.readings}:
             raise ValueError(
                 translate(
-                    "{in_use} is none of the readings; name one of: {known}",
+                    "{in_use} is not one of the readings; name one of: {known}",
                     in_use=self.in_use,
                     known=[r.value for r in self.readings],
                 )

@@ -44,7 +44,9 @@ def _check_determination(procedure: Procedure) -> Iterator[Fault]:
             loc, translate("an application is determined only once; anybody consulted before that files a report")
         )
     if not procedure.refusal_grounds:
-        yield Fault(("refusal_grounds",), translate("nobody could be refused: name a ground, even an assumed one"))
+        yield Fault(
+            ("refusal_grounds",), translate("no application could be refused: name a ground, even an assumed one")
+        )
     if procedure.body is None and procedure.result not in ("decision", "assistance"):
         yield Fault(("result",), translate("write one of: {expected}", expected="decision, assistance"))
     for loc, _, step in procedure.located_steps:

@@ -98,10 +98,10 @@ give exactly one of moment, first, latest: {kk: "moment, first, latest деге�
 write the local time of the act's zone, without an offset: {kk: "акт белдеуінің жергілікті уақытын ығысусыз жазыңыз", ru: "пишите местное время пояса акта, без смещения"}
 "a call must close after it opens": {kk: "науқан ашылғаннан кейін жабылады", ru: "приём заявок закрывается позже, чем открывается"}
 "calls must be in chronological order and must not overlap": {kk: "науқандар уақыт ретімен жазылады және қабаттаспайды", ru: "приёмы заявок идут по порядку времени и не пересекаются"}
-"{day}: the act isn't in force; name a working day, in force, in a call if there are any": {kk: "{day}: акт қолданылмайды; акт қолданылатын, науқан болса – ол ашық тұрған жұмыс күнін жазыңыз", ru: "{day}: акт не действует; назовите рабочий день, когда он действует и, если заявки берут лишь в срок, приём открыт"}
-"{day} is no working day; name a working day, in force, in a call if there are any": {kk: "{day} – жұмыс күні емес; акт қолданылатын, науқан болса – ол ашық тұрған жұмыс күнін жазыңыз", ru: "{day} – нерабочий день; назовите рабочий день, когда акт действует и, если заявки берут лишь в срок, приём открыт"}
-"{day}: no call is open; name a working day, in force, in a call if there are any": {kk: "{day}: ашық науқан жоқ; акт қолданылатын, науқан ашық тұрған жұмыс күнін жазыңыз", ru: "{day}: приём заявок закрыт; назовите рабочий день, когда акт действует и приём открыт"}
-"{day}: the calendar doesn't know this year; name a working day, in force": {kk: "{day}: күнтізбеде бұл жыл жоқ; акт қолданылатын жұмыс күнін жазыңыз", ru: "{day}: этого года нет в календаре; назовите рабочий день, когда акт действует"}
+"{day}: the act isn't in force; name a working day when it is in force and any call is open": {kk: "{day}: акт қолданылмайды; акт қолданылатын, науқан болса – ол ашық тұрған жұмыс күнін жазыңыз", ru: "{day}: акт не действует; назовите рабочий день, когда он действует и, если заявки берут лишь в срок, приём открыт"}
+"{day} is not a working day; name a working day when the act is in force and any call is open": {kk: "{day} – жұмыс күні емес; акт қолданылатын, науқан болса – ол ашық тұрған жұмыс күнін жазыңыз", ru: "{day} – нерабочий день; назовите рабочий день, когда акт действует и, если заявки берут лишь в срок, приём открыт"}
+"{day}: no call is open; name a working day when the act is in force and a call is open": {kk: "{day}: ашық науқан жоқ; акт қолданылатын, науқан ашық тұрған жұмыс күнін жазыңыз", ru: "{day}: приём заявок закрыт; назовите рабочий день, когда акт действует и приём открыт"}
+"{day}: the calendar doesn't know this year; name a working day when the act is in force": {kk: "{day}: күнтізбеде бұл жыл жоқ; акт қолданылатын жұмыс күнін жазыңыз", ru: "{day}: этого года нет в календаре; назовите рабочий день, когда акт действует"}
 
 # -- forms and benefits
 "this isn't JSON Schema: {problem}": {kk: "бұл JSON Schema емес: {problem}", ru: "это не JSON Schema: {problem}"}
@@ -117,7 +117,7 @@ there is no action {action}; name one by its code: {kk: "{action} деген і�
 "there is no portal step {step}; name one by its code": {kk: "порталда {step} қадамы жоқ; кодымен атаңыз", ru: "шага портала {step} нет; назовите его по коду"}
 "{way}: a condition is followed by .yes or .no, a process by neither": {kk: "{way}: шарттан кейін .yes не .no жазылады, процестен кейін ешқайсысы жазылмайды", ru: "{way}: после условия пишется .yes или .no, после процесса – ничего"}
 "a condition needs answers and cannot end the path": {kk: "шарттың жауаптары болады, ол жолды аяқтамайды", ru: "у условия есть ответы, оно не кончает путь"}
-"{in_use} is none of the readings; name one of: {known}": {kk: "{in_use} – оқылымдардың ешқайсысы емес; мыналардың бірін жазыңыз: {known}", ru: "{in_use} – ни одно из прочтений; назовите одно из: {known}"}
+"{in_use} is not one of the readings; name one of: {known}": {kk: "{in_use} – оқылымдардың ешқайсысы емес; мыналардың бірін жазыңыз: {known}", ru: "{in_use} – ни одно из прочтений; назовите одно из: {known}"}
 "state the amount, in mci or in tenge; or, for a right, how long it is valid": {kk: "қанша екенін mci не tenge арқылы жазыңыз; құқық болса, қанша уақыт жарамды екенін (valid)", ru: "напишите, сколько: в mci или в tenge; а если это право – сколько оно действует (valid)"}
 "a right has no amount: leave out up_to, every and day": {kk: "құқық – ақша емес: up_to, every, day дегендерді алып тастаңыз", ru: "право – не деньги: уберите up_to, every и day"}
 "state in months or days how long it is valid": {kk: "қанша уақыт жарамды екенін ай не күн арқылы жазыңыз", ru: "напишите в месяцах или днях, сколько оно действует"}
@@ -129,7 +129,7 @@ nobody computes the income; add a step of kind compute-income: {kk: "табыс�
 "the procedure names no benefit; add gives": {kk: "не берілетіні айтылмаған; gives қосыңыз", ru: "не сказано, что дают; добавьте gives"}
 "nobody decides on the benefit: add a step of kind determine": {kk: "бұл туралы ешкім шешпейді: оны лауазымды тұлға determine қадамында шешеді", ru: "этого никто не решает: решает должностное лицо шагом вида determine"}
 "a benefit for a list is given on a fixed day; state the day of each": {kk: "тізімдегілерге белгілі бір күнге беріледі; әрқайсысының күнін айтыңыз", ru: "по списку дают ко дню; скажите, к какому, о каждой выплате"}
-"a list is paid in a step of kind pay, and nothing else is: add it, or leave it out": {kk: "pay қадамында тізім ғана төленеді: қадамды қосыңыз не алып тастаңыз", ru: "шагом вида pay платят по списку и только по нему: добавьте шаг или уберите"}
+"a step of kind pay and a list of people must be used together: add the step, or leave it out": {kk: "pay қадамында тізім ғана төленеді: қадамды қосыңыз не алып тастаңыз", ru: "шагом вида pay платят по списку и только по нему: добавьте шаг или уберите"}
 
 # -- messages and documents
 "there is no message {code}; available: {known}": {kk: "{code} деген хабарлама жоқ; барлары: {known}", ru: "сообщения {code} нет; есть: {known}"}
@@ -142,28 +142,28 @@ nobody computes the income; add a step of kind compute-income: {kk: "табыс�
 # -- where a text contradicts itself
 "the result of {action} is said to start {action} itself": {kk: "{action} нәтижесі {action} дегеннің өзін бастайды деп жазылған", ru: "сказано, что результат {action} начинает само {action}"}
 "no result is said to start {action}": {kk: "{action} қай нәтижеден басталатыны айтылмаған", ru: "не сказано, какой результат начинает {action}"}
-"{action} is started by {grounds}, but its term runs from {step}": {kk: "{action} мынадан басталады: {grounds}, ал мерзімі {step} қадамынан есептеледі", ru: "{action} начинается с {grounds}, а срок его идёт от {step}"}
-"{action} counts from {step}, which no action makes; presumed beside it: {others}": {kk: "{action} мерзімі {step} қадамынан есептеледі, бірақ оны ешбір іс-қимыл жасамайды; қатар жорамалданғаны: {others}", ru: "срок {action} идёт от {step}, которого ни одно действие не делает; вместе с ним предположено: {others}"}
+"{action} is started by {grounds}, but its time limit runs from {step}": {kk: "{action} мынадан басталады: {grounds}, ал мерзімі {step} қадамынан есептеледі", ru: "{action} начинается с {grounds}, а срок его идёт от {step}"}
+"{action} runs from {step}, which no action performs; other assumed steps: {others}": {kk: "{action} мерзімі {step} қадамынан есептеледі, бірақ оны ешбір іс-қимыл жасамайды; қатар жорамалданғаны: {others}", ru: "срок {action} идёт от {step}, которого ни одно действие не делает; вместе с ним предположено: {others}"}
 "the end {outcome} is promised in {paragraph}, but no action has {step}": {kk: "{paragraph} тармағында {outcome} деп аяқталу айтылған, бірақ {step} ешбір іс-қимылда жоқ", ru: "в {paragraph} обещано окончание {outcome}, но {step} нет ни в одном действии"}
 "{actor} takes part in {action}, but isn't listed in {paragraph}": {kk: "{actor} {action} іс-қимылына қатысады, бірақ {paragraph} тізімінде жоқ", ru: "{actor} участвует в {action}, но в перечне {paragraph} его нет"}
-"the term of {action} holds for {outcome} only; any other outcome has none": {kk: "{action} мерзімі {outcome} үшін ғана; басқа нәтижелерде мерзім жоқ", ru: "срок {action} дан только для {outcome}; для других исходов его нет"}
-"the total runs from the receipt, {action} from the close of the call: a long call breaks it": {kk: "жалпы мерзім қабылдаудан, {action} науқан жабылғаннан есептеледі: ұзақ науқан оны бұзады", ru: "общий срок идёт от приёма документов, {action} – от закрытия приёма заявок: долгий приём его нарушит"}
+"the time limit of {action} applies only to {outcome}; other outcomes have none": {kk: "{action} мерзімі {outcome} үшін ғана; басқа нәтижелерде мерзім жоқ", ru: "срок {action} дан только для {outcome}; для других исходов его нет"}
+"the total runs from the receipt, but {action} from the close of the call: a long call exceeds it": {kk: "жалпы мерзім қабылдаудан, {action} науқан жабылғаннан есептеледі: ұзақ науқан оны бұзады", ru: "общий срок идёт от приёма документов, {action} – от закрытия приёма заявок: долгий приём его нарушит"}
 the result is a contract, but no action has its parties sign it: {kk: "нәтиже – шарт, бірақ ешбір іс-қимылда тараптар оған қол қоймайды", ru: "результат – договор, но ни в одном действии стороны его не подписывают"}
 "the result is issued without the head's signature, which {sister} has": {kk: "нәтиже басшының қолынсыз беріледі, ал {sister} рәсімінде қол қойылады", ru: "результат выдаётся без подписи руководителя, а в {sister} она есть"}
 "condition {step} has no branch for {answers}": {kk: "{step} шартында {answers} жауабының тармағы жоқ", ru: "у условия {step} нет ветви для {answers}"}
-"{subject} has several terms: {terms}": {kk: "{subject}: бірнеше мерзім бар: {terms}", ru: "{subject}: сроков несколько: {terms}"}
+"{subject} has several time limits: {terms}": {kk: "{subject}: бірнеше мерзім бар: {terms}", ru: "{subject}: сроков несколько: {terms}"}
 "{term} in {paragraph}": {kk: "{paragraph}: {term}", ru: "{paragraph}: {term}"}
 "{action} is of {actor} in {paragraph} but of {other} in {place}": {kk: "{action}: {paragraph} бойынша {actor}, ал {place} бойынша {other} орындайды", ru: "{action}: по {paragraph} исполняет {actor}, а по {place} – {other}"}
 "{action} runs from {moment} in {paragraph} but from {other} in {place}": {kk: "{action} мерзімі қашаннан есептеледі: {paragraph} – {moment}, {place} – {other}", ru: "срок {action} идёт по-разному: {paragraph} – {moment}, {place} – {other}"}
 "{section} has {number} actions, {fullest} has {most}": {kk: "іс-қимыл саны: {section} – {number}, {fullest} – {most}", ru: "действий: в {section} {number}, в {fullest} {most}"}
-"no total term is stated; the actions add up to {sum}": {kk: "жалпы мерзім айтылмаған; іс-қимылдардың қосындысы: {sum}", ru: "общий срок не назван; действия в сумме дают: {sum}"}
+"no total time limit is stated; the actions add up to {sum}": {kk: "жалпы мерзім айтылмаған; іс-қимылдардың қосындысы: {sum}", ru: "общий срок не назван; действия в сумме дают: {sum}"}
 "the total is said to be {stated}; it is {others}": {kk: "жалпы мерзім {stated} деп жазылған; есептегенде: {others}", ru: "общий срок назван: {stated}; выходит: {others}"}
 "{count} {way}": {kk: "{way} {count}", ru: "{way} {count}"}
-"the total, {total}: the actions count otherwise, {sum}": {kk: "жалпы мерзім {total}: іс-қимылдар басқаша есептеледі: {sum}", ru: "общий срок, {total}: действия считаются иначе, {sum}"}
+"the total, {total}: the actions use other units, {sum}": {kk: "жалпы мерзім {total}: іс-қимылдар басқаша есептеледі: {sum}", ru: "общий срок, {total}: действия считаются иначе, {sum}"}
 when all actions are added: {kk: "барлық іс-қимылды қосқанда", ru: "если сложить все действия"}
 on the path: {kk: "жол бойынша", ru: "по пути"}
-with the refusal's term added: {kk: "бас тарту мерзімін қосқанда", ru: "вместе со сроком отказа"}
-"with the term of {place}": {kk: "{place} мерзімімен", ru: "со сроком из {place}"}
+"with the refusal's time limit added": {kk: "бас тарту мерзімін қосқанда", ru: "вместе со сроком отказа"}
+"with the time limit of {place}": {kk: "{place} мерзімімен", ru: "со сроком из {place}"}
 no term: {kk: "мерзімсіз", ru: "без срока"}
 no moment: {kk: "сәті айтылмаған", ru: "момент не назван"}
 receipt: {kk: "құжаттар қабылданғаннан", ru: "от приёма документов"}
@@ -173,19 +173,19 @@ the last that it waits for: {kk: "күткенінің соңғысынан", ru
 "the latest {step}": {kk: "соңғы {step} қадамынан", ru: "от последнего {step}"}
 
 # -- what is still to be decided
-"{paragraph} isn't in the act; correct it, or how many paragraphs act.yaml counts": {kk: "актіде {paragraph} жоқ; оны не act.yaml-дағы тармақ санын түзетіңіз", ru: "в акте нет {paragraph}; исправьте его или число пунктов в act.yaml"}
-"the call {call} closes when work has ended, so terms count from the next working day; close it earlier": {kk: "{call} науқаны жұмыс аяқталғанда жабылады, сондықтан мерзімдер келесі жұмыс күнінен есептеледі; ертерек жабыңыз", ru: "приём {call} закрывается, когда рабочий день кончился, и сроки идут со следующего; закройте его раньше"}
+"{paragraph} isn't in the act; correct it, or correct the number of paragraphs in act.yaml": {kk: "актіде {paragraph} жоқ; оны не act.yaml-дағы тармақ санын түзетіңіз", ru: "в акте нет {paragraph}; исправьте его или число пунктов в act.yaml"}
+"the call {call} closes after working hours, so time limits run from the next working day; close it earlier": {kk: "{call} науқаны жұмыс аяқталғанда жабылады, сондықтан мерзімдер келесі жұмыс күнінен есептеледі; ертерек жабыңыз", ru: "приём {call} закрывается, когда рабочий день кончился, и сроки идут со следующего; закройте его раньше"}
 "copied from another act: compare it, then delete the note": {kk: "басқа актіден алынған: салыстырып, белгіні өшіріңіз", ru: "взято из другого акта: сверьте и уберите пометку"}
 "after {way} the case cannot continue: let a step or an end follow that": {kk: "мынадан кейін іс тоқтап қалады: {way}; одан кейін қадам не аяқталу қосыңыз", ru: "после {way} дело останавливается: добавьте за этим шаг или завершение"}
 "after {way} the case ends as {outcome}, which isn't what a check or a determination decided": {kk: "мынадан кейін: {way} іс {outcome} болып аяқталады, ал тексеруде не шешімде олай шешілмеген", ru: "после {way} дело завершается как {outcome}, хотя при проверке или в решении решено не так"}
 "after {way} the case ends and the applicant isn't told: let the end follow a step of kind notify": {kk: "мынадан кейін: {way} іс аяқталады, ал өтініш берушіге хабарланбайды; аяқталуды notify қадамынан кейін қойыңыз", ru: "после {way} дело завершается, а заявителю не сообщают: поставьте завершение после шага notify"}
 "the application could be withdrawn after the decision: name the step of kind determine here": {kk: "шешім қабылданған өтінішті әлі кері қайтарып алуға болар еді: мұнда determine қадамын атаңыз", ru: "заявление можно было бы отозвать и после решения: назовите здесь шаг determine"}
 "name the counters that take applications as a list: [{office}]": {kk: "өтініш қабылдайтын орындарды тізіммен жазыңыз: [{office}]", ru: "места приёма заявлений пишутся списком: [{office}]"}
-"what is filed from home is registered at the provider; list it too": {kk: "үйден берілген өтініш көрсетушіде тіркеледі; тізімге provider қосыңыз", ru: "поданное из дома регистрируется у услугодателя; добавьте в список provider"}
+"online applications are registered at the provider; list it too": {kk: "үйден берілген өтініш көрсетушіде тіркеледі; тізімге provider қосыңыз", ru: "поданное из дома регистрируется у услугодателя; добавьте в список provider"}
 "{document} is brought later, yet no application is taken without it; mark it required: false": {kk: "{document} кейін әкелінеді, бірақ онсыз өтініш қабылданбайды; required: false деп белгілеңіз", ru: "{document} приносят позже, но без него заявление не примут; отметьте required: false"}
 "{day} does not occur in every year; write month and day, as 05-09": {kk: "{day} күні әр жылда бола бермейді; айы мен күнін 05-09 түрінде жазыңыз", ru: "день {day} есть не в каждом году; напишите месяц и день, как 05-09"}
 "an application is determined only once; anybody consulted before that files a report": {kk: "өтініш бойынша шешім бір рет қабылданады; оған дейін пікір білдіретін адам қорытынды (report) береді", ru: "решение по заявлению принимают один раз; кто высказывается до него, даёт заключение (report)"}
-"nobody could be refused: name a ground, even an assumed one": {kk: "ешкімге бас тарту мүмкін болмас еді: болжамды болса да, бір негіз атаңыз", ru: "никому нельзя было бы отказать: назовите основание, хотя бы предполагаемое"}
+"no application could be refused: name a ground, even an assumed one": {kk: "ешкімге бас тарту мүмкін болмас еді: болжамды болса да, бір негіз атаңыз", ru: "никому нельзя было бы отказать: назовите основание, хотя бы предполагаемое"}
 "{step} waits for nothing; state after which step it comes": {kk: "{step} ештеңені күтпейді; қай қадамнан кейін келетінін (after) жазыңыз", ru: "{step} ничего не ждёт; укажите, после какого шага он идёт (after)"}
 "only a list of people is for a fixed day; name a time limit and its moment": {kk: "белгілі күнге тек адамдар тізімі арналады; мерзімді және оның басталу сәтін атаңыз", ru: "ко дню приурочен только список людей; назовите срок и момент его начала"}
 "within counts from the day of the event: let the form ask for {field}": {kk: "within оқиға күнінен есептеледі: нысанға {field} өрісін қосыңыз", ru: "within считается со дня события: добавьте в форму поле {field}"}

@@ -50,7 +50,7 @@ def load_unique(text: str) -> Any:
     """Parse YAML. Raise yaml.YAMLError if it is invalid, and ValueError if a key is repeated."""
     if duplicate := next(find_duplicate_keys(text), None):
         line, key = duplicate
-        raise ValueError(f"line {line}: {key} is there twice; keep one")
+        raise ValueError(f"line {line}: {key} appears twice; keep one")
     return load(text)
 
 

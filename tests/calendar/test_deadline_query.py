@@ -50,12 +50,12 @@ class TestDeadlineQuery:
 class TestUnreadableCalendar:
     def test_unreadable_calendar_is_not_reported_as_a_wrong_provider(self) -> None:
         def raise_invalid_calendar(_: str) -> Calendar:
-            raise InvalidCalendar("own.yaml: revision: above 1, the product's own")
+            raise InvalidCalendar("own.yaml: revision: must be above the built-in revision, 1")
 
         query = {"provider": "karaganda-region", "from": "2019-03-07T05:00Z", "term": {"working_days": 3}}
         with pytest.raises(InvalidQuery) as refused:
             answer_by(query, raise_invalid_calendar)
-        message = "the calendar can't be read, whatever is asked: own.yaml: revision: above 1, the product's own"
+        message = "the calendar can't be read: own.yaml: revision: must be above the built-in revision, 1"
         assert str(refused.value) == message
 
 
@@ -66,8 +66,8 @@ class TestInvalidQuery:
             ({**QUERY, "zone": "Asia/Karaganda"}, "zone: unknown time zone 'Asia/Karaganda'; use"),
             ({**QUERY, "zone": None}, "zone: unknown time zone"),
             ({**QUERY, "from": "2019-03-07T05:00"}, "from: .* has no offset; add Z"),
-            ({**QUERY, "from": "yesterday"}, "from: 'yesterday' is no ISO 8601 instant; write it as"),
-            ({**QUERY, "from": 5}, "from: 5 is no ISO 8601 instant"),
+            ({**QUERY, "from": "yesterday"}, "from: 'yesterday' is not an ISO 8601 instant; write it as"),
+            ({**QUERY, "from": 5}, "from: 5 is not an ISO 8601 instant"),
             ({**QUERY, "from": "1899-01-01T00:00Z"}, "from: the calendar knows the years 2000 to 2099, not 1899"),
             ({**QUERY, "from": "9999-12-31T23:59Z"}, "from: "),
             ({**QUERY, "term": {"weeks": 3}}, "term.weeks: .*; write for example"),

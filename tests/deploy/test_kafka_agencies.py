@@ -33,7 +33,7 @@ def test_each_agency_has_its_topics(path: Path) -> None:
         ("- {name: taxes, topics: [CaseClosed], write: yes}", "agency 1 write: Extra inputs are not permitted"),
         ("- {name: taxes}", "agency 1 topics: Field required"),
         ("- {name: a, topics: [CaseClosed]}\n- {name: a, topics: [CaseClosed]}", "named twice: a"),
-        ("- name: a\n  topics: [CaseClosed]\n  topics: [ContractSigned]", "line 3: topics is there twice; keep one"),
+        ("- name: a\n  topics: [CaseClosed]\n  topics: [ContractSigned]", "line 3: topics appears twice; keep one"),
         ("taxes", "Input should be a valid list"),
         ("", "Input should be a valid list"),
         ("- {name", "while parsing a flow mapping"),

@@ -34,7 +34,7 @@ class TestAmount:
 
     def test_billions_are_spelled_and_larger_numbers_rejected(self) -> None:
         assert spell_number(1_002_000_112, "ru") == "один миллиард два миллиона сто двенадцать"
-        with pytest.raises(ValueError, match="isn't written in words"):
+        with pytest.raises(ValueError, match="cannot be spelled out in words"):
             spell_number(MAX_SPELLED_NUMBER + 1, "ru")
 
 

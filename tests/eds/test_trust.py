@@ -63,7 +63,7 @@ def test_no_authority_is_trusted_without_a_trust_file(monkeypatch: pytest.Monkey
 
 def test_issuer_not_certified_by_a_root_is_refused(tmp_path: Path) -> None:
     path = write_trust_file(tmp_path, FakeAuthority("gost").root, make_issuer(FakeAuthority("gost", "another").root))
-    assert "none of the roots vouches for ҰЛТТЫҚ КУӘЛАНДЫРУШЫ ОРТАЛЫҚ" in trust_file_error(path)
+    assert "none of the roots certifies ҰЛТТЫҚ КУӘЛАНДЫРУШЫ ОРТАЛЫҚ" in trust_file_error(path)
 
 
 def test_personal_certificate_is_refused_as_an_issuer(tmp_path: Path) -> None:
@@ -83,7 +83,7 @@ def test_a_demonstrations_authority_is_refused(tmp_path: Path) -> None:
     ("overrides", "expected"),
     [
         ({"roots": ["nowhere.cer"]}, "nowhere.cer: can't be read: No such file or directory"),
-        ({"issuers": ["eds.yaml"]}, "eds.yaml: this is no certificate"),
+        ({"issuers": ["eds.yaml"]}, "eds.yaml: this is not a certificate"),
         ({"signatures": "sometimes"}, "signatures"),
         ({"ocsp": "http://127.0.0.1:99999/"}, "this is no address"),
         ({"ocsp": "127.0.0.1/ocsp"}, "this is no address"),

@@ -123,7 +123,7 @@ class TestLintOfAFolder:
             (
                 "2019-11-24",
                 "",
-                "2019-11-24 is no working day; name a working day, in force, in a call if there are any",
+                "2019-11-24 is not a working day; name a working day when the act is in force and any call is open",
             ),
             ("2019-08-09", "", "2019-08-09: the act isn't in force"),
             ("2020-02-28", "opens: 2020-02-03 09:00:00, closes: 2020-02-28 00:00:00", "2020-02-28: no call is open"),
@@ -177,7 +177,7 @@ class TestLintOfAFolder:
         The applicant's 5 days to pay do not count.
         """
         result = run_cli("lint", Path(__file__).parents[1] / "reglament/mysal-2023")
-        assert "the total, 15 days: the actions count otherwise, 3 days, 2 working days, 15 minutes" in result.stdout
+        assert "the total, 15 days: the actions use other units, 3 days, 2 working days, 15 minutes" in result.stdout
 
     def test_invalid_yaml_exits_2(self, act_copy: Path) -> None:
         replace_in_file(act_copy / "act.yaml", "zone: Asia/Almaty", "zone: [Asia/Almaty")

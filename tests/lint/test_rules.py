@@ -252,7 +252,7 @@ class TestFictionalProcedure:
     def test_total_in_hours_with_actions_in_days_is_reported_as_not_compared(self) -> None:
         total = {"term": {"hours": 160}, "from": {"moment": "receipt"}, "paragraph": "annex 2 §5"}
         lint_report = lint_procedure(with_changes(consistent_procedure(), lambda p: p.update(total=total)))
-        expected = "the total, 160 hours: the actions count otherwise, 11 working days, 1 hour, 20 minutes"
+        expected = "the total, 160 hours: the actions use other units, 11 working days, 1 hour, 20 minutes"
         assert (lint_report.findings, lint_report.not_compared) == ((), (expected,))
         assert f"  not compared  {expected}" in format_report(lint_report)
         assert lint_procedure(consistent_procedure()).not_compared == ()

@@ -42,7 +42,7 @@ MISTAKES = [
         WELL_PERMIT_FILE,
         "office: [ertis-centre, provider]",
         "office: [ertis-centre]",
-        "from home is registered at the provider",
+        "online applications are registered at the provider",
     ),
     (
         WELL_PERMIT_FILE,
@@ -52,7 +52,7 @@ MISTAKES = [
     ),
     (CARER_BENEFIT_FILE, "times: 12", "times: 12, within: {months: 1}", "let the form ask for happened_on"),
     (CARER_BENEFIT_FILE, "times: 12", 'times: 12, day: "02-30"', "02-30 does not occur in every year"),
-    (CARER_BENEFIT_FILE, "refusal_grounds:\n", "refusal_grounds: []\n#", "nobody could be refused"),
+    (CARER_BENEFIT_FILE, "refusal_grounds:\n", "refusal_grounds: []\n#", "no application could be refused"),
     (CARER_BENEFIT_FILE, "assistance", "extract", "result: write one of: decision, assistance"),
     (GUEST_HOUSE_FILE, "required: false", "required: true", "fee-receipt is brought later"),
     (

@@ -269,7 +269,7 @@ INVALID_PROCEDURES: list[tuple[str, Change, str]] = [
     ("a term from no step", lambda p: p["actions"][1].update({"from": {"first": "bless"}}), "no step bless"),
     ("parts from no step", lambda p: p["actions"][5]["steps"][0].update(parts_from="bless"), "no step bless"),
     ("a role that nobody has", lambda p: p["actions"][1].update(actor="bishop"), "actor"),
-    ("no reading in use", lambda p: p["contradictions"][0].update(in_use="other"), "none of the readings"),
+    ("no reading in use", lambda p: p["contradictions"][0].update(in_use="other"), "not one of the readings"),
     ("a contradiction of one reading", lambda p: p["contradictions"][0]["readings"].pop(), "at least 2 items"),
     ("a name without Kazakh", lambda p: p["title"].pop("kk"), "title.kk"),
     ("a name that says nothing in Russian", lambda p: p["title"].update(ru=""), "title.ru"),

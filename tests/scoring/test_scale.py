@@ -125,7 +125,7 @@ INVALID_EDITS = {
     "a paragraph of another row": (make_file_edit("scale.yaml", '"annex 1 §7.2"', '"annex 1 §7.1"'), "its own number"),
     "a choice that isn't made": (make_file_edit("scale.yaml", "code: given-late", "code: given-early"), "given-late isn't there"),
     "an answer that isn't understood": (
-        make_file_edit("scale.yaml", "in_use: passporting", "in_use: all-four"), "none of the readings",
+        make_file_edit("scale.yaml", "in_use: passporting", "in_use: all-four"), "not one of the readings",
     ),
     "a reading in use that no row follows": (make_file_edit("scale.yaml", "in_use: as-3-2", "in_use: without-points"), "is as-3-2"),
     "a contradiction that nothing follows": (make_file_edit("scale.yaml", "{some-and-fewer: compared, ", "{"), "is none"),

@@ -17,7 +17,5 @@ def find_calls_closing_after_hours(text: ProcedureText) -> Iterator[Fault]:
     for i, call in enumerate(calls.announced if calls else ()):
         spans = calendar.working_time(call.closes.date())
         if spans and local_time_to_instant(call.closes, text.act.zone) >= spans[-1].end:
-            message = (
-                "the call {call} closes when work has ended, so terms count from the next working day; close it earlier"
-            )
+            message = "the call {call} closes after working hours, so time limits run from the next working day; close it earlier"
             yield Fault(("calls", "announced", i, "closes"), translate(message, call=call.code))

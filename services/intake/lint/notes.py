@@ -59,7 +59,8 @@ def find_copied_lines(folder: Path) -> Iterator[FileFault]:
 def _invalid_citation_faults(text: ProcedureText) -> Iterator[Fault]:
     for entry, paragraph in coverage.find_invalid_citations(text):
         message = translate(
-            "{paragraph} isn't in the act; correct it, or how many paragraphs act.yaml counts", paragraph=paragraph
+            "{paragraph} isn't in the act; correct it, or correct the number of paragraphs in act.yaml",
+            paragraph=paragraph,
         )
         yield Fault(_resolve_path(text.procedure, entry.split(".")), message)
 

@@ -37,7 +37,7 @@ def _compare_time_limits(
             translate("{term} in {paragraph}", term=describe_time_limit(term), paragraph=place)
             for term, place in stated_limits
         ]
-        message = translate("{subject} has several terms: {terms}", subject=subject, terms=terms)
+        message = translate("{subject} has several time limits: {terms}", subject=subject, terms=terms)
         numbers = "/".join(format_for_key(term) for term, _ in stated_limits)
         yield text.make_finding("two-terms", subject, message, *(p for _, p in stated_limits), numbers=numbers)
 

@@ -49,7 +49,7 @@ def find_trigger_and_start_mismatches(text: ProcedureText) -> Iterator[Finding]:
         moment = started.runs_from
         step = moment and (moment.first or moment.latest)
         if step and any(g is not started for g in grounds) and text.action_of(step) not in grounds:
-            template = "{action} is started by {grounds}, but its term runs from {step}"
+            template = "{action} is started by {grounds}, but its time limit runs from {step}"
             message = translate(template, action=started.code, grounds=[g.code for g in grounds], step=step)
             location = (g.result.paragraph for g in grounds if g.result)
             yield text.make_finding("ground-and-term", started.code, message, *location, started.paragraph)
@@ -61,7 +61,7 @@ def find_unreachable_start_moments(text: ProcedureText) -> Iterator[Finding]:
     moments = [a.runs_from.latest for a in text.procedure.actions if a.runs_from and a.runs_from.latest]
     for step in dict.fromkeys(m for m in moments if m in presumed):
         counting = [a for a in text.procedure.actions if a.runs_from and a.runs_from.latest == step]
-        template = "{action} counts from {step}, which no action makes; presumed beside it: {others}"
+        template = "{action} runs from {step}, which no action performs; other assumed steps: {others}"
         message = translate(template, action=counting[0].code, step=step, others=[s for s in presumed if s != step])
         yield text.make_finding("moment-never-made", step, message, *(a.paragraph for a in counting))
 
@@ -111,7 +111,7 @@ def find_untimed_outcomes(text: ProcedureText) -> Iterator[Finding]:
     """Yield a finding for each action that has a time limit for one outcome only."""
     for action in text.procedure.actions:
         if action.term_for:
-            template = "the term of {action} holds for {outcome} only; any other outcome has none"
+            template = "the time limit of {action} applies only to {outcome}; other outcomes have none"
             message = translate(template, action=action.code, outcome=str(action.term_for))
             yield text.make_finding("untimed-outcome", action.code, message, action.paragraph)
 
@@ -126,7 +126,9 @@ def find_total_and_call_mismatches(text: ProcedureText) -> Iterator[Finding]:
             and action.runs_from
             and action.runs_from.moment == "call-close"
         ):
-            template = "the total runs from the receipt, {action} from the close of the call: a long call breaks it"
+            template = (
+                "the total runs from the receipt, but {action} from the close of the call: a long call exceeds it"
+            )
             message = translate(template, action=action.code)
             yield text.make_finding("total-and-call", action.code, message, total.paragraph, action.paragraph)
 

@@ -22,7 +22,7 @@ def find_total_mismatches(text: ProcedureText) -> Iterator[Finding]:
     procedure = text.procedure
     if procedure.total is None:
         sum_in_words = _describe_sum(procedure)
-        message = translate("no total term is stated; the actions add up to {sum}", sum=sum_in_words)
+        message = translate("no total time limit is stated; the actions add up to {sum}", sum=sum_in_words)
         yield text.make_finding(
             "no-total", "total", message, *_action_sections(procedure), numbers=" ".join(sum_in_words).replace(" ", "-")
         )
@@ -50,7 +50,7 @@ def explain_uncompared_total(text: ProcedureText) -> Iterator[TranslatedMessage]
     """Yield an explanation if the stated total cannot be compared with the actions because their units differ."""
     total = text.procedure.total
     if total and not _is_comparable(text.procedure, total):
-        template = "the total, {total}: the actions count otherwise, {sum}"
+        template = "the total, {total}: the actions use other units, {sum}"
         yield translate(template, total=describe_time_limit(total.term), sum=_describe_sum(text.procedure))
 
 
@@ -74,9 +74,9 @@ def compute_totals(procedure: Procedure, total: Total) -> dict[TranslatedMessage
         translate("on the path"): path.critical_path_duration(),
     }
     if refusals := sum(duration_in_unit(scale, a.term) for a in procedure.actions if a.term_for):
-        totals[translate("with the refusal's term added")] = measure(path) + refusals
+        totals[translate("with the refusal's time limit added")] = measure(path) + refusals
     for source, action, term in _alternative_time_limits(procedure):
-        totals[translate("with the term of {place}", place=source)] = measure(
+        totals[translate("with the time limit of {place}", place=source)] = measure(
             path.with_duration(action.code, duration_in_unit(scale, term))
         )
     return totals

@@ -65,7 +65,7 @@ async def propose(
         return build_cell_errors_response(request, WrongList(problems=len(error.checked.problems)), error)  # type: ignore[return-value]
 
 
-@router.post("/people/struck", status_code=201, summary="Strike somebody from the list")
+@router.post("/people/struck", status_code=201, summary="Strike a person from the list")
 async def strike(application: UUID, request: Request, by: ByOfficial, command: StrikePerson) -> Accepted:
     return await by.execute(handlers.strike, get_installation_secret(request), application, command)
 

@@ -30,7 +30,6 @@ def action_title(procedure: Procedure, code: str) -> dict[str, str]:
 
 
 def benefit_title(procedure: Procedure, code: str) -> dict[str, str]:
-
     return next(
         benefit.title.by_language
         for benefit in (procedure.gives.what if procedure.gives else ())
