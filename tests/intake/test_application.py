@@ -14,8 +14,6 @@ from shared.procedure.editions import PublishedEdition
 
 EVENT_TIME = datetime(2019, 11, 26, 4, tzinfo=UTC)
 PERSON = uuid4()
-CLERK = uuid4()
-GROUNDS = ("incomplete-package", "court-ban")
 
 
 def make_application() -> Application:

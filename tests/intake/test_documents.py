@@ -98,12 +98,15 @@ class TestReceiptDocument:
 
 
 class TestRefusalDocument:
-    async def test_refusal_document_has_its_title_and_the_officials_reasons(self, counter: IntakeClient) -> None:
+    async def test_refusal_document_has_its_title_the_ground_and_the_officials_reasons(
+        self, counter: IntakeClient
+    ) -> None:
         application = await counter.register_application()
         await counter.post(f"/applications/{application}/refusal", REFUSAL_BODY, Role.EXECUTOR)
         pdf_text = extract_pdf_text(
             (await counter.get(f"/applications/{application}/refusal/paper", Role.EXECUTOR)).content
         )
+        assert "Представлен неполный пакет документов" in pdf_text
         assert REFUSAL_BODY["reasons"] in pdf_text
         assert "Мотивированный ответ об отказе" in pdf_text
 

@@ -1,5 +1,6 @@
 """Tests of how officials find applications: by state, executor, deadline, or what a visitor says at the counter."""
 
+import asyncio
 from datetime import UTC, datetime, timedelta
 from uuid import UUID, uuid4
 
@@ -56,10 +57,11 @@ async def sample_applications(counter):
 
 async def wait_for_register(counter, application):
     """Wait until the register's read model has processed all events of the application."""
-    last = len(await counter.node.log.stream(f"intake:{application}"))
+    last = len(await counter.node.store.read_stream(f"intake:{application}"))
     response = await counter.get("/applications", after=f"intake:{application}@{last}")
-    while "reglament-behind" in response.headers:
-        response = await counter.get("/applications", after=f"intake:{application}@{last}")
+    async with asyncio.timeout(60):
+        while "reglament-behind" in response.headers:
+            response = await counter.get("/applications", after=f"intake:{application}@{last}")
 
 
 async def list_titles(counter, role=Role.CHANCELLERY, provider=PROVIDER, **params):

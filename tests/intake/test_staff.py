@@ -145,10 +145,10 @@ class TestOperatorAccountCommands:
         current = (await get_json(counter, f"/accounts/{account}"))["offices"]
         assert [(o["role"], o["provider"]) for o in current] == [("head", PROVIDER), ("auditor", None)]
 
-    async def test_operator_cannot_grant_the_representative_role(self, counter: IntakeClient) -> None:
+    async def test_operator_cannot_grant_the_applicant_or_representative_role(self, counter: IntakeClient) -> None:
         account = await open_account(counter, IIN, "Сағатов Ерлан", EXECUTOR_GRANT)
         headers = counter.auth_headers(Role.OPERATOR, None) | {"Idempotency-Key": str(uuid4())}
-        new_grants = {"grants": [{"role": "representative"}, {"role": "auditor"}]}
+        new_grants = {"grants": [{"role": "applicant"}, {"role": "representative"}, {"role": "auditor"}]}
         await counter.client.put(f"{PREFIX}/accounts/{account}/grants", json=new_grants, headers=headers)
         current = (await accounts.load_by_id(await counter.node.begin_work(), UUID(account))).grants
         assert [grant.role for grant in current] == [Role.AUDITOR]

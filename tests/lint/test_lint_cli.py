@@ -179,11 +179,11 @@ class TestLintOfAFolder:
         result = run_cli("lint", Path(__file__).parents[1] / "reglament/mysal-2023")
         assert "the total, 15 days: the actions use other units, 3 days, 2 working days, 15 minutes" in result.stdout
 
-    def test_invalid_yaml_exits_2(self, act_copy: Path) -> None:
+    def test_invalid_yaml_exits_2_and_names_the_line(self, act_copy: Path) -> None:
         replace_in_file(act_copy / "act.yaml", "zone: Asia/Almaty", "zone: [Asia/Almaty")
         result = run_cli("lint", act_copy)
         assert result.exit_code == 2
-        assert "this isn't YAML" in result.stderr
+        assert re.search(r"act\.yaml:\d+: this isn't YAML", result.stderr)
 
     def test_all_invalid_files_of_an_act_are_reported(self, act_copy: Path) -> None:
         replace_in_file(act_copy / "act.yaml", "zone:", "unknown_key: true\nzone:")

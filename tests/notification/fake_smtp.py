@@ -12,14 +12,16 @@ from email.message import EmailMessage
 class FakeSmtpServer:
     """An SMTP server that records the e-mails it accepts.
 
-    `sender_replies` and `recipient_replies` are the replies to the next MAIL and RCPT commands. When they run out, the
-    reply is 250.
+    `sender_replies` and `recipient_replies` are the replies to the next MAIL and RCPT commands. `data_replies` are the
+    replies to the next e-mails, which are then recorded as `rejected`. When the replies run out, the reply is 250.
     """
 
     port: int = 0
     accepted: list[EmailMessage] = field(default_factory=list)
     sender_replies: list[str] = field(default_factory=list)
     recipient_replies: list[str] = field(default_factory=list)
+    data_replies: list[str] = field(default_factory=list)
+    rejected: list[EmailMessage] = field(default_factory=list)
     quit_reply: str = "221 bye"
 
     @asynccontextmanager
@@ -42,8 +44,9 @@ class FakeSmtpServer:
                 case "DATA":
                     reply("354 go on")
                     raw = await reader.readuntil(b"\r\n.\r\n")
-                    self.accepted.append(message_from_bytes(raw[:-3], policy=policy.default))
-                    reply("250 taken")
+                    mail = message_from_bytes(raw[:-3], policy=policy.default)
+                    (self.rejected if self.data_replies else self.accepted).append(mail)
+                    reply(self.data_replies.pop(0) if self.data_replies else "250 taken")
                 case "QUIT":
                     reply(self.quit_reply)
                     break

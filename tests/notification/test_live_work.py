@@ -1,5 +1,6 @@
 """Tests of the live work queue WebSocket: it sends the full first page on each change, and only to its owner."""
 
+import asyncio
 from uuid import UUID
 
 import pytest
@@ -29,8 +30,9 @@ async def test_queue_is_sent_on_connect_and_again_for_a_new_task(app, story):
         assert (await receive_frame(socket))["counts"]["all"] == 0
         await story.register()
         page = await receive_frame(socket)
-        while "ping" in page:
-            page = await receive_frame(socket)
+        async with asyncio.timeout(60):
+            while "ping" in page:
+                page = await receive_frame(socket)
     assert (page["counts"]["all"], page["items"][0]["title"]) == (1, "Проверка документов")
 
 

@@ -111,8 +111,18 @@ class TestApplicantEmail:
         assert await run_mail_round(harness, smtp) == 1
         assert await run_mail_round(harness, smtp) == 0  # not before a quarter of an hour
         assert await run_mail_round(harness, smtp, timedelta(minutes=16)) == 1
-        assert len({mail["Message-ID"] for mail in smtp.accepted}) == 1
+        assert len(smtp.accepted) == 1
         assert await delivery_events(harness, story) == ["NoticeDelivered"]
+
+    async def test_retry_has_the_same_message_id(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
+    ) -> None:
+        smtp.data_replies = ["451 busy"]
+        await run_mail_round(harness, smtp)
+        await run_mail_round(harness, smtp, timedelta(minutes=16))
+        [first], [second] = smtp.rejected, smtp.accepted
+        assert first["Message-ID"]
+        assert first["Message-ID"] == second["Message-ID"]
 
     @pytest.mark.parametrize(
         "reply", ["550 nobody of that name", "550 5.1.1 <a@b.kz>: User unknown in relay recipient table"]

@@ -175,12 +175,13 @@ async def test_deputy_is_emailed_once_about_an_absent_colleagues_tasks(harness, 
     assert (await run_mail_round(ONE_DAY), await run_mail_round(ONE_DAY * 2)) == (expected, [])
 
 
-async def test_new_work_email_is_retried_after_a_busy_server(story, add_official, run_mail_round, smtp):
+async def test_new_work_email_is_retried_with_the_same_message_id(story, add_official, run_mail_round, smtp):
     await add_official(ERLAN, "executor")
     await story.register()
-    smtp.recipient_replies = ["451 busy"]
+    smtp.data_replies = ["451 busy"]
     assert len(await run_mail_round()) == 0
     assert len(await run_mail_round(timedelta(minutes=20))) == 1
+    assert smtp.rejected[0]["Message-ID"] == smtp.accepted[0]["Message-ID"]
     assert await run_mail_round(timedelta(minutes=40)) == []
 
 

@@ -94,7 +94,7 @@ async def test_id_number_accepts_spaces_between_digits():
     assert (await body_for(representative__number="900101 300017"))["representative"]["number"] == "900101300017"
 
 
-@pytest.mark.parametrize("submitted", ["--5", "2,5", "9" * 5000])
+@pytest.mark.parametrize("submitted", ["десять", "--5", "2,5", "9" * 5000])
 async def test_malformed_integer_is_passed_to_the_api_unchanged(submitted):
     assert (await body_for(project__jobs=submitted))["project"]["jobs"] == submitted
 
@@ -122,10 +122,6 @@ async def test_empty_optional_group_is_omitted():
 async def test_document_is_sent_as_a_scan_or_a_sheet_count():
     body = await body_for(**{"documents.plan.scan": FakeScan(), "documents.identity.sheets": "2"})
     assert body["documents"] == [{"code": "plan", "digest": "digest of 8 bytes"}, {"code": "identity", "sheets": 2}]
-
-
-async def test_word_in_an_integer_field_is_passed_to_the_api_unchanged():
-    assert (await body_for(project__jobs="десять"))["project"]["jobs"] == "десять"
 
 
 async def test_submitted_values_are_restored_in_the_form():

@@ -70,9 +70,9 @@ def test_vacant_role_links_to_the_form_that_grants_it():
     assert find_vacant_posts(posts) == [("Әкімдік", {"басшы": '{"provider": "town", "role": "head"}'})]
 
 
-def test_body_is_incomplete_without_a_secretary_or_members():
+def test_body_is_incomplete_without_a_chair_a_secretary_or_members():
     complete = {"chair": "a", "secretary": "b", "members": ["a"]}
-    bodies = [{"today": complete}, {"today": {**complete, "secretary": None}}, {"today": {**complete, "members": []}}]
+    bodies = [{"today": complete | gap} for gap in ({}, {"chair": None}, {"secretary": None}, {"members": []})]
     assert find_incomplete_bodies(bodies) == bodies[1:]
 
 

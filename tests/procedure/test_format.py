@@ -106,8 +106,11 @@ class TestShymkentInnovation:
         assert [a.code for a in INNOVATION.actions if a.term_for] == ["check"]
         assert INNOVATION.steps["check"][0].term_for == After(step="check", outcome="refused")
 
-    def test_time_limit_for_sending_to_the_institute_runs_from_receipt(self) -> None:
-        moment = INNOVATION.steps["send"][0].runs_from
+    def test_materials_go_to_the_institute_within_five_days_of_receipt(self) -> None:
+        action, _ = INNOVATION.steps["send"]
+        assert action.term
+        assert action.term.count == 5
+        moment = action.runs_from
         assert moment
         assert moment.moment == "receipt"
 

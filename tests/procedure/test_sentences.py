@@ -63,7 +63,7 @@ def test_message_is_an_english_string_and_translates_nested_messages() -> None:
     ]
 
 
-def test_file_errors_are_available_in_russian(tmp_path) -> None:
+def test_file_errors_are_available_in_each_language(tmp_path) -> None:
     for file in ("act.yaml", "infrastructure.yaml"):
         text = (BUILT_IN_ACTS_DIR / "atyrau-2019" / file).read_text()
         (tmp_path / file).write_text(text.replace("zone:", "zones:").replace("number_prefix: ATR", "number_prefix: A7"))
@@ -74,3 +74,5 @@ def test_file_errors_are_available_in_russian(tmp_path) -> None:
         "такого слова в формате нет; исправьте написание или уберите его",
         "«A7» так не пишется: напишите от двух до шести заглавных латинских букв, например KRG",
     }
+    for error in raised.value.errors:
+        assert len({message_in_language(language, error.message) for language in LANGUAGES}) == len(LANGUAGES)
