@@ -24,7 +24,8 @@ SELECT_SERVER_INFO_SQL = """select current_setting('server_version_num')::int / 
     rolsuper or rolcreaterole and (rolcreatedb or not exists(
       select from unnest($1::text[]) name where name not in (select datname from pg_database))) as may
   from pg_roles where rolname = current_user"""
-SELECT_BLOCKING_TRANSACTION_SQL = """select datname as database, application_name as what, xact_start as since from pg_stat_activity
+SELECT_BLOCKING_TRANSACTION_SQL = """\
+select datname as database, application_name as what, xact_start as since from pg_stat_activity
     where backend_xid is not null and xact_start < now() - $1::interval and datname <> all($2::text[])
   union all select database, gid, prepared from pg_prepared_xacts where prepared < now() - $1::interval
   order by since limit 1"""

@@ -98,7 +98,8 @@ def discard_parked(
 
 def _format_dead_letter(entry: dict[str, Any]) -> str:
     if entry["kind"] == "record":
-        return f"{entry['service']}  record {entry['record']}  {entry['topic']}/{entry['partition']}@{entry['offset']}  {entry['reason']}"
+        location = f"{entry['topic']}/{entry['partition']}@{entry['offset']}"
+        return f"{entry['service']}  record {entry['record']}  {location}  {entry['reason']}"
     reason = entry["error"] or (
         f"awaits {', '.join(entry['awaits'])}" if entry["awaits"] else "queued behind another event"
     )

@@ -14,10 +14,10 @@ from shared.contracts.topics import SERVICES
 
 SECRETS_FOLDER = "secrets"
 SERVER_USERS = ("admin", *SERVICES)
-SMTP_PASSWORD_FILE = "smtp-password"
+SMTP_PASSWORD_FILE = "smtp-password"  # noqa: S105 - a file name
 """The mail server's password. The file is empty until the operator fills it in."""
 
-DEMO_OPERATOR_TOKEN_FILE = "demonstration-operator"
+DEMO_OPERATOR_TOKEN_FILE = "demonstration-operator"  # noqa: S105 - a file name
 """The token with which a demo creates its data. The file is empty in a real installation."""
 
 

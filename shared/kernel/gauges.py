@@ -19,7 +19,10 @@ SELECT_SUBSCRIPTION_LAG_SQL = (
     "select count(*) as facts, extract(epoch from now() - min(at))::float8 as seconds from ("
     "select at from events where (tx, position) > ($1, $2) and %s order by tx, position limit 10000) later"
 )
-COUNT_HELD_EVENTS_SQL = "select count(*) filter (where error is not null) as parked, count(*) filter (where awaits <> '{}') as waiting from held"
+COUNT_HELD_EVENTS_SQL = (
+    "select count(*) filter (where error is not null) as parked,"
+    " count(*) filter (where awaits <> '{}') as waiting from held"
+)
 COUNT_DEAD_LETTER_RECORDS_SQL = "select count(*) from parked_records"
 SELECT_SOURCE_LAG_SQL = "select source, extract(epoch from now() - at)::float8 as seconds from watermarks"
 SELECT_OLDEST_TRANSACTION_SQL = (

@@ -35,7 +35,8 @@ async def test_random_stack_kills_lose_no_command_and_every_case_ends_as_expecte
         await chaos_run.run(KILL_COUNT if exhaustive else KILL_COUNT // 2, OPERATIONS)
         problems = await chaos_run.find_damage()
         print(
-            f"killed {dict(chaos_run.kills)}, the longest recovery {max(chaos_run.recoveries):.1f} s; {len(chaos_run.cases)} cases"
+            f"killed {dict(chaos_run.kills)}, the longest recovery {max(chaos_run.recoveries):.1f} s;"
+            f" {len(chaos_run.cases)} cases"
         )
         await stack.run_cli("down")
         assert await stack.find_leftover_processes() == set()

@@ -43,7 +43,8 @@ async def legacy_database(
     try:
         await admin.execute(f"drop database {name}")
         await admin.execute(
-            f"create database {name} owner {get_owner_role(place.name)} template template0 locale_provider libc locale '{language_locale}'"
+            f"create database {name} owner {get_owner_role(place.name)}"
+            f" template template0 locale_provider libc locale '{language_locale}'"
         )
     finally:
         await admin.close()

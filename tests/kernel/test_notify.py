@@ -12,7 +12,10 @@ from shared.kernel.subscriptions.subscription import run_subscription
 from tests.kernel.samples import COUNT_LISTENERS_SQL, append_rows, are_both_listening, build_row
 from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually, run_in_background
 
-TERMINATE_SESSIONS_SQL = "select pg_terminate_backend(pid) from pg_stat_activity where application_name = $1 and datname = current_database()"
+TERMINATE_SESSIONS_SQL = (
+    "select pg_terminate_backend(pid) from pg_stat_activity"
+    " where application_name = $1 and datname = current_database()"
+)
 
 
 @pytest.fixture

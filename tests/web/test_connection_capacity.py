@@ -64,7 +64,10 @@ class TestNoConnectionCapacity:
 
 
 def test_process_raises_its_open_file_limit_to_the_maximum() -> None:
-    code = "import resource as r; from shared.web import connection_capacity as c; c.raise_open_file_limit(); print(*r.getrlimit(r.RLIMIT_NOFILE))"
+    code = (
+        "import resource as r; from shared.web import connection_capacity as c;"
+        " c.raise_open_file_limit(); print(*r.getrlimit(r.RLIMIT_NOFILE))"
+    )
     with limit_open_files(256):
         output = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True).stdout
     soft, hard = output.split()

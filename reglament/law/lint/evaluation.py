@@ -28,8 +28,9 @@ def _find_citation_mismatches(edition: ScaleEdition) -> Iterator[Finding]:
         for row in edition.rows(part.code):
             row_citation, criterion_citation = row.line.cites, row.criterion.cites
             if row_citation != criterion_citation:
-                message = f"row {row.number} cites {row_citation.en if row_citation else 'nothing'}, its criterion {row.criterion.number} "
-                message += criterion_citation.en if criterion_citation else "nothing"
+                row_norm = row_citation.en if row_citation else "nothing"
+                criterion_norm = criterion_citation.en if criterion_citation else "nothing"
+                message = f"row {row.number} cites {row_norm}, its criterion {row.criterion.number} {criterion_norm}"
                 subject, paragraphs = f"{part.code}/{row.number}", (row.line.paragraph, row.criterion.paragraph)
                 yield Finding(edition.evaluation.act.code, "cites-otherwise", subject, message, paragraphs)
 

@@ -7,7 +7,10 @@ from typing import NamedTuple
 from shared.kernel.store.event_store import EventStore
 
 # Hashes every column that a receiving service stores for an event.
-EVENT_DIGEST_SQL = r"sha256(convert_to(concat_ws(E'\x1f', id, stream, version, subject, type, data, meta, extract(epoch from at)), 'UTF8'))"
+EVENT_DIGEST_SQL = (
+    r"sha256(convert_to(concat_ws(E'\x1f', id, stream, version, subject, type, data, meta,"
+    r" extract(epoch from at)), 'UTF8'))"
+)
 # The inner query filters by the index key only. With any other condition, the planner may sort all of a source's events
 # to return one page.
 SELECT_DIGESTS_PAGE_SQL = f"""select stream, version, id, encode({EVENT_DIGEST_SQL}, 'hex') as digest,

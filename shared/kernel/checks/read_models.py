@@ -10,7 +10,8 @@ from shared.kernel.projections.projection import Projector
 SELECT_PROJECTED_SUBJECTS_SQL = (
     "select distinct subject from views.{view} where subject > $1 and ($2::text is null or subject <= $2)"
 )
-SELECT_DIFFERING_SUBJECTS_SQL = """with fold as (select subject, to_jsonb(n) as row from jsonb_populate_recordset(null::views.{view}, $1::jsonb) n),
+SELECT_DIFFERING_SUBJECTS_SQL = """\
+with fold as (select subject, to_jsonb(n) as row from jsonb_populate_recordset(null::views.{view}, $1::jsonb) n),
   live as (select subject, to_jsonb(l) as row from views.{view} l where subject = any($2::text[]))
 select distinct subject from (
   (select * from fold except all select * from live) union all (select * from live except all select * from fold)

@@ -13,7 +13,10 @@ from shared.kernel.store.append_sql import EVENT_COLUMNS
 from shared.kernel.store.event_store import EventRow, EventStore, GlobalPosition
 from shared.kernel.store.hash_chain import GENESIS_HASH, compute_event_hash
 
-SELECT_EVENTS_PAGE_SQL = f"select tx, position, {EVENT_COLUMNS} from events where (stream, version) > ($1, $2) order by stream, version limit $3"
+SELECT_EVENTS_PAGE_SQL = (
+    f"select tx, position, {EVENT_COLUMNS} from events where (stream, version) > ($1, $2)"
+    " order by stream, version limit $3"
+)
 
 
 class ChainLink(NamedTuple):

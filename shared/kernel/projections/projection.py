@@ -169,7 +169,10 @@ class Projector:
         erased_ids = [r.subject for r in rows if r.type == ApplicantErased.name() and r.subject]
         if self.projection.person_column is None or not erased_ids:
             return set()
-        query = f"select distinct subject from views.{self.projection.name} where {self.projection.person_column} in ({SELECT_VALID_UUIDS_SQL})"
+        query = (
+            f"select distinct subject from views.{self.projection.name}"
+            f" where {self.projection.person_column} in ({SELECT_VALID_UUIDS_SQL})"
+        )
         return {r["subject"] for r in await self.store.pool.fetch(query, erased_ids)}
 
 

@@ -12,7 +12,10 @@ SELECT_APPLICATION_NUMBERS_SQL = (
     " where subject = any($1::text[]) and type = 'ApplicationRegistered'"
 )
 SELECT_EVENT_TYPES_SQL = "select id, type from events where id = any($1::uuid[])"
-SELECT_EVENTS_BY_TRACE_SQL = f"{SELECT_EVENTS_SQL} where subject is not null and origin is null and position($1 in meta) > 0 order by at limit 200"
+SELECT_EVENTS_BY_TRACE_SQL = (
+    f"{SELECT_EVENTS_SQL} where subject is not null and origin is null and position($1 in meta) > 0"
+    " order by at limit 200"
+)
 
 
 async def find_application_numbers(store: EventStore, subjects: Iterable[str]) -> dict[str, str]:

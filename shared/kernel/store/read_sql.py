@@ -19,7 +19,8 @@ READ_SUBJECTS_SQL = f"{SELECT_EVENTS_SQL} where subject = any((select $1::text[]
 READ_WITH_ARRAYS_SQL = f"""{READ_SUBJECTS_SQL}
   union all select e.* from (select unnest((select $2::text[])), unnest((select $3::int[]))) s(name, since),
     lateral ({SELECT_EVENTS_SQL} where stream = name and version >= since offset 0) e
-  union all {SELECT_IDEMPOTENCY_RECORDS_SQL} where scope = any((select $4::text[])::text[]) and key = any((select $5::text[])::text[])
+  union all {SELECT_IDEMPOTENCY_RECORDS_SQL} where scope = any((select $4::text[])::text[]) \
+and key = any((select $5::text[])::text[])
   limit $6"""
 """Reads any number of subjects, streams and idempotency records.
 

@@ -43,8 +43,8 @@ HAS_HIDDEN_EVENTS_SQL = (
 """Tests for committed events that cannot be read yet, because an older transaction is still open."""
 HAS_HELD_EVENTS_SQL = "select exists(select from held) as holding"
 POLL_SQL = (
-    f"select facts.*, hidden, holding from ({HAS_HIDDEN_EVENTS_SQL}) h cross join ({HAS_HELD_EVENTS_SQL}) o left join ({READ_AFTER_POSITION_SQL}) facts on true"
-    " order by tx, position"
+    f"select facts.*, hidden, holding from ({HAS_HIDDEN_EVENTS_SQL}) h cross join ({HAS_HELD_EVENTS_SQL}) o"
+    f" left join ({READ_AFTER_POSITION_SQL}) facts on true order by tx, position"
 )
 """Reads the events and both flags from one snapshot, so an event that is not returned is always reported as hidden."""
 MIN_POLL_SECONDS = 0.001
