@@ -59,8 +59,6 @@ def add_account(
     """
     grants = [_parse_grant(r) for r in role]
     _validate_role_scopes(role)
-    from reglament.client.client import Answered
-
     number = typer.prompt("IIN", err=True)
     password = typer.prompt(
         "Password of the account (empty for a one-time code)",
@@ -71,23 +69,28 @@ def add_account(
         err=True,
     )
     payload = {"number": number, "name": name, "password": password or None, "grants": grants, "email": email}
-
-    async def create_account(client: "Client") -> dict[str, Any]:
-        await _ensure_bodies_exist(client, {grant["body"] for grant in grants if "body" in grant})
-        try:
-            created = await client.command(ACCOUNTS_PATH, {**payload, "must_be_new": sys.stdin.isatty()})
-        except Answered as error:
-            if error.problem.get("code") != "account-there":
-                raise
-            typer.confirm(ACCOUNT_EXISTS_PROMPT, abort=True, err=True)
-            return await client.command(ACCOUNTS_PATH, payload)
-        return created if password else created | await client.command(ONE_TIME_CODES_PATH, {"number": number})
-
     print_result(
-        call_api(create_account),
+        call_api(lambda client: _create_account(client, payload)),
         as_json,
-        lambda t: "\n".join([t["id"], *([_format_one_time_code(t)] if "code" in t else [])]),
+        lambda account: "\n".join([account["id"], *([_format_one_time_code(account)] if "code" in account else [])]),
     )
+
+
+async def _create_account(client: "Client", payload: dict[str, Any]) -> dict[str, Any]:
+    """Create the account, with a one-time code if it has no password. In a terminal, ask before changing an existing one."""
+    from reglament.client.client import Answered
+
+    await _ensure_bodies_exist(client, {grant["body"] for grant in payload["grants"] if "body" in grant})
+    try:
+        created = await client.command(ACCOUNTS_PATH, {**payload, "must_be_new": sys.stdin.isatty()})
+    except Answered as error:
+        if error.problem.get("code") != "account-there":
+            raise
+        typer.confirm(ACCOUNT_EXISTS_PROMPT, abort=True, err=True)
+        return await client.command(ACCOUNTS_PATH, payload)
+    if payload["password"]:
+        return created
+    return created | await client.command(ONE_TIME_CODES_PATH, {"number": payload["number"]})
 
 
 @app.command("code")

@@ -32,6 +32,19 @@ PREFIX_PARSER = _make_pattern_parser("[A-Z]{2,6}", "write two to six capital Lat
 TEXT_PARSER = _make_pattern_parser(r".*\S.*", "this must not be empty")
 
 app = typer.Typer(no_args_is_help=True, help="Create and publish your region's own act.")
+SourceOption = Annotated[
+    str, typer.Option("--from", metavar="ACT/PROCEDURE", help="Procedure to copy; see `procedures list`.")
+]
+ZoneOption = Annotated[
+    str | None,
+    typer.Option(help=f"Time zone. Prompted in a terminal, otherwise {DEFAULT_ZONE}.", show_default=False),
+]
+OtherProceduresOption = Annotated[
+    list[str] | None, typer.Option(metavar="PROCEDURE", help="Also copy this procedure of the act. Repeatable.")
+]
+SettlementsOption = Annotated[
+    list[str] | None, typer.Option(metavar="KK/RU/EN", help="A settlement's name in three languages. Repeatable.")
+]
 
 
 def _prompted_option(text: str, **more: Any) -> Any:
@@ -42,9 +55,7 @@ def _prompted_option(text: str, **more: Any) -> Any:
 @app.command("new")
 def new_act(
     folder: Annotated[Path, typer.Argument(help="New folder. Its name is the act's code, such as abai-2027.")],
-    source: Annotated[
-        str, typer.Option("--from", metavar="ACT/PROCEDURE", help="Procedure to copy; see `procedures list`.")
-    ],
+    source: SourceOption,
     name_kk: Annotated[str, _prompted_option("Provider's name in Kazakh", parser=TEXT_PARSER, metavar="TEXT")],
     name_ru: Annotated[str, _prompted_option("Provider's name in Russian", parser=TEXT_PARSER, metavar="TEXT")],
     name_en: Annotated[str, _prompted_option("Provider's name in English", parser=TEXT_PARSER, metavar="TEXT")],
@@ -58,16 +69,9 @@ def new_act(
     ],
     registered_as: Annotated[str, _prompted_option("Registration number", parser=TEXT_PARSER, metavar="TEXT")],
     since: Annotated[datetime, _prompted_option("First day in force", formats=DATE_FORMATS)],
-    zone: Annotated[
-        str | None,
-        typer.Option(help=f"Time zone. Prompted in a terminal, otherwise {DEFAULT_ZONE}.", show_default=False),
-    ] = None,
-    also: Annotated[
-        list[str] | None, typer.Option(metavar="PROCEDURE", help="Also copy this procedure of the act. Repeatable.")
-    ] = None,
-    unit: Annotated[
-        list[str] | None, typer.Option(metavar="KK/RU/EN", help="A settlement's name in three languages. Repeatable.")
-    ] = None,
+    zone: ZoneOption = None,
+    also: OtherProceduresOption = None,
+    unit: SettlementsOption = None,
 ) -> None:
     """Create a region's own act by copying an existing one.
 

@@ -36,13 +36,7 @@ def print_papers(
     """
     match of:
         case ["draw", procedure, kind]:
-            from reglament.law.input import load_or_exit
-            from reglament.law.sample_document import render_sample
-
-            try:
-                print_lines([str(load_or_exit(lambda: render_sample(procedure, kind, output), as_json=False))])
-            except OSError as error:
-                raise typer.BadParameter(f"{output} can't be written: {error.strerror}") from None
+            _write_sample(procedure, kind, output)
         case ["draw", *_]:
             raise typer.BadParameter(
                 "give the procedure and the document: draw karaganda-2019/new-business-ideas contract"
@@ -52,14 +46,26 @@ def print_papers(
         case ["check", *_]:
             raise typer.BadParameter("give exactly one file: check contract.pdf")
         case _:
-            from reglament.client.papers import fetch
+            _download_documents(" ".join(of), output)
 
-            try:
-                print_lines(
-                    map(str, call_api(lambda client: fetch(client, " ".join(of), output), "Rendering the documents …"))
-                )
-            except OSError as error:
-                raise typer.BadParameter(f"{error.filename} can't be written: {error.strerror}") from None
+
+def _write_sample(procedure: str, kind: str, output: Path) -> None:
+    from reglament.law.input import load_or_exit
+    from reglament.law.sample_document import render_sample
+
+    try:
+        print_lines([str(load_or_exit(lambda: render_sample(procedure, kind, output), as_json=False))])
+    except OSError as error:
+        raise typer.BadParameter(f"{output} can't be written: {error.strerror}") from None
+
+
+def _download_documents(number: str, output: Path) -> None:
+    from reglament.client.papers import fetch
+
+    try:
+        print_lines(map(str, call_api(lambda client: fetch(client, number, output), "Rendering the documents …")))
+    except OSError as error:
+        raise typer.BadParameter(f"{error.filename} can't be written: {error.strerror}") from None
 
 
 def _verify_document(file: Path, issuer: str | None) -> None:

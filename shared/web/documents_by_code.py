@@ -16,6 +16,7 @@ from shared.documents.rendering import PdfDocument
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import access_log
 from shared.refusal import NotFound, Refused
+from shared.texts.languages import Language
 from shared.texts.texts import display_name
 from shared.web.access import allow_anyone
 from shared.web.command_execution import get_node
@@ -75,9 +76,8 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
             raise NotFound
         location, _, rendering_number = issued.place.partition("#")
         kind, *location_parts = location.split("/")
-        return await finders[kind](
-            request, work, int(rendering_number or 1) if issued.file else None, *location_parts
-        ), issued
+        rendering = int(rendering_number or 1) if issued.file else None
+        return await finders[kind](request, work, rendering, *location_parts), issued
 
     @router.get("", name="show", summary="Look up a document by its verification code")
     async def describe_document_by_code(request: Request, code: str, language: RequestLanguage) -> PaperShown:
@@ -86,17 +86,7 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
         No login is needed, because a 65-bit code cannot be guessed.
         """
         document, _ = await find_document(request, code)
-        document_language = "kk" if language == "kk" else "ru"  # documents exist only in Kazakh and Russian
-        return PaperShown(
-            kind=document.kind,
-            title=display_name("papers", document.kind, language),
-            number=document.number,
-            provider=getattr(document.edition.procedure.provider.title, language),
-            drawn=document.issued_on,
-            signed=[
-                SignatureShown(name=s["name"], at=s["at"][document_language]) for s in document.values.get("signed", ())
-            ],
-        )
+        return _summarize_document(document, language)
 
     @router.get(
         "/file", name="read", summary="Download the current PDF of the document with this code", **PDF_ROUTE_OPTIONS
@@ -108,6 +98,20 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
         )
 
     return router
+
+
+def _summarize_document(document: PdfDocument, language: Language) -> PaperShown:
+    document_language = "kk" if language == "kk" else "ru"  # documents exist only in Kazakh and Russian
+    return PaperShown(
+        kind=document.kind,
+        title=display_name("papers", document.kind, language),
+        number=document.number,
+        provider=getattr(document.edition.procedure.provider.title, language),
+        drawn=document.issued_on,
+        signed=[
+            SignatureShown(name=s["name"], at=s["at"][document_language]) for s in document.values.get("signed", ())
+        ],
+    )
 
 
 async def load_case_anonymously(request: Request, work: UnitOfWork, application: str) -> Case:

@@ -230,11 +230,8 @@ async def run_subscriptions(
     """
     target, wakeup, backoff = target or source, asyncio.Event(), _Backoff(limit, limit)
     checkpoints: dict[str, GlobalPosition] = {}  # the subscription that has waited longest comes first
-    for name in names:
-        source.subscriptions[target.service, name.partition(":")[0]] = target, name, event_filter
-    with _register_wakeup(
-        source.own_event_wakeups if event_filter == OWN_PUBLIC_EVENTS_FILTER else source.subscription_wakeups, wakeup
-    ):
+    _register_subscriptions(source, target, names, event_filter)
+    with _register_wakeup(_get_wakeups(source, event_filter), wakeup):
         while True:
             wakeup.clear()
             try:
@@ -246,21 +243,36 @@ async def run_subscriptions(
                 if rows:
                     await process_batch(batch)
                     backoff.on_commit()
-                checkpoints = {n: p for n, p in checkpoints.items() if p != after} | dict.fromkeys(
-                    batch.names, batch.last
-                )
-                if has_more or min(checkpoints.values()) < batch.last:
-                    continue
+                checkpoints = _advance_checkpoints(checkpoints, batch)
+                is_idle = not has_more and min(checkpoints.values()) >= batch.last
             except (CheckpointMoved, Conflict) as conflict:
                 checkpoints = {}
                 await backoff.on_conflict(conflict)
-                continue
             except TRANSIENT_ERRORS:
                 checkpoints = {}
                 await backoff.on_transient_error()
-                continue
-            if await backoff.wait_for_events(wakeup, has_hidden_events):
-                checkpoints = {}  # a rebuild may have moved a checkpoint back
+            else:
+                if is_idle and await backoff.wait_for_events(wakeup, has_hidden_events):
+                    checkpoints = {}  # a rebuild may have moved a checkpoint back
+
+
+def _register_subscriptions(source: EventStore, target: EventStore, names: Sequence[str], event_filter: str) -> None:
+    """List the subscriptions in the source store, so that their lag can be measured."""
+    for name in names:
+        source.subscriptions[target.service, name.partition(":")[0]] = target, name, event_filter
+
+
+def _get_wakeups(source: EventStore, event_filter: str) -> set[asyncio.Event]:
+    """Return the set of wakeups that the store signals when it commits events that match this filter."""
+    return source.own_event_wakeups if event_filter == OWN_PUBLIC_EVENTS_FILTER else source.subscription_wakeups
+
+
+def _advance_checkpoints(
+    checkpoints: Mapping[str, GlobalPosition], batch: SubscriptionBatch
+) -> dict[str, GlobalPosition]:
+    """Return the checkpoints after this batch. Its subscriptions come last, so that the others get the next turn."""
+    others = {name: position for name, position in checkpoints.items() if position != batch.after}
+    return others | dict.fromkeys(batch.names, batch.last)
 
 
 def _build_batch(
