@@ -5,8 +5,7 @@ from typing import Any
 
 from reglament.client.client import Client
 from reglament.client.connection import opened
-from reglament.demo.case_player import StateCallback
-from reglament.demo.driver import CaseDriver
+from reglament.demo.driver import CaseDriver, StateCallback
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.worked_case import WorkedCase, parse_local_time
 from shared.procedure.editions import PublishedEdition
