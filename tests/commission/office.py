@@ -115,9 +115,8 @@ class CommissionDriver:
         role = ROLES.get(account, Role.APPLICANT)
         grant = Grant(role=role, provider=None if role in (Role.APPLICANT, Role.OPERATOR) else PROVIDER)
         grants, lifetime = self.grants.get(account, (grant,)), timedelta(minutes=10)
-        return {
-            "Authorization": f"Bearer {issue_token(TOKEN_SIGNING_KEY, account=account, grants=grants, language='en', lifetime=lifetime)}"
-        }
+        token = issue_token(TOKEN_SIGNING_KEY, account=account, grants=grants, language="en", lifetime=lifetime)
+        return {"Authorization": f"Bearer {token}"}
 
     # -- events from other services
 

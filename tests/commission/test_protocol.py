@@ -389,7 +389,8 @@ class TestProtocolFormat1:
         f'"presided_by":"{MEMBER_ID_PREFIX}1","reasons":"feasible plan","recused":{{}},'
         f'"votes":{{"{MEMBER_ID_PREFIX}1":"for","{MEMBER_ID_PREFIX}2":"for","{MEMBER_ID_PREFIX}3":"for"}}}}],'
         f'"members":["{MEMBER_ID_PREFIX}1","{MEMBER_ID_PREFIX}2","{MEMBER_ID_PREFIX}3","{MEMBER_ID_PREFIX}4","{MEMBER_ID_PREFIX}5"],"number":"1/2019",'
-        f'"place":"Karaganda, room 3","present":["{MEMBER_ID_PREFIX}1","{MEMBER_ID_PREFIX}2","{MEMBER_ID_PREFIX}3"],"presided_by":"{MEMBER_ID_PREFIX}1",'
+        f'"place":"Karaganda, room 3","present":["{MEMBER_ID_PREFIX}1","{MEMBER_ID_PREFIX}2","{MEMBER_ID_PREFIX}3"],'
+        f'"presided_by":"{MEMBER_ID_PREFIX}1",'
         f'"roll_called_at":"2019-12-10T04:00:00Z","secretary":"{MEMBER_ID_PREFIX}6",'
         '"sitting":"00000000-0000-0000-0000-000000000032","starts_at":"2019-12-10T04:00:00Z","taken_off":[]}'
     )

@@ -16,7 +16,8 @@ PART = "state-institutions"
 ALL_PASSED_STANDINGS = "++." + "+.." * 4
 """Standings for five rows: no loss in either year, three norms met, no assets awaiting a passport."""
 NORM_VIOLATED_STANDINGS = "++." + "-.." + "+.." * 3
-INSERT_STANDINGS_SQL = """insert into views.organisations(subject, evaluation, bin, name, region, version, facts, digest, standings, lacks)
+INSERT_STANDINGS_SQL = """insert into views.organisations
+  (subject, evaluation, bin, name, region, version, facts, digest, standings, lacks)
   select $1 || bin, $1::uuid, bin, 'Organisation', 'KZ-10', 1, 6, repeat('0', 64), standings, lacks::jsonb
   from unnest($2::text[], $3::text[], $4::text[]) as said(bin, standings, lacks)"""
 

@@ -127,13 +127,17 @@ INVALID_EDITS = {
     "an answer that isn't understood": (
         make_file_edit("scale.yaml", "in_use: passporting", "in_use: all-four"), "not one of the readings",
     ),
-    "a reading in use that no row follows": (make_file_edit("scale.yaml", "in_use: as-3-2", "in_use: without-points"), "is as-3-2"),
+    "a reading in use that no row follows": (
+        make_file_edit("scale.yaml", "in_use: as-3-2", "in_use: without-points"), "is as-3-2",
+    ),
     "a contradiction that nothing follows": (make_file_edit("scale.yaml", "{some-and-fewer: compared, ", "{"), "is none"),
     "a reading of what isn't there": (make_file_edit("scale.yaml", "follows: {reached-", "follows: {reach-"), "reach-zero"),
     "a fact without its texts": (make_file_edit("scale.yaml", "  solvency:\n", "  organisations:\n"), "organisations"),
     "a reason that can't be filled in": (make_file_edit("scale.yaml", "{before}", "{last year}"), "can't be filled in"),
     "a text in two languages": (make_file_edit("scale.yaml", 'en: "Solvency"', 'de: "Solvenz"'), "add it here"),
-    "a greatest total that the rows don't have": (make_file_edit("parts/llp-interests.yaml", "max: 16", "max: 17"), "add up to 16"),
+    "a greatest total that the rows don't have": (
+        make_file_edit("parts/llp-interests.yaml", "max: 16", "max: 17"), "add up to 16",
+    ),
     "a row by no criterion": (
         make_file_edit("parts/llp-interests.yaml", 'scored_by: "7.2"', 'scored_by: "8"'), "no criterion 8",
     ),

@@ -52,21 +52,26 @@ LIST_ORGANISATIONS_SQL = """select bin, name, region, facts, standings, lacks, l
     and bin || ' ' || name ~ all($7::text[])
   order by bin limit $5"""
 FROM_INCLUDED_SQL = "from views.organisations where evaluation = $1 and left_out is null"
-GROUP_STANDINGS_SQL = f"""with texts as materialized (select standings, count(*) as organisations {FROM_INCLUDED_SQL} group by standings),
+GROUP_STANDINGS_SQL = f"""with texts as materialized (select standings, \
+count(*) as organisations {FROM_INCLUDED_SQL} group by standings),
   groups as (
-    select place, substr(standings, {SIGNS_PER_ROW} * place + 1, {SIGNS_PER_ROW}) as signs, sum(organisations)::bigint as organisations
+    select place, substr(standings, {SIGNS_PER_ROW} * place + 1, {SIGNS_PER_ROW}) as signs, \
+sum(organisations)::bigint as organisations
     from texts, generate_series(0, $2 - 1) place group by 1, 2
   )
   select place, signs, organisations, case
     when organisations * organisations <= $3::bigint * (select sum(organisations) from texts)
-    then array(select standings from texts where substr(standings, {SIGNS_PER_ROW} * place + 1, {SIGNS_PER_ROW}) = signs) end as texts
+    then array(select standings from texts \
+where substr(standings, {SIGNS_PER_ROW} * place + 1, {SIGNS_PER_ROW}) = signs) end as texts
   from groups order by place, signs"""
-FIRST_OF_LARGE_GROUPS_SQL = f"""select bin, lacks from (select bin, lacks, standings {FROM_INCLUDED_SQL} order by bin offset 0) by_bin
+FIRST_OF_LARGE_GROUPS_SQL = f"""select bin, lacks from (select bin, lacks, standings {FROM_INCLUDED_SQL} \
+order by bin offset 0) by_bin
   where substr(standings, $2, {SIGNS_PER_ROW}) = any($3::text[]) limit $4"""
 FIRST_OF_SMALL_GROUPS_SQL = f"""with found as materialized (select bin, lacks {FROM_INCLUDED_SQL} and standings = any($2::text[]))
   select bin, lacks from found order by bin limit $3"""
 ROWS_WITH_FAILURES_SQL = f"""select place from unnest($2::int[]) place
-  where exists (select {FROM_INCLUDED_SQL} and substr(standings, {SIGNS_PER_ROW} * place + 1, 1) = '{SIGN_BY_STANDING["against"]}')"""
+  where exists (select {FROM_INCLUDED_SQL} \
+and substr(standings, {SIGNS_PER_ROW} * place + 1, 1) = '{SIGN_BY_STANDING["against"]}')"""
 FROM_INCLUDED_LATERAL_SQL = "from views.organisations where evaluation = asked and left_out is null"
 HAS_MISSING_FACTS_SQL = f"""select asked, exists(
     select from (
@@ -74,7 +79,8 @@ HAS_MISSING_FACTS_SQL = f"""select asked, exists(
       from (select distinct standings {FROM_INCLUDED_LATERAL_SQL} and lacks is not null) texts,
         generate_series(1, length(standings), {SIGNS_PER_ROW}) place
       where strpos(substr(standings, place, 2), '{SIGN_BY_STANDING["missing"]}') > 0 offset 0) open
-    where now or exists(select {FROM_INCLUDED_LATERAL_SQL} and substr(standings, place, 1) = '{SIGN_BY_STANDING["against"]}')) as lacks
+    where now or exists(select {FROM_INCLUDED_LATERAL_SQL} \
+and substr(standings, place, 1) = '{SIGN_BY_STANDING["against"]}')) as lacks
   from unnest($1::uuid[]) asked, lateral (select {FROM_INCLUDED_LATERAL_SQL} limit 1) one"""
 COUNT_UNPROJECTED_SQL = """select count(*) from (
     select stream, max(version) as head from events where stream > $1 and stream < $2 group by stream
