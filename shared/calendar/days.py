@@ -44,7 +44,7 @@ def read_year(year: int, rules: CalendarRules) -> CalendarYear:
     }
     days_off |= {day: _holiday_reason(day, library.get_list(day), rules) for day in library}
     _apply_corrections(days_off, extra_working_days, rules)
-    return CalendarYear(_filter_by_year(year, off), _filter_by_year(year, extra_working_days))
+    return CalendarYear(_filter_by_year(year, days_off), _filter_by_year(year, extra_working_days))
 
 
 def days_of_year(year: int) -> Iterator[date]:
