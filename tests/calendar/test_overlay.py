@@ -89,7 +89,7 @@ class TestInvalidOverlay:
         ("text", "message"),
         [
             ("kz-2016: {revision: 2}", "unknown calendar kz-2016; known: kz-2015"),
-            ("kz-2015: {revision: 1}", "revision: above 1"),
+            ("kz-2015: {revision: 1}", "revision: must be above the built-in revision, 1"),
             ("kz-2015: {revision: 2, hours: 9}", "kz-2015.hours: Extra inputs"),
             (
                 "kz-2015: {revision: 2, confirmed: {2025: {until: 2026-01-01, source: x}}}",

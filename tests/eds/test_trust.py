@@ -68,7 +68,7 @@ def test_issuer_not_certified_by_a_root_is_refused(tmp_path: Path) -> None:
 
 def test_personal_certificate_is_refused_as_an_issuer(tmp_path: Path) -> None:
     authority = FakeAuthority("gost")
-    assert "БЕЙСЕНОВ АСҚАР is no authority" in trust_file_error(
+    assert "БЕЙСЕНОВ АСҚАР is not a certification authority" in trust_file_error(
         write_trust_file(tmp_path, authority.root, authority.issue_person())
     )
 
@@ -85,8 +85,8 @@ def test_a_demonstrations_authority_is_refused(tmp_path: Path) -> None:
         ({"roots": ["nowhere.cer"]}, "nowhere.cer: can't be read: No such file or directory"),
         ({"issuers": ["eds.yaml"]}, "eds.yaml: this is not a certificate"),
         ({"signatures": "sometimes"}, "signatures"),
-        ({"ocsp": "http://127.0.0.1:99999/"}, "this is no address"),
-        ({"ocsp": "127.0.0.1/ocsp"}, "this is no address"),
+        ({"ocsp": "http://127.0.0.1:99999/"}, "this is not a URL"),
+        ({"ocsp": "127.0.0.1/ocsp"}, "this is not a URL"),
     ],
 )
 def test_invalid_trust_file_is_reported_with_the_cause(
