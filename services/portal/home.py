@@ -53,9 +53,8 @@ async def _render_work_queue(visit: Visit) -> Response:
     queue, waiting, sittings, payers, applications = await asyncio.gather(
         none_if_hidden(visit.api.get("/api/notification/v1/work", part=part, cursor=cursor, limit=ROWS_PER_PAGE)),
         none_if_hidden(visit.api.get("/api/commission/v1/waiting")),
-        none_if_hidden(
-            visit.api.get("/api/commission/v1/sittings")
-        ),  # latest first, so the first page includes the upcoming ones
+        # Sittings are listed latest first, so the first page includes the upcoming ones.
+        none_if_hidden(visit.api.get("/api/commission/v1/sittings")),
         none_if_hidden(visit.api.get(PAYMENTS_PATH)),
         _fetch_own_applications(visit),
     )
