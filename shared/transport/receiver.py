@@ -19,8 +19,8 @@ from shared.transport.broker import create_broker
 from shared.transport.cluster import KafkaCluster, cluster_id, wait_until_cluster_replaced
 from shared.transport.dead_letters import DeadLetterCipher
 from shared.transport.inbox import Inbox
+from shared.transport.offsets import OffsetSeeker
 from shared.transport.stalled_consumer import METADATA_REFRESH_SECONDS, wait_until_stalled
-from shared.transport.stored_offsets import OffsetSeeker
 from shared.transport.workarounds.batch_subscriber import ENDLESS_BATCH_TIMEOUT_MS, Records, parse_without_headers
 from shared.transport.workarounds.consumer_health import close_connections
 from shared.transport.workarounds.fetch_sessions import enable_fetch_sessions

@@ -12,8 +12,7 @@ from aiokafka.errors import CorruptRecordException
 from shared.contracts.watermark import watermark_topic
 from shared.kernel.store.event_store import EventStore
 from shared.telemetry.metrics import LOOP_FAILURES
-from shared.transport.offsets import ConsumerOffsets
-from shared.transport.stored_offsets import OffsetSeeker
+from shared.transport.offsets import ConsumerOffsets, OffsetSeeker
 from shared.transport.wire import encode_event
 from tests.kafka.poison import build_valid_record
 from tests.kafka.running import KafkaLink, run_loops, wait_for_copies
