@@ -57,7 +57,9 @@ def defer_signals() -> Iterator[None]:
 
 def _require_main_thread() -> None:
     if threading.current_thread() is not threading.main_thread():
-        raise RuntimeError("start servers from the main thread: the kernel ends them together with the starting thread")
+        raise RuntimeError(
+            "start servers from the main thread: Linux kills them when the thread that started them exits"
+        )
 
 
 class ServerStartFailed(RuntimeError):

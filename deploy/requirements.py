@@ -43,5 +43,5 @@ def check_open_file_limit() -> ServerRequirement:
     """Check the hard limit on open files and connections. Each process raises its own limit to that value."""
     _, limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     enough = limit == resource.RLIM_INFINITY or limit >= MIN_OPEN_FILES
-    message = f"a process may open {limit} files and connections; {MIN_OPEN_FILES} or more are wanted (ulimit -Hn, LimitNOFILE)"
+    message = f"a process may open {limit} files and connections; {MIN_OPEN_FILES} or more are needed (ulimit -Hn, LimitNOFILE)"
     return ServerRequirement("This machine", "open files", enough, message, to_start=False)

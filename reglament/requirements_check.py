@@ -40,7 +40,7 @@ async def check_requirements(home: Path) -> list[ServerRequirement]:
             return [
                 *requirements,
                 ServerRequirement(
-                    "Kafka", "secrets", False, f"{unset}; `reglament secrets` writes what there has to be"
+                    "Kafka", "secrets", False, f"{unset}; `reglament secrets` creates the missing secrets"
                 ),
             ]
         requirements += await kafka.check_kafka_requirements(clusters.pop("admin"), clusters)
@@ -49,7 +49,7 @@ async def check_requirements(home: Path) -> list[ServerRequirement]:
 
 def _check_public_address() -> ServerRequirement:
     """Check the ADDRESS variable. It is optional, but without it documents and e-mails cannot link to the portal."""
-    unnamed = "none, so papers and e-mails name no place; ADDRESS=https://grants.example.kz does"
+    unnamed = "not set, so documents and e-mails have no link; set it as ADDRESS=https://grants.example.kz"
     try:
         return ServerRequirement("This installation", "address", True, get_public_address() or unnamed, to_start=False)
     except ConfigurationError as unset:

@@ -66,7 +66,7 @@ def _create_apps(node: Node, keys: ApiKeys) -> dict[str, FastAPI]:
                 "/api/cabinet/v1": notification.cabinet_app(node, keys.public_key, keys.secret),
             }
         case unknown:
-            raise ValueError(f"nothing answers for {unknown}")
+            raise ValueError(f"unknown service {unknown}")
 
 
 def build_portal_app(http: httpx.AsyncClient, secret: str) -> ASGIApp:

@@ -188,5 +188,5 @@ def _wait_for_acls(client: AdminClient, wanted: set[AclBinding], revoked: set[Ac
     deadline = time.monotonic() + PROPAGATION_TIMEOUT_SECONDS
     while not wanted <= (existing := _list_acls(client)) or existing & revoked:
         if time.monotonic() > deadline:
-            raise TimeoutError("the brokers don't know the grants yet")
+            raise TimeoutError("the brokers have not applied the ACLs yet")
         time.sleep(0.02)

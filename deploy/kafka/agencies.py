@@ -20,7 +20,7 @@ class InvalidAgenciesFile(ValueError):
 
 def _reject_reserved_name(name: str) -> str:
     if name in _RESERVED_USER_NAMES:
-        raise ValueError(f"{name} is a user of the system's own")
+        raise ValueError(f"{name} is reserved for one of Reglament's own users")
     return name
 
 

@@ -60,7 +60,7 @@ def lock_jar_cache() -> Iterator[None]:
     try:
         get_jars_dir().parent.mkdir(parents=True, exist_ok=True)
     except OSError as error:
-        raise KafkaUnavailable(f"The Kafka broker has no place in the user's cache (XDG_CACHE_HOME): {error}") from None
+        raise KafkaUnavailable(f"Cannot store the Kafka broker in the user's cache (XDG_CACHE_HOME): {error}") from None
     folder = os.open(get_jars_dir().parent, os.O_RDONLY)
     try:
         fcntl.flock(folder, fcntl.LOCK_EX)

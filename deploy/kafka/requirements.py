@@ -43,9 +43,9 @@ async def check_kafka_requirements(
         for missing_right in await _find_missing_rights(name, service)
     ]
     message = (
-        f"{_abbreviate_list(missing_rights, '; ')}; docs/operations/kafka.md says what each needs"
+        f"{_abbreviate_list(missing_rights, '; ')}; docs/operations/kafka.md lists the rights that each service needs"
         if missing_rights
-        else "services may do their work"
+        else "every service has the rights that it needs"
     )
     return [
         connection_check,
@@ -69,11 +69,9 @@ async def check_connection(admin: KafkaCluster, timeout_seconds: float = 0.0) ->
         await cluster_id(admin)
     except (KafkaError, OSError) as error:
         reason = f" ({error})" if isinstance(error, OSError) else ""
-        message = (
-            f"nobody lets in {target}{reason}; see KAFKA_BOOTSTRAP, KAFKA_ADMIN and its secret, KAFKA_TLS and KAFKA_CA"
-        )
+        message = f"cannot log in as {target}{reason}; check KAFKA_BOOTSTRAP, KAFKA_ADMIN and its secret, KAFKA_TLS and KAFKA_CA"
         return _build_requirement("connection", False, message)
-    return _build_requirement("connection", True, f"it lets in {target}")
+    return _build_requirement("connection", True, f"logged in as {target}")
 
 
 async def _is_listening(cluster: KafkaCluster) -> bool:
@@ -91,14 +89,16 @@ async def _check_version(admin: KafkaCluster) -> ServerRequirement:
         await client.list_topics()
         (api_versions, *_) = [connection._versions for connection in client._client._conns.values()]
     return _build_requirement(
-        "version", ALTER_SCRAM_CREDENTIALS_API_KEY in api_versions, "2.7 or later is needed, by which users can be made"
+        "version", ALTER_SCRAM_CREDENTIALS_API_KEY in api_versions, "2.7 or later is needed to create users"
     )
 
 
 def _check_topics(client: AdminClient, admin: KafkaCluster) -> ServerRequirement:
     existing_topics = client.list_topics(timeout=30).topics
     if missing := [name for topic in (*BY_NAME, *WATERMARKS) if (name := admin.prefix + topic) not in existing_topics]:
-        message = f"{admin.user} doesn't see {_abbreviate_list(missing)} and can't make what is missing; have it made, or grant Create"
+        message = (
+            f"{admin.user} cannot see or create {_abbreviate_list(missing)}; have the topics created, or grant Create"
+        )
         return _build_requirement("topics", False, message)
     return _build_requirement("topics", True, f"all {len(BY_NAME) + len(WATERMARKS)} are there")
 
@@ -107,13 +107,18 @@ def _check_retention(client: AdminClient, prefix: str) -> ServerRequirement:
     try:
         wrong_settings = find_wrong_settings(client, prefix)
     except KafkaException:
-        message = "whether topics keep everything can't be seen; grant the administrator DescribeConfigs"
+        message = "cannot read the topics' retention settings; grant the administrator DescribeConfigs"
         return _build_requirement("retention of topics", False, message, to_start=False)
     if wrong_settings:
         wanted = sorted({f"{name}={value}" for settings in wrong_settings.values() for name, value in settings.items()})
-        message = f"facts would be lost in {_abbreviate_list(wrong_settings)}; set {', '.join(wanted)}, or grant the administrator AlterConfigs"
+        message = (
+            f"events would be lost in {_abbreviate_list(wrong_settings)};"
+            f" set {', '.join(wanted)}, or grant the administrator AlterConfigs"
+        )
         return _build_requirement("retention of topics", False, message)
-    return _build_requirement("retention of topics", True, "every fact is kept, and the largest are taken")
+    return _build_requirement(
+        "retention of topics", True, "topics keep events forever and accept the largest event size"
+    )
 
 
 async def _find_missing_rights(name: str, service: KafkaCluster) -> list[str]:
@@ -122,7 +127,7 @@ async def _find_missing_rights(name: str, service: KafkaCluster) -> list[str]:
         async with open_admin_client(service) as client:
             await client.find_coordinator(service.prefix + name)
     except (KafkaError, OSError):
-        return [f"{service.user} isn't let in by the secret kafka-{name}, or not into the group of its name"]
+        return [f"{service.user} cannot log in with the secret kafka-{name}, or cannot join its consumer group"]
     writes, reads = ([service.prefix + topic for topic in topics] for topics in (written_by(name), read_by(name)))
     allowed_operations = await asyncio.to_thread(
         _fetch_allowed_operations, create_admin_client(service), [*writes, *reads]

@@ -60,7 +60,7 @@ def _repair_settings(client: AdminClient, prefix: str) -> None:
     deadline = time.monotonic() + PROPAGATION_TIMEOUT_SECONDS
     while find_wrong_settings(client, prefix):
         if time.monotonic() > deadline:
-            raise TimeoutError("the brokers don't know the topics' settings yet")
+            raise TimeoutError("the brokers have not applied the topic settings yet")
         time.sleep(0.02)
 
 

@@ -43,6 +43,6 @@ def build_client_command(program: str, dsn: str) -> tuple[list[str], dict[str, s
     environment = {**os.environ, **connection_variables, "PGPASSWORD": unquote(url.password or "")}
     if environment.get("PGSSLMODE") in ("require", "verify-ca", "verify-full"):
         if (system_program := shutil.which(program)) is None:
-            raise FileNotFoundError(f"install PostgreSQL's own {program} to speak to {query['host']} over TLS")
+            raise FileNotFoundError(f"install PostgreSQL's own {program} to connect to {query['host']} over TLS")
         command[0] = system_program
     return command, environment

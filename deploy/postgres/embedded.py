@@ -49,7 +49,7 @@ class AlreadyRunning(RuntimeError):
 
     def __init__(self, home: Path, owner: int | None) -> None:
         by = f" (process {owner})" if owner else ""
-        super().__init__(f"{home} is already in use by another start{by}; stop it, or choose another home")
+        super().__init__(f"{home} is already in use by another Reglament{by}; stop it, or choose another data folder")
 
 
 class EmbeddedPostgres:
@@ -170,7 +170,7 @@ class EmbeddedPostgres:
         """Create the cluster in a temporary folder and rename it, so that an interrupted first start begins again."""
         if (free := shutil.disk_usage(self.folder).free // MEGABYTE) < REQUIRED_DISK_MEGABYTES:
             raise ServerStartFailed(
-                f"{self.home} has room for {free} MB; a new installation takes {REQUIRED_DISK_MEGABYTES} MB"
+                f"{self.home} has {free} MB free; a new installation needs {REQUIRED_DISK_MEGABYTES} MB"
             )
         unfinished = self.folder / "data.new"
         shutil.rmtree(unfinished, ignore_errors=True)

@@ -65,7 +65,7 @@ async def provision_databases(
             if password := (passwords or {}).get(name):
                 await set_password(admin, cluster.prefix + name, password)
     except asyncpg.InsufficientPrivilegeError as refused:
-        hint = "what is there was made by somebody else; name that administrator (POSTGRES_ADMIN), or another POSTGRES_PREFIX"
+        hint = "another administrator created the existing objects; set POSTGRES_ADMIN to that one, or change POSTGRES_PREFIX"
         raise RequirementsNotMet(f"PostgreSQL, rights: {refused}: {hint}") from None
     finally:
         await admin.close()
@@ -82,7 +82,7 @@ async def ensure_database(admin: asyncpg.Connection, name: str, prefix: str = ""
     Raises ValueError for a name that would need quoting.
     """
     if not re.fullmatch(r"[a-z][a-z_]{0,40}", name):
-        raise ValueError(f"not a name for a database and a role: {name!r}")
+        raise ValueError(f"not a valid database and role name: {name!r}")
     service, owner_role, database_name = (
         prefix + base_name for base_name in (name, get_owner_role(name), get_database_name(name))
     )

@@ -79,10 +79,10 @@ def _report_unreachable(error: Exception) -> ServerRequirement:
 
 def _check_no_pooler(is_direct: bool) -> ServerRequirement:
     message = (
-        "the services speak to the server itself"
+        "the services connect directly to the server"
         if is_direct
         else (
-            "a pooler stands in between, which loses settings, locks and notices of sessions; name the server itself by"
+            "a connection pooler is in use, which loses session settings, locks and notifications; connect directly with"
             " POSTGRES_HOST and POSTGRES_PORT"
         )
     )
@@ -92,7 +92,9 @@ def _check_no_pooler(is_direct: bool) -> ServerRequirement:
 def _check_server(server_info: Any) -> list[ServerRequirement]:
     can_create, connections = server_info["may"], server_info["connections"]
     rights = (
-        "may make databases and roles" if can_create else "needs CREATEDB and CREATEROLE to make databases and roles"
+        "may create databases and roles"
+        if can_create
+        else "needs CREATEDB and CREATEROLE to create databases and roles"
     )
     return [
         _build_requirement(
@@ -104,7 +106,7 @@ def _check_server(server_info: Any) -> list[ServerRequirement]:
         _build_requirement(
             "connections",
             connections >= MIN_CONNECTIONS,
-            f"max_connections is {connections}; one process of each kind takes up to {MIN_CONNECTIONS} when it is busy",
+            f"max_connections is {connections}; with one process of each kind, peak load needs {MIN_CONNECTIONS}",
             to_start=False,
         ),
     ]
@@ -118,7 +120,7 @@ async def _check_collation(cluster: PostgresCluster, names: Iterable[str]) -> Se
         "texts are sorted by their code points"
         if not wrongly_sorted
         else (
-            f"{', '.join(wrongly_sorted)}: made with another collation; `reglament process provision` has every table sorted right"
+            f"{', '.join(wrongly_sorted)}: created with another collation; run `reglament process provision` to fix it"
         )
     )
     return _build_requirement("collation", not wrongly_sorted, message, to_start=False)
@@ -134,18 +136,20 @@ def _check_clock(clock_skew: timedelta) -> ServerRequirement:
     return _build_requirement(
         "clock",
         clock_skew <= MAX_CLOCK_SKEW,
-        f"its clock and this machine's are {seconds:g} seconds apart; keep both by NTP",
+        f"its clock and this machine's are {seconds:g} seconds apart; synchronise both with NTP",
         to_start=False,
     )
 
 
 def _check_foreign_transactions(blocking_transaction: Any) -> ServerRequirement:
     message = (
-        "no transaction holds up the services"
+        "no transaction delays the services"
         if blocking_transaction is None
         else (
-            f"a transaction in the database {blocking_transaction['database']} ({blocking_transaction['what'] or 'no name'}) is open since"
-            f" {blocking_transaction['since']:%Y-%m-%d %H:%M:%S %Z} and holds up the services; end it, and give Reglament a server of its own"
+            f"a transaction in the database {blocking_transaction['database']}"
+            f" ({blocking_transaction['what'] or 'no name'}) has been open since"
+            f" {blocking_transaction['since']:%Y-%m-%d %H:%M:%S %Z} and delays the services;"
+            " end it, and give Reglament a server of its own"
         )
     )
     return _build_requirement("transactions of others", blocking_transaction is None, message, to_start=False)

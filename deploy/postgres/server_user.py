@@ -20,8 +20,8 @@ class UserHasNoName(ServerStartFailed):
     def __init__(self) -> None:
         RuntimeError.__init__(
             self,
-            f"the user with the number {os.geteuid()} has no name here, which PostgreSQL wants: start Reglament as a user"
-            " that /etc/passwd knows, or name a PostgreSQL of your own by POSTGRES_HOST (`reglament process …`)",
+            f"user id {os.geteuid()} has no name, and PostgreSQL requires one: start Reglament as a user"
+            " listed in /etc/passwd, or set POSTGRES_HOST to your own PostgreSQL (`reglament process …`)",
         )
 
 

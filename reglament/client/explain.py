@@ -65,7 +65,8 @@ def _describe_event(
     step = event["data"].get("step") or {}
     happened = step.get("happened_at") or event["data"]["happened_at"]
     dependencies = [
-        f"no. {positions[i]}" if i in positions else f"a fact that hasn't come ({i})" for i in step.get("rests_on", [])
+        f"no. {positions[i]}" if i in positions else f"an event that has not arrived ({i})"
+        for i in step.get("rests_on", [])
     ]
     return {
         "place": positions[event["id"]],

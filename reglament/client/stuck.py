@@ -8,10 +8,10 @@ from reglament.client.client import Answered, Client
 from shared.contracts.services import SERVICES
 
 LATE = {
-    "source": "nothing was heard of {name}",
-    "reader": "{name} is behind its log",
-    "gap": "{name} hasn't come",
-    "log": "it takes no commands: neighbours have {name} of its facts that it lacks",
+    "source": "no recent watermark from {name}",
+    "reader": "{name} lags behind the event store",
+    "gap": "{name} has not arrived",
+    "log": "commands are refused: other services have {name} of its events that it lacks",
 }
 """Message template for each kind of delay that a service reports."""
 Entry = dict[str, Any]
@@ -60,7 +60,7 @@ def _build_entry(service: str, kind: str, what: str, since: str | None, subject:
 def _describe_deferred_event(service: str, held: dict[str, Any]) -> Entry:
     if held["error"]:
         return _build_entry(service, "parked", f"{held['reader']}: {held['error']}", held["since"], held["subject"])
-    why = f"awaits {', '.join(held['awaits'])}" if held["awaits"] else "stands behind another"
+    why = f"awaits {', '.join(held['awaits'])}" if held["awaits"] else "is queued behind another event"
     return _build_entry(service, "waiting", f"{held['reader']} {why}", held["since"], held["subject"])
 
 

@@ -92,10 +92,12 @@ class Verification:
         """
         copy = _index_by_position(await self._fetch_range(reader, source, after, until, listed=True))
         original = _index_by_position(await self._fetch_range(source, source, after, until, listed=True))
-        not_received = dict.fromkeys(original.keys() - copy.keys(), (reader, "it hasn't come"))
-        lost_at_source = dict.fromkeys(copy.keys() - original.keys(), (source, f"it is missing here, {reader} has it"))
+        not_received = dict.fromkeys(original.keys() - copy.keys(), (reader, "the event has not arrived"))
+        lost_at_source = dict.fromkeys(
+            copy.keys() - original.keys(), (source, f"the event is missing here, but {reader} has it")
+        )
         altered = {
-            p: (reader, f"it isn't what {source} wrote")
+            p: (reader, f"the copy differs from the original in {source}")
             for p in original.keys() & copy.keys()
             if original[p] != copy[p]
         }

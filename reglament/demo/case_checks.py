@@ -39,7 +39,7 @@ def _check_act_in_force(worked_case: WorkedCase, in_force: InForce) -> Iterator[
     day = _parse_time(first.receipt or first.at).date()
     if not in_force.includes(day):
         until = f" until {in_force.until}" if in_force.until else ""
-        message = f"the act isn't in force on {day}, but from {in_force.since}{until}"
+        message = f"the act isn't in force on {day}; it applies from {in_force.since}{until}"
         yield Fault(("acts", 0, "receipt" if first.receipt else "at"), message)
 
 
@@ -47,7 +47,7 @@ def _check_channel(worked_case: WorkedCase, procedure: Procedure) -> Iterator[Fa
     if worked_case.channel not in procedure.channels:
         yield Fault(("channel",), f"the procedure's channels are: {', '.join(procedure.channels)}")
     elif worked_case.channel == "portal" and worked_case.acts[0].receipt:
-        yield Fault(("acts", 0, "receipt"), "from home it is received as it is registered: say `at` alone")
+        yield Fault(("acts", 0, "receipt"), "an online application is received when it is registered: give only `at`")
 
 
 def _check_scripted_actions(worked_case: WorkedCase, procedure: Procedure) -> Iterator[Fault]:
@@ -64,24 +64,22 @@ def _check_scripted_action(act: CaseAct, procedure: Procedure) -> Iterator[tuple
         yield "do", f"no action of this procedure has a step of the kind {act.do}"
     outcomes = STEP_KINDS[act.do].outcomes if act.do in STEP_KINDS else ()
     if act.do in KINDS_REQUIRING_OUTCOME and act.outcome is None:
-        yield "do", f"say the {act.do}'s outcome: {' or '.join(outcomes)}"
+        yield "do", f"give the outcome of {act.do}: {' or '.join(outcomes)}"
     if act.outcome is not None and act.outcome not in outcomes:
-        yield "outcome", f"{act.do} never ends {act.outcome}; write {' or '.join(outcomes) or 'none'}"
+        yield "outcome", f"{act.do} cannot have the outcome {act.outcome}; write {' or '.join(outcomes) or 'none'}"
     if act.outcome == "refused" and act.ground not in grounds:
         yield "ground", f"name the ground of the refusal, one of: {', '.join(sorted(grounds))}"
     if act.do == "sign-contract" and steps and act.party not in steps[0].parts:
         yield "party", f"name who signs, one of: {', '.join(steps[0].parts)}"
     if act.stated and act.do not in BACKDATABLE_ACTIONS:
-        yield "stated", f"only these are entered later here: {', '.join(BACKDATABLE_ACTIONS)}"
+        yield "stated", f"only these actions can be backdated: {', '.join(BACKDATABLE_ACTIONS)}"
 
 
 def _check_form_can_be_filled(_: WorkedCase, procedure: Procedure) -> Iterator[Fault]:
     form = procedure.form.project
     for name in form.get("required", ()):
         if name in form.get("properties", {}) and find_valid_answer(name, form["properties"][name]) is None:
-            message = (
-                f"the applicant of a demonstration knows no answer to {name}; give that question `examples` in the form"
-            )
+            message = f"the demo applicant has no answer to {name}; give that question `examples` in the form"
             yield Fault(("acts", 0, "do"), message)
 
 
@@ -92,12 +90,12 @@ def _check_chronology(worked_case: WorkedCase) -> Iterator[Fault]:
     earlier = worked_case.acts[0].at
     for i, act in enumerate(worked_case.acts):
         if _parse_time(act.at) < _parse_time(earlier):
-            yield Fault(("acts", i, "at"), f"{act.at} is before {earlier}, when the act above is done")
+            yield Fault(("acts", i, "at"), f"{act.at} is before {earlier}, the time of the previous action")
         for key, moment in (("stated", act.stated), ("receipt", act.receipt)):
             if moment and _parse_time(moment) > _parse_time(act.at):
                 yield Fault(("acts", i, key), f"{moment} is later than {act.at}, when it is entered")
         if act.sitting and _parse_time(act.sitting) <= _parse_time(act.at):
-            yield Fault(("acts", i, "sitting"), f"a sitting is convened for a later instant than {act.at}")
+            yield Fault(("acts", i, "sitting"), f"the sitting must be later than {act.at}")
         earlier = act.at
 
 
@@ -111,9 +109,9 @@ def _check_prerequisites(worked_case: WorkedCase, procedure: Procedure) -> Itera
             if before.automatic or before.code in skipped or len(_find_steps_of_kind(procedure, before.kind)) > 1:
                 continue
             if before.kind not in done:
-                yield Fault(("acts", i, "do"), f"{act.do} waits for {after}, and nobody does {before.kind} before")
+                yield Fault(("acts", i, "do"), f"{act.do} waits for {after}, but no earlier action does {before.kind}")
             elif _has_different_outcome(after, done[before.kind]):
-                yield Fault(("acts", i, "do"), f"{act.do} waits for {after}, but that ends {done[before.kind]}")
+                yield Fault(("acts", i, "do"), f"{act.do} waits for {after}, but its outcome is {done[before.kind]}")
 
 
 def _find_skipped_steps(acts: Sequence[CaseAct], procedure: Procedure) -> set[str]:
@@ -132,9 +130,9 @@ def _check_vote_counts(worked_case: WorkedCase) -> Iterator[Fault]:
         absent = act.absent if act.do == "sit" else absent
         present_count = len(MEMBER_HANDLES) - absent
         if not 0 <= absent <= len(MEMBER_HANDLES):
-            yield Fault(("acts", i, "absent"), f"the body of a demonstration has {len(MEMBER_HANDLES)} members")
+            yield Fault(("acts", i, "absent"), f"the demo body has {len(MEMBER_HANDLES)} members")
         elif min(act.in_favour, act.against) < 0 or act.in_favour + act.against > present_count:
-            message = f"{present_count} members can vote: the body of a demonstration has {len(MEMBER_HANDLES)}, absent are {absent}"
+            message = f"{present_count} members can vote: the demo body has {len(MEMBER_HANDLES)}, with {absent} absent"
             yield Fault(("acts", i, "in_favour"), message)
 
 
@@ -143,14 +141,16 @@ def _check_call_is_open(worked_case: WorkedCase, procedure: Procedure) -> Iterat
     if procedure.calls and not procedure.calls.find_open_at_local_time(_parse_time(first.receipt or first.at)):
         key = "receipt" if first.receipt else "at"
         announced = ", ".join(f"{c.opens} – {c.closes}" for c in procedure.calls.announced)
-        yield Fault(("acts", 0, key), f"applications are taken in a call alone: {announced}")
+        yield Fault(("acts", 0, key), f"applications are accepted only during a call: {announced}")
 
 
 def _check_expected_outcome(worked_case: WorkedCase, procedure: Procedure) -> Iterator[Fault]:
     chosen = [OUTCOME_BY_OPTIONAL_ACTION[act.do] for act in worked_case.acts if act.do in OUTCOME_BY_OPTIONAL_ACTION]
     possible_outcomes = chosen[-1:] or ["refused", procedure.result]
     if worked_case.expect.outcome not in possible_outcomes:
-        message = f"no such case ends {worked_case.expect.outcome}; write {' or '.join(possible_outcomes)}"
+        message = (
+            f"this case cannot have the outcome {worked_case.expect.outcome}; write {' or '.join(possible_outcomes)}"
+        )
         yield Fault(("expect", "outcome"), message)
 
 
@@ -160,14 +160,14 @@ def _check_expected_actions(worked_case: WorkedCase, procedure: Procedure) -> It
     actions_by_code = {action.code: action for action in procedure.actions}
     for i, code in enumerate(expected):
         if code not in actions_by_code:
-            message = f"there is no action {code}; those there are: {', '.join(actions_by_code)}"
+            message = f"there is no action {code}; there are: {', '.join(actions_by_code)}"
             yield Fault(("expect", "actions", i, "code"), message)
         elif not _is_action_started(actions_by_code[code], worked_case):
-            kinds = " nor ".join(step.kind for step in actions_by_code[code].steps)
-            yield Fault(("expect", "actions", i, "code"), f"{code} can't be complete: nobody does {kinds}")
+            kinds = " or ".join(step.kind for step in actions_by_code[code].steps)
+            yield Fault(("expect", "actions", i, "code"), f"{code} can't be complete: no scripted action does {kinds}")
     for action in procedure.actions:
         if action.code not in expected and _is_action_completed(action, worked_case, procedure):
-            yield Fault(("expect", "actions"), f"{action.code} is missing: the acts complete it")
+            yield Fault(("expect", "actions"), f"{action.code} is missing, although the script completes it")
 
 
 def _is_action_started(action: Action, worked_case: WorkedCase) -> bool:

@@ -231,7 +231,7 @@ class CaseDriver:
 
     async def ask_for_corrections(self, act: CaseAct) -> str:
         procedure = self.stage.published.edition.procedure
-        assert procedure.corrections, "the procedure's data don't allow it"
+        assert procedure.corrections, "the procedure does not allow corrections"
         path = f"/api/intake/v1/applications/{self.application}/correction-requests"
         payload = {"documents": [self.applicant.documents[0][0]], "reasons": "Құжатта қол жоқ."}
         return await self.send_command(HANDLE_BY_ROLE[procedure.corrections.role], path, payload)

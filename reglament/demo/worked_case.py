@@ -22,7 +22,7 @@ BACKDATABLE_ACTIONS = ("check", "draw-protocol", "approve-protocol")
 def _validate_action_kind(do: str) -> str:
     known = (*STEP_KINDS, *OUTCOME_BY_OPTIONAL_ACTION, *CORRECTION_ACTIONS, OVERDUE)
     if do not in known:
-        raise ValueError(f"nothing is called {do}; known: {', '.join(known)}")
+        raise ValueError(f"unknown action {do}; known: {', '.join(known)}")
     return do
 
 
@@ -30,7 +30,7 @@ def _validate_local_time(at: str) -> str:
     try:
         moment = datetime.fromisoformat(at)
     except ValueError:
-        raise ValueError('write day and hour as "2019-11-25 10:00"') from None
+        raise ValueError('write the date and time as "2019-11-25 10:00"') from None
     if moment.tzinfo:
         raise ValueError("write the local time of the act's zone, without an offset")
     return at

@@ -126,7 +126,7 @@ def _select_demo(procedure: str, channel: str, case: str, console: Console) -> t
         raise UnknownCase(f"{procedure} does not support the channel {channel}; it supports: {', '.join(channels)}")
     if worked_case.channel != channel:
         raise UnknownCase(
-            f"the case {case} goes by the channel {worked_case.channel}: add --channel {worked_case.channel}"
+            f"the case {case} uses the channel {worked_case.channel}: add --channel {worked_case.channel}"
         )
     shows = partial(_show_case, published=published, worked_case=worked_case, console=console)
     return shows, partial(compare_with_expected, published=published, worked_case=worked_case)

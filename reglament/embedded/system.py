@@ -97,7 +97,7 @@ class EmbeddedSystem:
         try:
             await create_topics(self.cluster)
         except KafkaError as error:
-            raise KafkaUnavailable(f"Kafka at {self.cluster.bootstrap} doesn't get ready: {error}") from None
+            raise KafkaUnavailable(f"Kafka at {self.cluster.bootstrap} did not become ready: {error}") from None
         for service, node in self.nodes.items():
             node.loops["relay"] = partial(run_relay, node.store, self.cluster)
             if topics_read_by(service):

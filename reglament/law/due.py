@@ -47,7 +47,9 @@ def _get_provider_calendar(provider: str) -> Calendar:
     if provider not in found:
         raise ValueError(f"no procedure has the provider {provider!r}; known: {', '.join(sorted(found))}")
     if len(found[provider]) > 1:
-        raise ValueError(f"acts count otherwise for the provider {provider!r}; make their working_time agree")
+        raise ValueError(
+            f"the acts define different working times for the provider {provider!r}; make their working_time agree"
+        )
     return found[provider][0]
 
 

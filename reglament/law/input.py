@@ -20,7 +20,7 @@ M = TypeVar("M", bound=BaseModel)
 T = TypeVar("T")
 EXIT_INVALID_INPUT = 2
 HINT_BY_ERROR_TYPE = {
-    "extra_forbidden": ": the format doesn't know this word; correct its spelling or take it out",
+    "extra_forbidden": ": unknown field; correct its spelling or remove it",
     "missing": ": add it here",
     "union_tag_not_found": ": say which fact it is, in the field fact",
     "json_invalid": ": write a JSON object",

@@ -16,7 +16,7 @@ def render_sample(code: str, kind: str, output: Path) -> Path:
     InvalidArgument or InvalidRegulation.
     """
     if kind not in DOCUMENT_KINDS:
-        raise InvalidArgument(f"there is no paper {kind}; those there are: {', '.join(DOCUMENT_KINDS)}")
+        raise InvalidArgument(f"there is no document {kind}; there are: {', '.join(DOCUMENT_KINDS)}")
     found, file = find_edition(code), Path(code)
     custom_templates = dict(list_act_templates(file.parent, found.procedure.code)) if file.suffix == ".yaml" else {}
     written = output / f"{kind}.pdf" if output.is_dir() else output

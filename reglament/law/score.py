@@ -58,7 +58,7 @@ def _simulate_change(edition: ScaleEdition, sheet: str, facts: Facts, path: Path
     matching = (o for o in merge_by_bin(facts.organisations) if o.bin == change.organisation and o.kind == kind)
     organisation = next(matching, None)
     if organisation is None:
-        message = "the facts have no such organisation of this sheet; give the BIN of one that they have"
+        message = "the facts have no such organisation for this sheet; give a BIN that appears in them"
         raise InvalidRegulation([FileFault(path, None, "organisation", message)])
     tallies = tally_verdicts(judge_organisations(edition, sheet, facts))
     other = replace_fact(organisation, change.fact)

@@ -79,7 +79,7 @@ async def _run_checks(path: Path, own_signature: tuple[bytes, bytes] | None) -> 
             yield (
                 certificate.holder.name,
                 False,
-                "its certificate holds only from {:%d.%m.%Y} to {:%d.%m.%Y}".format(*certificate.validity_period),
+                "its certificate is valid only from {:%d.%m.%Y} to {:%d.%m.%Y}".format(*certificate.validity_period),
             )
     yield "revocation", *(await _check_ocsp(trust))
     if own_signature:
@@ -97,9 +97,12 @@ async def _check_ocsp(trust: "TrustConfig") -> tuple[bool, str]:
         is_valid_response = is_ocsp_response(await trust.query_ocsp(build_ocsp_request(issuer, issuer)))
     except RevocationUnknown as unknown:
         if isinstance(cause := unknown.__cause__, HTTPStatusError):
-            return False, f"the address that `ocsp` names answers with HTTP {cause.response.status_code}"
-        return False, "nobody answers at the address that `ocsp` names"
-    return is_valid_response, "the authority answers" if is_valid_response else "what answers at `ocsp` is no authority"
+            return False, f"the `ocsp` address responds with HTTP {cause.response.status_code}"
+        return False, "the `ocsp` address does not respond"
+    return (
+        is_valid_response,
+        "the authority answers" if is_valid_response else "the `ocsp` address is not an OCSP responder",
+    )
 
 
 async def _check_own_signature(trust: "TrustConfig", signed: bytes, signature: bytes) -> tuple[bool, str]:
@@ -113,7 +116,7 @@ async def _check_own_signature(trust: "TrustConfig", signed: bytes, signature: b
         found = await notary.verify(signed, signature, now)
         await notary.collect_evidence(found, now)
     except SignatureBroken:
-        return False, "it isn't a signature (CMS) of the file that --signed names"
+        return False, "it is not a CMS signature of the file given as --signed"
     except Refused as refused:
         text = problem_text(refused.code(), "en", refused.params)
         return False, " ".join(filter(None, (f"{text.title}.", text.detail, text.fix)))

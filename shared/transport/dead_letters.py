@@ -126,7 +126,7 @@ async def retry_dead_letter(store: EventStore, location: RecordLocation, cipher:
 
 async def _insert_and_remove(store: EventStore, location: RecordLocation, record: WireRecord | None) -> None:
     if record is None:
-        raise InvalidRecord("its bytes couldn't be read; they lie only where it came from")
+        raise InvalidRecord("the record could not be read, so its content exists only at its source")
     row = decode_record(record, store.service)
     async with store.pool.acquire() as connection, connection.transaction():
         if rejected := await insert_valid_events(connection, [row]):

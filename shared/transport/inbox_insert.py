@@ -60,7 +60,9 @@ async def _try_insert(connection: DbConnection, row: NewEventRow) -> str | None:
         async with connection.transaction():
             await insert_copies(connection, [row])
     except HistoryDiverged as forked:
-        return f"another fact has its place or its id: {forked}"
+        return f"another event has the same stream version or id: {forked}"
     except POISON_ERRORS as error:
-        return f"the log can't hold it: {type(error).__name__}"  # omit the error's message: it may quote the record
+        return (
+            f"the event store rejected it: {type(error).__name__}"  # omit the error's message: it may quote the record
+        )
     return None

@@ -78,13 +78,13 @@ def decode_record(record: WireRecord, service: str) -> NewEventRow:
     """Validate a Kafka record and return the event row that `service` stores, unchanged. Raises InvalidRecord."""
     topic = BY_NAME.get(record.topic)
     if topic is None:
-        raise InvalidRecord("no fact has this topic")
+        raise InvalidRecord("no event type has this topic")
     headers = _parse_headers(record)
     source, subject = headers["ce_source"], headers["ce_subject"]
     _require(headers["ce_specversion"] == "1.0", "ce_specversion isn't 1.0")
     _require(headers["content-type"] == "application/json", "content-type isn't application/json")
-    _require(source == topic.owner != service, "the stream isn't its owner's")
-    _require(headers["ce_type"] == topic.ce_type, "ce_type isn't this topic's")
+    _require(source == topic.owner != service, "the stream does not belong to the topic's publisher")
+    _require(headers["ce_type"] == topic.ce_type, "ce_type does not match the topic")
     _require(subject != "" and record.key == subject.encode(), "the key isn't the subject")
     row_id, version, at = _parse_id(headers), _parse_version(headers), _parse_time(headers)
     data, meta = _validate_body(record.value, topic.fact), _validate_meta(headers[META_HEADER])

@@ -28,7 +28,10 @@ def test_each_agency_has_its_topics(path: Path) -> None:
     [
         ("- {name: taxes, topics: [ContractSignd]}", "agency 1 topics 1: there is no topic ContractSignd"),
         ("- {name: taxes, topics: []}", "agency 1 topics: Tuple should have at least 1 item"),
-        ("- {name: commission, topics: [CaseClosed]}", "agency 1 name: commission is a user of the system's own"),
+        (
+            "- {name: commission, topics: [CaseClosed]}",
+            "agency 1 name: commission is reserved for one of Reglament's own users",
+        ),
         ("- {name: a.b, topics: [CaseClosed]}", "agency 1 name: String should match pattern"),
         ("- {name: taxes, topics: [CaseClosed], write: yes}", "agency 1 write: Extra inputs are not permitted"),
         ("- {name: taxes}", "agency 1 topics: Field required"),

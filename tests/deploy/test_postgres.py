@@ -125,7 +125,7 @@ class TestFirstStart:
 class TestStartFailure:
     def test_lack_of_disk_space_reports_required_size(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=30 * 2**20))
-        with pytest.raises(ServerStartFailed, match="has room for 30 MB; a new installation takes 150 MB"):
+        with pytest.raises(ServerStartFailed, match="has 30 MB free; a new installation needs 150 MB"):
             EmbeddedPostgres(tmp_path).start()
 
     def test_start_on_other_os_reports_that_linux_is_required(
@@ -196,7 +196,9 @@ class TestHomeInUse:
         self, home: Path, parent_process: subprocess.Popen[str]
     ) -> None:
         read_server_pid(parent_process)
-        with pytest.raises(AlreadyRunning, match=f"already in use by another start \\(process {parent_process.pid}\\)"):
+        with pytest.raises(
+            AlreadyRunning, match=f"already in use by another Reglament \\(process {parent_process.pid}\\)"
+        ):
             EmbeddedPostgres(home).start()
 
     async def test_server_exits_when_its_parent_is_killed(
@@ -233,7 +235,7 @@ class TestNamelessUser:
     def test_nameless_user_without_namespaces_gets_a_clear_error(self, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(server_user, "enter_namespace_as_nobody", raise_permission_error)
         monkeypatch.setattr(os, "geteuid", lambda: 54321)
-        with pytest.raises(ServerStartFailed, match="54321 has no name here"):
+        with pytest.raises(ServerStartFailed, match="54321 has no name"):
             server_user.choose_user_switch()
 
 
@@ -295,7 +297,7 @@ class TestProvisionDatabases:
         await service.close()
 
     async def test_a_name_that_would_need_quoting_is_refused(self, postgres: EmbeddedPostgres) -> None:
-        with pytest.raises(ValueError, match="not a name"):
+        with pytest.raises(ValueError, match="not a valid database and role name"):
             await provision_databases(postgres, ['x"; drop'])
 
 

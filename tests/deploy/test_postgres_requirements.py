@@ -49,7 +49,7 @@ async def test_unreachable_server_is_reported(closed_port: int) -> None:
 
 async def test_connection_pooler_is_detected(postgres: EmbeddedPostgres) -> None:
     async with run_proxy(PostgresProxy(postgres, accepts_settings=False)) as port:
-        assert "name the server itself" in (await list_unmet_requirements(ServerAtPort(port)))["pooler"]
+        assert "connect directly" in (await list_unmet_requirements(ServerAtPort(port)))["pooler"]
 
 
 async def test_missing_administrator_rights_are_named(postgres: EmbeddedPostgres) -> None:
@@ -61,7 +61,7 @@ async def test_missing_administrator_rights_are_named(postgres: EmbeddedPostgres
             assert "CREATEDB and CREATEROLE" in (await list_unmet_requirements(ServerAtPort(port, "unfit")))["rights"]
             await admin.execute("alter role unfit createdb createrole")
             assert "rights" not in await list_unmet_requirements(ServerAtPort(port, "unfit"))
-            with pytest.raises(RequirementsNotMet, match="made by somebody else"):
+            with pytest.raises(RequirementsNotMet, match="another administrator created"):
                 await provision_databases(ServerAtPort(port, "unfit"), ["elsewhere"])
     finally:
         await admin.execute("revoke connect on database postgres from unfit; drop role unfit")

@@ -75,8 +75,8 @@ def test_eds_check_reports_each_failed_check(tmp_path: Path, unreachable_url: st
     assert (code, output[1:]) == (
         1,
         [
-            "✗ revocation: nobody answers at the address that `ocsp` names",
-            "✗ your signature: it isn't a signature (CMS) of the file that --signed names",
+            "✗ revocation: the `ocsp` address does not respond",
+            "✗ your signature: it is not a CMS signature of the file given as --signed",
         ],
     )
 
@@ -92,8 +92,8 @@ def test_eds_check_reports_an_expired_issuer_and_a_web_page_at_the_ocsp_url(tmp_
     code, output = run_eds_check(write_trust_file(tmp_path, AUTHORITY.root, old, ocsp=f"{ocsp_url}home"))
     assert code == 1
     assert output[1:] == [
-        "✗ ЕСКІ: its certificate holds only from 01.01.2015 to 01.01.2020",
-        "✗ revocation: what answers at `ocsp` is no authority",
+        "✗ ЕСКІ: its certificate is valid only from 01.01.2015 to 01.01.2020",
+        "✗ revocation: the `ocsp` address is not an OCSP responder",
         "– your signature: not tested; pass --signed and --signature to check that this authority covers your keys",
     ]
 
@@ -102,12 +102,12 @@ def test_eds_check_reports_an_expired_root(tmp_path: Path, ocsp_url: str) -> Non
     validity = datetime(2010, 1, 1, tzinfo=UTC), datetime(2015, 1, 1, tzinfo=UTC)
     root = AUTHORITY.root.issue({"common_name": "ЕСКІ"}, AUTHORITY.root.key, validity, AUTHORITY_KEY_USAGE)
     code, output = run_eds_check(write_trust_file(tmp_path, root, make_issuer(root), ocsp=ocsp_url))
-    assert (code, output[1]) == (1, "✗ ЕСКІ: its certificate holds only from 01.01.2010 to 01.01.2015")
+    assert (code, output[1]) == (1, "✗ ЕСКІ: its certificate is valid only from 01.01.2010 to 01.01.2015")
 
 
 def test_eds_check_reports_the_http_error_of_the_ocsp_url(tmp_path: Path, ocsp_url: str) -> None:
     _, output = run_eds_check(write_trust_file(tmp_path, AUTHORITY.root, ISSUER, ocsp=f"{ocsp_url}gone"))
-    assert output[1] == "✗ revocation: the address that `ocsp` names answers with HTTP 404"
+    assert output[1] == "✗ revocation: the `ocsp` address responds with HTTP 404"
 
 
 @pytest.mark.server

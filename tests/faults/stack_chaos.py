@@ -151,7 +151,7 @@ def _describe_stuck_client(outcome: BaseException) -> str:
 def count_damage_by_kind(problems: list[str]) -> dict[str, int]:
     """Count the problem descriptions by kind of damage."""
     kinds = {
-        "lost": ("lacks", "is lost", "never acknowledged", "comes after version", "hasn't come", "is missing"),
+        "lost": ("lacks", "is lost", "never acknowledged", "missing after version", "has not arrived", "is missing"),
         "doubled": ("times",),
         "out_of_order": ("earlier version",),
         "stuck": ("holds back", "is parked", "is stuck"),

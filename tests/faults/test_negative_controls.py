@@ -235,7 +235,7 @@ class TestTamperedEvents:
         await pair.copy_until(1)
         await execute_as_owner(pair.intake.store, "update events set data = replace(data, '{', '{ ')")
         stream, changed = pair.commands[0].after.partition("@")[0], await pair.find_damage()
-        assert changed[0] == f"intake: {stream}@1: it isn't as it was written"
+        assert changed[0] == f"intake: {stream}@1: the event does not match its hash"
         assert changed[1].startswith("commission has intake's fact")
 
     async def test_deleted_event_leaves_a_version_gap(self, pair: ServicePair) -> None:
@@ -244,7 +244,7 @@ class TestTamperedEvents:
         await pair.admit(pair.commands[0].key)
         await execute_as_owner(pair.intake.store, "delete from events where version = 1")
         stream = pair.commands[0].after.partition("@")[0]
-        assert f"intake: {stream}@2: it comes after version 0" in await pair.find_damage()
+        assert f"intake: {stream}@2: versions are missing after version 0" in await pair.find_damage()
 
 
 async def _has_event_count(store: EventStore, number: int) -> bool:

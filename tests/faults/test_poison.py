@@ -83,7 +83,7 @@ class TestPoisonInRunningSystem:
             older.setattr("shared.transport.wire.BY_NAME", {})
             await send(over_kafka, record)
             (dead_letter,) = await wait_for_parked_records(over_kafka, 1)
-        assert dead_letter["reason"] == "no fact has this topic"
+        assert dead_letter["reason"] == "no event type has this topic"
         await over_kafka.operator.command(f"{PARKED_RECORDS_URL}/{dead_letter['record']}/retry")
         assert await over_kafka.list_parked_records("commission") == []
         (row,) = await store.read_subjects([(record.key or b"").decode()])

@@ -171,11 +171,11 @@ class TestRestoreFromOldBackup:
         (report,) = [e for e in (await stuck(installation.stage.operator))["waiting"] if e["kind"] == "log"]
         assert (report["service"], report["what"]) == (
             "commission",
-            "it takes no commands: neighbours have 4 of its facts that it lacks",
+            "commands are refused: other services have 4 of its events that it lacks",
         )
         neighbours = ("expertise", "intake", "notification")
         missing = sorted(
-            [("commission", f"it is missing here, {service_name} has it") for service_name in neighbours] * 4
+            [("commission", f"the event is missing here, but {service_name} has it") for service_name in neighbours] * 4
         )
         differences: list[tuple[str, str]] = []
 
@@ -209,7 +209,7 @@ class TestRestoreFromOldBackup:
         report = [
             (d["service"], d["subject"], d["what"]) for d in await installation.list_differences(timeout_seconds=1)
         ]
-        assert ("notification", stream_version, "it isn't what commission wrote") in report
+        assert ("notification", stream_version, "the copy differs from the original in commission") in report
 
 
 class TestRestoreWithWriteAheadLog:

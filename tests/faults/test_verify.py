@@ -80,10 +80,10 @@ class TestVerifyAlteredEvent:
             findings = await list_differences(embedded)
             await intake.execute("update events set data = $2 where id = $1", event["id"], event["data"])
         assert findings == [
-            ("intake", "stream", stream_version, "it isn't as it was written"),
-            ("expertise", "copy", stream_version, "it isn't what intake wrote"),
-            ("commission", "copy", stream_version, "it isn't what intake wrote"),
-            ("notification", "copy", stream_version, "it isn't what intake wrote"),
+            ("intake", "stream", stream_version, "the event does not match its hash"),
+            ("expertise", "copy", stream_version, "the copy differs from the original in intake"),
+            ("commission", "copy", stream_version, "the copy differs from the original in intake"),
+            ("notification", "copy", stream_version, "the copy differs from the original in intake"),
         ]
         assert await is_clean(embedded)
 
@@ -95,7 +95,9 @@ class TestVerifyDeletedEvent:
         async with connect_as_superuser(embedded, "commission") as commission:
             stream = f"intake:{case.application}"
             await commission.execute("delete from events where stream = $1 and version = 1", stream)
-            assert await list_differences(embedded) == [("commission", "copy", f"{stream}@1", "it hasn't come")]
+            assert await list_differences(embedded) == [
+                ("commission", "copy", f"{stream}@1", "the event has not arrived")
+            ]
             monkeypatch.setattr(delays, "DELAY_THRESHOLD", timedelta(0))
             report = await stuck.stuck(embedded.operator)
             await commission.execute("delete from cursors where name = 'copy:intake'")  # everything is sent again
@@ -117,9 +119,9 @@ class TestVerifyDeletedEvent:
                 await serialize_row(event),
             )
         assert findings == [
-            ("intake", "copy", stream_version, "it is missing here, expertise has it"),
-            ("intake", "copy", stream_version, "it is missing here, commission has it"),
-            ("intake", "copy", stream_version, "it is missing here, notification has it"),
+            ("intake", "copy", stream_version, "the event is missing here, but expertise has it"),
+            ("intake", "copy", stream_version, "the event is missing here, but commission has it"),
+            ("intake", "copy", stream_version, "the event is missing here, but notification has it"),
         ]
         assert await is_clean(embedded)
 
@@ -128,7 +130,7 @@ class TestVerifyReadModels:
     async def test_altered_read_model_row_is_named(self, embedded: InProcessSystem, case: CaseDriver) -> None:
         async with connect_as_superuser(embedded, "notification") as store:
             await store.execute("update views.cabinet set version = version + 1 where subject = $1", case.application)
-        expected = ("notification", "view", f"cabinet/{case.application}", "it isn't what its facts say")
+        expected = ("notification", "view", f"cabinet/{case.application}", "the read model does not match its events")
         assert await list_differences(embedded) == [expected]
         await embedded.operator.command("/api/notification/v1/views/cabinet/rebuild")
         assert await is_clean(embedded)
@@ -153,7 +155,7 @@ class TestVerifyMissingEffect:
                 asleep.setitem(REACTIONS, name, idle)
             case = await embedded.play_acts("register", "check")
             await eventually(lambda: has_handled_case(embedded, case))
-        message = "its reaction has still to write notice.sent, ApplicantNotified"
+        message = "its reaction has not yet written notice.sent, ApplicantNotified"
         unwritten = {("notification", "effect", f"{name}: {message}") for name in CASE_EVENTS}
 
         async def is_named() -> bool:
@@ -179,7 +181,7 @@ class TestVerifyDuplicateEffect:
             await store.execute("update events set tx = '3' where id = $1", notice["id"])
             findings = [d for d in await list_differences(embedded) if d[1] == "effect"]
             await store.execute("update events set tx = $2 where id = $1", notice["id"], notice["tx"])
-        assert findings == [("notification", "effect", notice["cause"], "it was reacted to 2 times")]
+        assert findings == [("notification", "effect", notice["cause"], "the event was reacted to 2 times")]
 
 
 class TestStuckOpenTransaction:

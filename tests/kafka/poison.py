@@ -62,14 +62,20 @@ POISON_KINDS: dict[str, tuple[RecordMutation, str]] = {
     "other content": (set_header("content-type", b"application/avro"), "content-type isn't application/json"),
     "type unknown on the topic": (
         set_header("ce_type", b"reglament.intake.ApplicationRefused.v1"),
-        "ce_type isn't this topic's",
+        "ce_type does not match the topic",
     ),
     "newer version on the old topic": (
         set_header("ce_type", b"reglament.intake.ApplicationAdmitted.v2"),
-        "ce_type isn't this topic's",
+        "ce_type does not match the topic",
     ),
-    "stream of another owner": (set_header("ce_source", b"notification"), "the stream isn't its owner's"),
-    "stream of the receiver": (set_header("ce_source", b"commission"), "the stream isn't its owner's"),
+    "stream of another owner": (
+        set_header("ce_source", b"notification"),
+        "the stream does not belong to the topic's publisher",
+    ),
+    "stream of the receiver": (
+        set_header("ce_source", b"commission"),
+        "the stream does not belong to the topic's publisher",
+    ),
     "key not the subject": (lambda r: r._replace(key=b"other"), "the key isn't the subject"),
     "key null": (lambda r: r._replace(key=None), "the key isn't the subject"),
     "id not a UUID": (set_header("ce_id", b"17"), "ce_id isn't a UUID"),

@@ -345,7 +345,7 @@ class TestKafkaOverTls:
         self, admin: KafkaCluster, brokers: TlsBroker, tmp_path: Path, extra_variables: dict[str, str]
     ) -> None:
         with pytest.raises(
-            RequirementsNotMet, match=r"nobody lets in admin at .* over SASL_\w+; see .*, KAFKA_TLS and KAFKA_CA$"
+            RequirementsNotMet, match=r"cannot log in as admin at .* over SASL_\w+; check .*, KAFKA_TLS and KAFKA_CA$"
         ):
             await topics(build_settings(admin, tmp_path, KAFKA_BOOTSTRAP=f"127.0.0.1:{brokers.tls}", **extra_variables))
 
@@ -373,7 +373,7 @@ class TestMisconfiguredTopics:
     ) -> None:
         settings = build_settings(admin, tmp_path)
         assert (await list_unmet_requirements(settings))["retention of topics"] == (
-            "facts would be lost in CaseClosed; set cleanup.policy=delete, max.message.bytes=540672, retention.ms=-1,"
+            "events would be lost in CaseClosed; set cleanup.policy=delete, max.message.bytes=540672, retention.ms=-1,"
             " or grant the administrator AlterConfigs"
         )
         await topics(settings)
@@ -405,7 +405,7 @@ class TestRestrictedAdministrator:
         assert about_topics.startswith(
             "Kafka, topics: payroll doesn't see more.EditionPublished, more.CalendarPublished,"
         )
-        assert about_rights.startswith("Kafka, rights: more.intake isn't let in by the secret kafka-intake,")
+        assert about_rights.startswith("Kafka, rights: more.intake cannot log in with the secret kafka-intake,")
 
 
 async def _set_topic_config(admin: KafkaCluster, settings: dict[str, str]) -> None:

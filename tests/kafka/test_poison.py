@@ -83,7 +83,7 @@ class TestUndecodableRecord:
         assert len(received_rows) == 20
         assert dead_letter.has_content is False
         assert await load_dead_letter(commission, dead_letter.location, link.cipher) is None
-        with pytest.raises(InvalidRecord, match="its bytes couldn't be read"):
+        with pytest.raises(InvalidRecord, match="the record could not be read"):
             await retry_dead_letter(commission, dead_letter.location, link.cipher)
 
 
@@ -96,7 +96,7 @@ class TestConflictingEvent:
         async with run_loops(link.receive(commission)):
             (dead_letter,) = await wait_for_dead_letters(commission, 1)
             received_rows = await wait_for_copies(commission, 2)
-        assert dead_letter.reason == f"another fact has its place or its id: intake:{UUID(int=7)}@2"
+        assert dead_letter.reason == f"another event has the same stream version or id: intake:{UUID(int=7)}@2"
         assert [row.version for row in received_rows] == [2, 3]
         assert str(received_rows[0].id).encode() == dict(first.headers)["ce_id"]
 
@@ -108,7 +108,7 @@ class TestConflictingEvent:
         async with run_loops(link.receive(commission)):
             (dead_letter,) = await wait_for_dead_letters(commission, 1)
             received_rows = await wait_for_copies(commission, 2)
-        assert dead_letter.reason == f"another fact has its place or its id: intake:{UUID(int=7)}@2"
+        assert dead_letter.reason == f"another event has the same stream version or id: intake:{UUID(int=7)}@2"
         assert [row.version for row in received_rows] == [1, 3]
 
     async def test_in_process_copy_dead_letters_conflicting_event(
@@ -122,7 +122,7 @@ class TestConflictingEvent:
             (dead_letter,) = await wait_for_dead_letters(commission, 1)
             rows = await append_sample_events(intake, TOPIC)
             received_rows = await wait_for_copies(commission, 2)
-        assert dead_letter.reason == f"another fact has its place or its id: intake:{subject_id}@1"
+        assert dead_letter.reason == f"another event has the same stream version or id: intake:{subject_id}@1"
         assert await load_dead_letter(commission, dead_letter.location, cipher) == encode_event("intake", other)
         assert get_comparable_fields(received_rows[1]) == get_comparable_fields(rows[0])
 
@@ -137,7 +137,7 @@ class TestRetryDeadLetter:
             await link.send(record)
             async with run_loops(link.receive(commission)):
                 (dead_letter,) = await wait_for_dead_letters(commission, 1)
-        assert dead_letter.reason == "no fact has this topic"
+        assert dead_letter.reason == "no event type has this topic"
         await retry_dead_letter(commission, dead_letter.location, link.cipher)
         (row,) = await wait_for_copies(commission, 1)
         assert encode_event("intake", row) == record
@@ -153,7 +153,7 @@ class TestRetryDeadLetter:
         )
         async with run_loops(copy_events_forever(intake, commission, cipher)):
             (dead_letter,) = await wait_for_dead_letters(commission, 1)
-        with pytest.raises(InvalidRecord, match="another fact has its place or its id"):
+        with pytest.raises(InvalidRecord, match="another event has the same stream version or id"):
             await retry_dead_letter(commission, dead_letter.location, cipher)
         await _delete_conflicting_event(commission)
         await retry_dead_letter(commission, dead_letter.location, cipher)

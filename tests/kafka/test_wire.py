@@ -90,7 +90,7 @@ class TestInvalidRecord:
         assert str(refused.value) == reason
 
     def test_record_on_unknown_topic_is_rejected(self) -> None:
-        with pytest.raises(InvalidRecord, match="no fact has this topic"):
+        with pytest.raises(InvalidRecord, match="no event type has this topic"):
             decode_record(build_valid_record()._replace(topic="ApplicationAdmired"), "commission")
 
     def test_unencrypted_personal_field_is_rejected(self) -> None:

@@ -72,7 +72,9 @@ async def check_collation(legacy_database: ScratchDatabase) -> str:
         for requirement in await check_postgres_requirements(legacy_database.postgres, [legacy_database.name])
         if requirement.name == "collation"
     )
-    return next(words for words in ("made with another collation", "sorted by their code points") if words in message)
+    return next(
+        words for words in ("created with another collation", "sorted by their code points") if words in message
+    )
 
 
 async def test_migration_fixes_collation_and_keeps_all_data(
@@ -81,7 +83,7 @@ async def test_migration_fixes_collation_and_keeps_all_data(
     await open_or_renew_loan(store, vault, "abai")
     await append_rows(store, build_foreign_event("abai", 1))
     assert await rebuild_read_model(Projector(LOAN_STREAMS, store, vault)) == 0  # the older release missed the stream
-    assert await check_collation(legacy_database) == "made with another collation"
+    assert await check_collation(legacy_database) == "created with another collation"
     await migrate(legacy_database.owner_dsn, legacy_database.name)
     assert await check_collation(legacy_database) == "sorted by their code points"
     projector = Projector(LOAN_STREAMS, store, vault)

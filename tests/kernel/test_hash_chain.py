@@ -15,7 +15,7 @@ from shared.kernel.store.hash_chain import compute_event_hash
 from shared.kernel.store.vault import Vault
 from tests.kernel.samples import CLERK, begin_loan_work, build_row, open_loan, renew_loan
 
-ALTERED_MESSAGE = "it isn't as it was written"
+ALTERED_MESSAGE = "the event does not match its hash"
 COLUMN_CHANGES = [
     ("id", "gen_random_uuid()"),
     ("subject", "'another'"),
@@ -64,7 +64,7 @@ class TestHashChainVerification:
         await store_twice_renewed_loan(store, vault)
         cut = "delete from events where (stream, version) = ('loan:abai', 2)"
         assert list_problems(await tamper_and_read(store, postgres, cut)) == [
-            ("loan:abai@3", "it comes after version 1")
+            ("loan:abai@3", "versions are missing after version 1")
         ]
 
     async def test_swapped_event_data_is_detected(

@@ -37,55 +37,55 @@ IMPOSSIBLE_CHANGES: list[tuple[str, Change, str, str]] = [
         "an outcome that no case has",
         lambda c: c["expect"].update(outcome="granted"),
         "expect.outcome",
-        "no such case ends granted; write refused or contract",
+        "this case cannot have the outcome granted; write refused or contract",
     ),
     (
         "an action left out",
         lambda c: c["expect"]["actions"].pop(1),
         "expect.actions",
-        "check is missing: the acts complete it",
+        "check is missing, although the script completes it",
     ),
     (
         "an action that nobody does",
         lambda c: c["acts"].pop(8),
         "expect.actions.6.code",
-        "notice can't be complete: nobody does notify",
+        "notice can't be complete: no scripted action does notify",
     ),
     (
         "a step left out",
         lambda c: c["acts"].pop(1),
         "acts.1.do",
-        "convene waits for check.admitted, and nobody does check before",
+        "convene waits for check.admitted, but no earlier action does check",
     ),
     (
         "more votes than members",
         lambda c: c["acts"][4].update(in_favour=40),
         "acts.4.in_favour",
-        "4 members can vote: the body of a demonstration has 5, absent are 1",
+        "4 members can vote: the demo body has 5, with 1 absent",
     ),
     (
         "more votes than are present",
         lambda c: c["acts"][4].update(in_favour=4),
         "acts.4.in_favour",
-        "4 members can vote: the body of a demonstration has 5, absent are 1",
+        "4 members can vote: the demo body has 5, with 1 absent",
     ),
     (
         "more absent than members",
         lambda c: c["acts"][3].update(absent=6),
         "acts.3.absent",
-        "the body of a demonstration has 5 members",
+        "the demo body has 5 members",
     ),
     (
         "a sitting in the past",
         lambda c: c["acts"][2].update(sitting="2019-11-20 10:00"),
         "acts.2.sitting",
-        "a sitting is convened for a later instant than 2019-11-27 11:00",
+        "the sitting must be later than 2019-11-27 11:00",
     ),
     (
         "time that goes back",
         lambda c: c["acts"][2].update(at="2019-11-26 11:00"),
         "acts.2.at",
-        "2019-11-26 11:00 is before 2019-11-26 15:00, when the act above is done",
+        "2019-11-26 11:00 is before 2019-11-26 15:00, the time of the previous action",
     ),
     (
         "a receipt after its registration",
@@ -97,7 +97,7 @@ IMPOSSIBLE_CHANGES: list[tuple[str, Change, str, str]] = [
         "a refused check and a sitting all the same",
         lambda c: c["acts"][1].update(outcome="refused", ground="incomplete-package"),
         "acts.2.do",
-        "convene waits for check.admitted, but that ends refused",
+        "convene waits for check.admitted, but its outcome is refused",
     ),
 ]
 
@@ -118,7 +118,9 @@ class TestWorkedCaseWithCall:
             "shymkent-2019", "refused", lambda c: c["acts"][0].update(receipt="2019-11-04 08:50")
         )
         assert location == "acts.0.receipt"
-        assert message.startswith("applications are taken in a call alone: 2019-11-04 09:00:00 – 2019-11-15 18:00:00,")
+        assert message.startswith(
+            "applications are accepted only during a call: 2019-11-04 09:00:00 – 2019-11-15 18:00:00,"
+        )
 
 
 class TestAWithdrawnCase:
@@ -126,14 +128,14 @@ class TestAWithdrawnCase:
         case_faults = faults_after_change(
             "karaganda-2019", "withdrawn", lambda c: c["expect"].update(outcome="contract")
         )
-        assert case_faults == [("expect.outcome", "no such case ends contract; write withdrawn")]
+        assert case_faults == [("expect.outcome", "this case cannot have the outcome contract; write withdrawn")]
 
 
 def test_case_that_starts_before_the_act_is_in_force_is_reported() -> None:
     case_data = yaml.safe_load((BUILT_IN_ACTS_DIR / "karaganda-2019/cases" / IDEAS / "refused.yaml").read_text())
     later = InForce(since=date(2020, 1, 1), until=date(2021, 1, 1))
     [fault] = find_faults(WorkedCase.model_validate(case_data), load_ideas_procedure("karaganda-2019"), later)
-    assert fault.message == "the act isn't in force on 2019-11-25, but from 2020-01-01 until 2021-01-01"
+    assert fault.message == "the act isn't in force on 2019-11-25; it applies from 2020-01-01 until 2021-01-01"
 
 
 def test_skipped_step_does_not_need_to_be_performed() -> None:

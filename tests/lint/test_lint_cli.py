@@ -82,7 +82,7 @@ class TestLintOfAFolder:
         replace_in_file(act_copy / "act.yaml", 'paragraph: "annex 2 §5", items: 5', 'paragraph: "annex 2 §5", items: 6')
         result = run_cli("lint", act_copy, "--coverage")
         assert result.exit_code == 1
-        assert "sub-items without a fact: annex 2 §5.6" in result.stdout
+        assert "sub-items without data: annex 2 §5.6" in result.stdout
 
     def test_citation_of_a_missing_paragraph_exits_1(self, act_copy: Path) -> None:
         replace_in_file(act_copy / "infrastructure.yaml", 'paragraph: "annex 2 §5.3"', 'paragraph: "annex 2 §5.9"')
@@ -235,7 +235,7 @@ class TestLintOfAFolder:
 
 class TestLintOfWorkedCases:
     BREAKING_EDITS = (
-        ("do: check,", "do: ceck,", "acts.1.do: nothing is called ceck; known: register, assign, check"),
+        ("do: check,", "do: ceck,", "acts.1.do: unknown action ceck; known: register, assign, check"),
         ("do: check,", "do: assign,", "acts.1.do: no action of this procedure has a step of the kind assign"),
         ("do: register,", "do: check,", "acts.0.do: a case begins with register"),
         (
@@ -248,7 +248,7 @@ class TestLintOfWorkedCases:
         (
             'at: "2019-11-27 17:00"',
             'at: "27 November"',
-            'acts.1.at: write day and hour as "2019-11-25 10:00"',
+            'acts.1.at: write the date and time as "2019-11-25 10:00"',
         ),
         ('at: "2019-11-27 17:00"', 'at: "2019-11-27T17:00Z"', "acts.1.at: write the local time"),
         ("acts:", "deeds:", "deeds: Extra inputs are not permitted: unknown key"),
@@ -285,7 +285,7 @@ class TestLintOfWorkedCases:
             '{do: notify, stated: "2019-12-06 11:00", ',
         )
         assert (
-            "only these are entered later here: check, draw-protocol, approve-protocol"
+            "only these actions can be backdated: check, draw-protocol, approve-protocol"
             in run_cli("lint", act_copy).stderr
         )
 

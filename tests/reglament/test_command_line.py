@@ -59,7 +59,7 @@ def test_invalid_choice_error_lists_the_valid_choices(words: tuple[str, ...], ex
     ("variables", "expected"),
     [
         ({}, ("✗ PostgreSQL, installation", "`reglament run` makes one")),
-        ({"KAFKA_BOOTSTRAP": "127.0.0.1:{closed}"}, ("✗ Kafka, secrets", "`reglament secrets` writes")),
+        ({"KAFKA_BOOTSTRAP": "127.0.0.1:{closed}"}, ("✗ Kafka, secrets", "`reglament secrets` creates")),
         ({"POSTGRES_HOST": "127.0.0.1", "POSTGRES_PORT": "abc"}, ("POSTGRES_PORT: write a whole number",)),
     ],
 )

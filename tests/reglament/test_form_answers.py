@@ -42,4 +42,4 @@ def test_lint_names_the_question_that_needs_an_example():
     project = procedure.form.project | {"properties": schema, "required": ["title", "amount", "plot"]}
     other = procedure.model_copy(update={"form": procedure.form.model_copy(update={"project": project})})
     [fault] = find_faults(worked, other)
-    assert "knows no answer to plot" in fault.message
+    assert "has no answer to plot" in fault.message

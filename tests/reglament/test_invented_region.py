@@ -120,5 +120,5 @@ class TestFictionalRegion:
 
     def test_demo_of_a_portal_case_tells_the_user_to_add_the_channel(self, act_folder: Path) -> None:
         result = run_reglament(act_folder, "demo", "--case", "portal-granted")
-        expected = "the case portal-granted goes by the channel portal: add --channel portal\n"
+        expected = "the case portal-granted uses the channel portal: add --channel portal\n"
         assert (result.returncode, result.stderr) == (2, expected)

@@ -42,5 +42,10 @@ class TestEventsInTransit:
     async def test_verify_reports_a_lost_event_but_not_a_delayed_one(self, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(verify, "AGAIN", 0.01)
         report = await Verification(FakeServices(), lambda _: None, patience=0.05).run()
-        expected = {"service": "commission", "check": "copy", "subject": "intake:a@1", "what": "it hasn't come"}
+        expected = {
+            "service": "commission",
+            "check": "copy",
+            "subject": "intake:a@1",
+            "what": "the event has not arrived",
+        }
         assert report["differences"] == [expected]

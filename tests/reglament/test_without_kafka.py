@@ -15,6 +15,6 @@ async def test_startup_error_names_the_unreachable_kafka_address(tmp_path, monke
     with EmbeddedPostgres(tmp_path) as postgres:
         address = f"127.0.0.1:{closed_port}"
         system = EmbeddedSystem(Home.open(tmp_path, demonstration=True), postgres, cluster.KafkaCluster(address))
-        with pytest.raises(KafkaUnavailable, match=f"Kafka at {address} doesn't get ready"):
+        with pytest.raises(KafkaUnavailable, match=f"Kafka at {address} did not become ready"):
             await system.start()
         await system.stop()

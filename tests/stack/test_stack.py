@@ -126,7 +126,7 @@ class TestRunningStack:
             text=True,
             timeout=TIMEOUT_SECONDS,
         )
-        assert "✓ Kafka, rights: services may do their work" in completed.stdout
+        assert "✓ Kafka, rights: every service has the rights that it needs" in completed.stdout
         assert "✗ Kafka" not in completed.stdout
 
     def test_another_start_on_the_same_home_is_refused(self, stack: StackProcess) -> None:

@@ -42,6 +42,6 @@ def format_coverage(text: ProcedureText, report: LintReport) -> Iterator[str]:
     for item in list_sub_item_coverage(text):
         yield f"  {item.about}  {item.paragraph}  {', '.join(item.entries) or 'MISSING'}"
     missing = [item.paragraph for item in list_sub_item_coverage(text) if not item.entries]
-    yield f"  sub-items without a fact: {', '.join(missing) or 'none'}"
-    yield f"  facts at no paragraph of the act: {', '.join(f'{f} ({p})' for f, p in find_invalid_citations(text)) or 'none'}"
+    yield f"  sub-items without data: {', '.join(missing) or 'none'}"
+    yield f"  data citing a paragraph that the act lacks: {', '.join(f'{f} ({p})' for f, p in find_invalid_citations(text)) or 'none'}"
     yield f"  undeclared contradictions: {', '.join(f.key for f in report.undeclared) or 'none'}"

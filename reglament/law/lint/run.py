@@ -60,7 +60,9 @@ def lint(folder: Path | None, show_coverage: bool, as_json: bool) -> int:
             f"{code}: {event} is at {paragraph}, which the act doesn't have" for code, event, paragraph in bad_citations
         )
         print_lines([*late, *formatting.format_unreviewed_notes(unreviewed_notes)])
-        typer.echo("".join(f"beside the acts at hand: {told}\n" for told in conflicts), err=True, nl=False)
+        typer.echo(
+            "".join(f"conflict with the installed acts: {conflict}\n" for conflict in conflicts), err=True, nl=False
+        )
     return EXIT_UNDECLARED if undeclared or bad_citations or unreviewed_notes else 0
 
 

@@ -15,4 +15,4 @@ class Wrong:
 
     check: Annotated[str, Field(examples=["stream"])]
     subject: Annotated[str, Field(examples=["intake:0f8fad5b-d9cb-469f-a165-70867728950e@3"])]
-    what: Annotated[str, Field(examples=["it isn't as it was written"])]
+    what: Annotated[str, Field(examples=["the event does not match its hash"])]

@@ -35,7 +35,7 @@ async def find_duplicate_effects(store: EventStore) -> list[Wrong]:
         await connection.execute(DISABLE_TRANSACTION_TIMEOUT_SQL)
         await connection.execute(ALLOW_SEQSCAN_SQL)
         rows = await connection.fetch(SELECT_DUPLICATE_EFFECTS_SQL, timeout=CHECK_TIMEOUT_SECONDS)
-    return [Wrong("effect", r["cause"], f"it was reacted to {r['times']} times") for r in rows]
+    return [Wrong("effect", r["cause"], f"the event was reacted to {r['times']} times") for r in rows]
 
 
 async def find_missing_effects(node: Node, after: str, limit: int) -> tuple[list[Wrong], str | None]:
@@ -52,7 +52,7 @@ async def find_missing_effects(node: Node, after: str, limit: int) -> tuple[list
     )
     last = subjects[-1] if len(subjects) == limit else None
     if subjects and not await wait_until_caught_up(node.store, reactor):
-        return [Wrong("effect", reactor, "it is behind its log")], None
+        return [Wrong("effect", reactor, "the subscription lags behind the event store")], None
     held_subjects = {
         h.subject for h in await held_events.list_held(node.store, include_deferred=True) if h.subscription == reactor
     }
@@ -107,7 +107,7 @@ async def _describe_pending_effect(node: Node, store: EventStore, row: EventRow)
     except Exception as error:
         return f"its reaction fails: {held_events.describe_error(error)}"
     return (
-        f"its reaction has still to write {', '.join(r.type for r in work.pending_rows)}" if work.pending_rows else ""
+        f"its reaction has not yet written {', '.join(r.type for r in work.pending_rows)}" if work.pending_rows else ""
     )
 
 

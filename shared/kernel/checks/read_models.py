@@ -37,7 +37,7 @@ async def check_read_model(projector: Projector, after: str, limit: int) -> tupl
             break
         await asyncio.sleep(RECHECK_DELAY_SECONDS)  # the projection may only be catching up
         if not await wait_until_caught_up(projector.store, view, projector.projection.event_filter):
-            return [Wrong("view", view, "it is behind its log")], None
+            return [Wrong("view", view, "the subscription lags behind the event store")], None
         differences = await _find_differences(projector, sorted(differences))
     return [Wrong("view", f"{view}/{subject}", message) for subject, message in sorted(differences.items())], last
 
@@ -50,8 +50,10 @@ async def _find_differences(projector: Projector, subjects: Sequence[str]) -> di
     json_rows, holds = await projector.read_and_fold(subjects)
     query = SELECT_DIFFERING_SUBJECTS_SQL.format(view=projector.projection.name)
     differing_rows = await projector.store.pool.fetch(query, f"[{','.join(json_rows)}]", list(subjects))
-    failed = {h.subject: f"it can't be folded: {h.error}" for h in holds if h.error}
+    failed = {h.subject: f"the projection fails: {h.error}" for h in holds if h.error}
     held_subjects = {h.subject for h in holds}
     return {
-        r["subject"]: "it isn't what its facts say" for r in differing_rows if r["subject"] not in held_subjects
+        r["subject"]: "the read model does not match its events"
+        for r in differing_rows
+        if r["subject"] not in held_subjects
     } | failed

@@ -55,11 +55,11 @@ def find_stream_problems(rows: Iterable[EventRow], last: ChainLink | None = None
 def _describe_problems(row: EventRow, before: ChainLink) -> Iterator[str]:
     follows = row.version == before.version + 1
     if not follows and row.origin is None:
-        yield f"it comes after version {before.version}"
+        yield f"versions are missing after version {before.version}"
     if follows and not _has_valid_hash(row, before.hash):
-        yield "it isn't as it was written"
+        yield "the event does not match its hash"
     if row.origin is None and row.global_position <= GlobalPosition(before.tx, before.position):
-        yield "it stands before an earlier version in the log"
+        yield "the event is stored before an earlier version of its stream"
 
 
 def _has_valid_hash(row: EventRow, previous_hash: str) -> bool:

@@ -55,7 +55,7 @@ def _serialize_rows(rows: Sequence[dict[str, Any]]) -> JsonRows:
     """Serialise rows to JSON. Raises ValueError if a text contains NUL, which PostgreSQL cannot store."""
     json_rows = [to_json(row, fallback=str).decode() for row in rows]
     if any(ESCAPED_NUL in text and ESCAPED_NUL in text.replace("\\\\", "") for text in json_rows):
-        raise ValueError("a text with NUL can't be kept")
+        raise ValueError("a text with NUL cannot be stored")
     return json_rows
 
 

@@ -58,5 +58,5 @@ class DemonstrationClock:
         Raises ValueError if `moment` has no UTC offset.
         """
         if moment.tzinfo is None:
-            raise ValueError(f"the moment {moment.isoformat()} has no offset; state it")
+            raise ValueError(f"the time {moment.isoformat()} has no offset; add one")
         await self.pool.execute(self.UPDATE_OFFSET_SQL, moment - datetime.now(UTC))

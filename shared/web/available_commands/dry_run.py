@@ -46,7 +46,7 @@ async def dry_run_command(
     except (DryRunSucceeded, Refused) as result:
         return result
     except RequestValidationError as error:
-        raise ValueError(f"the example of {offer.name} isn't what its route takes: {error}") from error
+        raise ValueError(f"the example of {offer.name} is not valid for its route: {error}") from error
     raise ValueError(f"{offer.name} does not support dry runs")
 
 
