@@ -124,8 +124,9 @@ async def _wait_for_connection_change(admin: AIOKafkaAdminClient) -> None:
 
 
 async def create_topics(cluster: KafkaCluster, *, partitions: int = 1, replication: int = 1) -> None:
-    """Create the missing topics. Existing topics stay unchanged, because repartitioning would break the order of
-    events.
+    """Create the missing topics.
+
+    Existing topics stay unchanged, because repartitioning would break the order of events.
 
     Events are kept forever, watermarks for one hour. A service's workers share its topics, so one partition per topic
     is enough; each extra partition costs every consumer. Raises aiokafka's KafkaError.

@@ -30,8 +30,9 @@ MAX_BATCH_BYTES = 512 * 1024
 async def run_relay(
     store: EventStore, cluster: KafkaCluster, *, ack_timeout_seconds: float = ACK_TIMEOUT_SECONDS
 ) -> None:
-    """Send events until cancelled. After any error, restart from the checkpoint with a new producer, as the old one may
-    be stuck.
+    """Send this service's integration events to Kafka until cancelled.
+
+    After any error, restart from the checkpoint with a new producer, as the old one may be stuck.
 
     If the acknowledgements do not arrive within `ack_timeout_seconds`, the outcome is unknown. The events are then sent
     again, and receivers ignore duplicates.

@@ -91,8 +91,9 @@ class CommandRequest:
 
 
 def command_from(*roles: Role) -> Any:
-    """Return the dependency of a command route for these roles: `Annotated[CommandRequest,
-    command_from(Role.SECRETARY)]`.
+    """Return the dependency of a command route for these roles.
+
+    Use it as `Annotated[CommandRequest, command_from(Role.SECRETARY)]`.
     """
 
     async def build_command_request(

@@ -15,7 +15,7 @@ INITDB_ARGS = "--locale=C --locale-provider=builtin --builtin-locale=C.UTF-8 --e
 
 @dataclass(frozen=True)
 class ContainerPostgres:
-    """The address of a PostgreSQL container. Implements the `Databases` protocol, as EmbeddedPostgres does."""
+    """The address of a PostgreSQL container. Implements the `PostgresCluster` protocol, as EmbeddedPostgres does."""
 
     port: int
     prefix: str = ""

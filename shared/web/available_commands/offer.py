@@ -15,21 +15,22 @@ APPLICANT_ROLES = (Role.APPLICANT, Role.REPRESENTATIVE)
 class Offer:
     """A candidate command for one resource. A dry run decides whether the caller sees it.
 
-    `name` identifies the command for translations and frontends. `about` holds the parameters of the route's path.
+    `name` identifies the command for translations and frontends. `path_params` holds the parameters of the route's
+    path.
 
-    `given` presets the fields that have only one valid value, so the user is not asked for them. `choices` maps a field
-    to its options, as {value: title} or as the URL of a list. `schema` describes fields that the route does not fully
-    define, such as a procedure's data. These are required, except for a group whose `required` is []. `example` gives
-    values for the dry run where the minimal ones might be refused.
+    `preset_fields` presets the fields that have only one valid value, so the user is not asked for them. `choices` maps
+    a field to its options, as {value: title} or as the URL of a list. `schema` describes fields that the route does not
+    fully define, such as a procedure's data. These are required, except for a group whose `required` is []. `example`
+    gives values for the dry run where the minimal ones might be refused.
 
-    `kind` is the kind of step that the command performs. `step` gives that step directly when no case has it. `item`
-    says which item the command is for when several have it, such as the applications before a body, or seats.
+    `step_kind` is the kind of step that the command performs. `step` gives that step directly when no case has it.
+    `item` says which item the command is for when several have it, such as the applications before a body, or seats.
 
-    `says` holds the values that the user agrees to, by field, shown before submitting. `papers` lists the documents to
-    sign, as (kind, URL) pairs.
+    `summary_values` holds the values that the user agrees to, by field, shown before submitting. `documents_to_sign`
+    lists the documents to sign, as (kind, URL) pairs.
 
-    If `explained` is set, a refused command is shown with the reason. Otherwise it is hidden, unless time or other
-    people will make it possible.
+    If `explain_any_refusal` is set, a refused command is shown with the reason. Otherwise it is hidden, unless time or
+    other people will make it possible.
     """
 
     name: str
