@@ -1,5 +1,6 @@
 """Lists an application's printable documents in the commission service, and finds documents by verification code."""
 
+from collections.abc import Iterator
 from contextlib import suppress
 from typing import Annotated
 from uuid import UUID
@@ -22,6 +23,7 @@ from services.commission.result.api import build_result_paper
 from services.commission.sitting.access import load_sitting_for_reader
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.protocol_api import build_sitting_paper
+from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationDetermined, ProtocolDrawn
@@ -38,6 +40,8 @@ from shared.web.documents import PaperListed, build_document_link
 from shared.web.documents_by_code import DocumentFinder, NeverCompleted, NotCompleteYet, load_case_anonymously
 from shared.web.language import RequestLanguage
 
+KindAndUrl = tuple[str, str]
+
 router = APIRouter(prefix=PREFIX, tags=["papers"])
 
 
@@ -49,46 +53,71 @@ async def list_printable_documents(
 ) -> list[PaperListed]:
     work = await begin_read_work(request, caller)
     case = await load_case(work, application)
-    is_applicant, documents = can_act_for_applicant(case, caller.account, work.now), list[PaperListed]()
-    if drawn := case.get_latest_event(ProtocolDrawn):
+    is_applicant = can_act_for_applicant(case, caller.account, work.now)
+    kinds_and_urls = [
+        *await _list_protocol_documents(work, case, caller),
+        *await _list_contract_documents(work, case, caller, is_applicant),
+        *_iter_determination_documents(case, caller, is_applicant),
+        *await _list_result_documents(work, case, caller, is_applicant),
+    ]
+    return [build_document_link(kind, url, language) for kind, url in kinds_and_urls]
+
+
+async def _list_protocol_documents(work: UnitOfWork, case: Case, caller: Caller) -> list[KindAndUrl]:
+    """Return the protocol and this application's annex, if they exist and the caller may read the sitting."""
+    if drafted := case.get_latest_event(ProtocolDrawn):
         with suppress(Refused):
-            sitting, _ = await load_sitting_for_reader(work, drawn.sitting, caller)
+            sitting, _ = await load_sitting_for_reader(work, drafted.sitting, caller)
             if sitting.protocol:
-                at = f"{PREFIX}/sittings/{drawn.sitting}"
-                documents.append(build_document_link("protocol", f"{at}/protocol/paper", language))
-                documents.append(build_document_link("protocol-annex", f"{at}/items/{application}/paper", language))
+                sitting_url = f"{PREFIX}/sittings/{drafted.sitting}"
+                return [
+                    ("protocol", f"{sitting_url}/protocol/paper"),
+                    ("protocol-annex", f"{sitting_url}/items/{case.application}/paper"),
+                ]
+    return []
+
+
+async def _list_contract_documents(
+    work: UnitOfWork, case: Case, caller: Caller, is_applicant: bool
+) -> list[KindAndUrl]:
+    """Return the contract, if it exists and the caller may read it. The applicant sees it once signing has opened."""
     contract_visible = (
         case.progress.get_open_step(SIGN_CONTRACT_STEP)
         or case.progress.get_completion(SIGN_CONTRACT_STEP)
         or case.progress.ended
     )
-    if (not is_applicant or contract_visible) and await work.find(Contract, contract_stream_id(application)):
+    if (not is_applicant or contract_visible) and await work.find(Contract, contract_stream_id(case.application)):
         with suppress(Refused):
             if not is_applicant:
                 require_provider_official(caller, case.registered.provider, *SIGNING_OFFICIAL_ROLES)
-            documents.append(build_document_link("contract", f"{PREFIX}/contracts/{application}/paper", language))
-    if (determination := case.get_latest_event(ApplicationDetermined)) and (
-        not is_applicant or is_visible_to_applicant(case)
-    ):
-        with suppress(Refused):
-            if not is_applicant:
-                require_involved_official(case, caller)
-            kind = "refusal" if determination.ground else "decision"
-            documents.append(build_document_link(kind, f"{PREFIX}/determinations/{application}/paper", language))
-            if case.get_latest_event(ListPaid) and not is_applicant:
-                require_provider_official(caller, case.registered.provider, *PROVIDER_ROLES)
-                documents.append(
-                    build_document_link("pay-list", f"{PREFIX}/lists/{application}/pay-list.xlsx", language)
-                )
+            return [("contract", f"{PREFIX}/contracts/{case.application}/paper")]
+    return []
+
+
+def _iter_determination_documents(case: Case, caller: Caller, is_applicant: bool) -> Iterator[KindAndUrl]:
+    """Yield the decision or refusal, if the caller may read it. The provider's officials also get the pay list."""
+    determination = case.get_latest_event(ApplicationDetermined)
+    if determination is None or (is_applicant and not is_visible_to_applicant(case)):
+        return
+    with suppress(Refused):
+        if not is_applicant:
+            require_involved_official(case, caller)
+        kind = "refusal" if determination.ground else "decision"
+        yield kind, f"{PREFIX}/determinations/{case.application}/paper"
+        if case.get_latest_event(ListPaid) and not is_applicant:
+            require_provider_official(caller, case.registered.provider, *PROVIDER_ROLES)
+            yield "pay-list", f"{PREFIX}/lists/{case.application}/pay-list.xlsx"
+
+
+async def _list_result_documents(work: UnitOfWork, case: Case, caller: Caller, is_applicant: bool) -> list[KindAndUrl]:
+    """Return the result documents that the caller may read. The applicant sees them once they are issued."""
     with suppress(Refused):
         if not is_applicant:
             await require_result_access(work, caller, case)
-        result = await load_result(work, application)
+        result = await load_result(work, case.application)
         kinds = result.digests if result.channel or not is_applicant else ()
-        documents += [
-            build_document_link(kind, f"{PREFIX}/results/{application}/papers/{kind}", language) for kind in kinds
-        ]
-    return documents
+        return [(kind, f"{PREFIX}/results/{case.application}/papers/{kind}") for kind in kinds]
+    return []
 
 
 async def _contract_by_code(request: Request, work: UnitOfWork, _: int | None, application: str) -> PdfDocument:
@@ -102,10 +131,12 @@ async def _contract_by_code(request: Request, work: UnitOfWork, _: int | None, a
 
 
 async def _protocol_by_code(
-    request: Request, work: UnitOfWork, drawing: int | None, sitting: str, application: str | None = None
+    request: Request, work: UnitOfWork, version_number: int | None, sitting: str, application: str | None = None
 ) -> PdfDocument:
     loaded_sitting = await work.load(Sitting, Sitting.create_id(UUID(sitting)))
-    require_latest_version(drawing, [loaded_sitting.to_local_date(at) for at in loaded_sitting.protocol_drafted_at])
+    require_latest_version(
+        version_number, [loaded_sitting.to_local_date(at) for at in loaded_sitting.protocol_drafted_at]
+    )
     if not (loaded_sitting.protocol and loaded_sitting.protocol.is_final):
         raise NotCompleteYet
     application_id = (await load_case_anonymously(request, work, application)).application if application else None
@@ -115,22 +146,23 @@ async def _protocol_by_code(
 
 
 async def _result_by_code(
-    request: Request, work: UnitOfWork, drawing: int | None, application: str, paper: str
+    request: Request, work: UnitOfWork, version_number: int | None, application: str, paper: str
 ) -> PdfDocument:
     case = await load_case_anonymously(request, work, application)
     result = await load_result(work, case.application)
-    require_latest_version(drawing, [case.calendar.local_date(at) for at in result.prepared_at])
+    require_latest_version(version_number, [case.calendar.local_date(at) for at in result.prepared_at])
     if not result.channel:
         raise NotCompleteYet
     return await build_result_paper(request, work, case, result, paper)
 
 
 async def _determination_by_code(
-    request: Request, work: UnitOfWork, drawing: int | None, application: str
+    request: Request, work: UnitOfWork, version_number: int | None, application: str
 ) -> PdfDocument:
     case = await load_case_anonymously(request, work, application)
     require_latest_version(
-        drawing, [case.calendar.local_date(determination.happened_at) for determination in list_determinations(case)]
+        version_number,
+        [case.calendar.local_date(determination.happened_at) for determination in list_determinations(case)],
     )
     if not is_visible_to_applicant(case):
         raise NotCompleteYet

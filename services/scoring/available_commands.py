@@ -76,14 +76,14 @@ def list_evaluation_commands(
     `own_bins` are the organisations of a reporter, or None for all.
     """
     path_params = {"evaluation": evaluation.evaluation}
-    steps = [*_list_review_commands(evaluation, edition, language)]
+    stage_commands = [*_list_review_commands(evaluation, edition, language)]
     # Skip these once the sheet is sent: none is possible, and a dry run of the computation counts everything.
     if evaluation.stage is not Stage.SENT:
-        steps = [*_list_commands_before_sending(evaluation, edition, own_bins, now, language), *steps]
-    for stop in build_stage_progress(evaluation, now, language):
-        if stop.state == "now":
-            step = StepShown(title=stop.title, paragraph=None, due=stop.due, because=[], by_outcome=[])
-            yield from (replace(offer, step=step) for offer in steps)
+        stage_commands = [*_list_commands_before_sending(evaluation, edition, own_bins, now, language), *stage_commands]
+    for stage in build_stage_progress(evaluation, now, language):
+        if stage.state == "now":
+            step = StepShown(title=stage.title, paragraph=None, due=stage.due, because=[], by_outcome=[])
+            yield from (replace(offer, step=step) for offer in stage_commands)
     yield Offer("take-up-again", api.reopen_evaluation, path_params)
     yield Offer("give-up-file", api.abandon, path_params)
 
@@ -103,33 +103,37 @@ def _list_commands_before_sending(
     yield Offer("send-sheet", api.send, path_params)
 
 
-def _list_review_commands(evaluation: Evaluation, edition: ScaleEdition, language: Language) -> Iterator[Offer]:
-    """Yield the commands for answering objections, approving, agreeing and objecting."""
+def _list_answer_commands(evaluation: Evaluation, language: Language) -> Iterator[Offer]:
+    """Yield a command for each objection that has no answer yet."""
     path_params = {"evaluation": evaluation.evaluation}
-    for item in evaluation.objections:
-        if item.answer is None:
-            objection_params = path_params | {"number": item.number}
+    for objection in evaluation.objections:
+        if objection.answer is None:
+            objection_params = path_params | {"number": objection.number}
             details = {
-                "ground": item.title,
-                "row": item.row,
-                "organisation": item.organisation,
-                "objection": item.words,
+                "ground": objection.title,
+                "row": objection.row,
+                "organisation": objection.organisation,
+                "objection": objection.words,
             }
             labels = {name: value for name, value in details.items() if value}
             yield Offer(
                 "answer-objection",
                 api.answer,
                 objection_params,
-                item=str(item.number),
+                item=str(objection.number),
                 summary_values=labels,
                 schema=_build_ruling_schema(language),
             )
+
+
+def _list_review_commands(evaluation: Evaluation, edition: ScaleEdition, language: Language) -> Iterator[Offer]:
+    """Yield the commands for answering objections, approving, agreeing and objecting."""
+    yield from _list_answer_commands(evaluation, language)
     if evaluation.stage is not Stage.SENT:
         return
-    sheet_to_sign, sheet = (
-        evaluation.signed_sheet,
-        f"{API_PREFIX}/evaluations/{evaluation.evaluation}/sheet.pdf?lang={language}",
-    )
+    path_params = {"evaluation": evaluation.evaluation}
+    sheet_to_sign = evaluation.signed_sheet
+    sheet_url = f"{API_PREFIX}/evaluations/{evaluation.evaluation}/sheet.pdf?lang={language}"
     yield Offer(
         "approve-sheet",
         api.approve,
@@ -139,7 +143,7 @@ def _list_review_commands(evaluation: Evaluation, edition: ScaleEdition, languag
             "points": f"{sheet_to_sign.figures.total} / {sheet_to_sign.figures.max}",
             "organisations": sheet_to_sign.figures.organisations,
         },
-        documents_to_sign=[("evaluation-sheet", sheet)],
+        documents_to_sign=[("evaluation-sheet", sheet_url)],
     )
     yield Offer("agree-to-sheet", api.agree, path_params)
     rows = {row.number: f"{row.number}. {getattr(row.title, language)}" for row in edition.rows(evaluation.part)}

@@ -10,7 +10,7 @@ from uuid import UUID
 
 from services.commission.entitlement.calculation import calculate_benefit
 from services.commission.entitlement.handlers import release_in_budget, reserve_in_budget
-from services.commission.entitlement.recipient import ListMembership
+from services.commission.entitlement.recipient import ListMembership, Recipient
 from services.commission.entitlement.updates import load_recipients
 from services.commission.people.domain import GrantedPart
 from services.commission.people.refusals import NobodyLeft
@@ -51,7 +51,7 @@ async def when_a_part_is_granted_then_grant_the_next(work: UnitOfWork, row: Even
 
 
 async def _grant_part(work: UnitOfWork, application: UUID, part: int, granted_so_far: int) -> None:
-    """Grant one part of a list. Raises Waiting until that part and all other events about the list have arrived."""
+    """Grant one part of a list. Raises DependencyMissing until that part and all other events about the list have arrived."""
     case = await load_case(work, application)
     determined, gives = case.get_latest_event(ApplicationDetermined), case.procedure.gives
     if determined is None or determined.gives is None or gives is None or part > _count_parts(case, determined.gives):
@@ -59,45 +59,54 @@ async def _grant_part(work: UnitOfWork, application: UUID, part: int, granted_so
     if await work.find(GrantedPart, GrantedPart.create_id(application, part)):
         return
     people, day, registered = await _load_part_people(work, case, part), get_list_day(case), case.registered
-    recipients_by_mark = await load_recipients(
-        work, registered.provider, [listed_person.mark for listed_person in people]
+    recipients_by_mark = await load_recipients(work, registered.provider, [listed.mark for listed in people])
+    duplicates = _find_duplicates(people, recipients_by_mark, case.procedure.code, day) if gives.once_a_year else {}
+    granted = {listed.person: recipients_by_mark[listed.mark] for listed in people if listed.person not in duplicates}
+    if duplicates:
+        await release_in_budget(work, case, gives, Decimal(determined.gives.sum) * len(duplicates), day.year)
+    total_granted = granted_so_far + len(granted)
+    work.save(
+        GrantedPart(
+            application,
+            part,
+            registered.number,
+            day,
+            determined.gives,
+            tuple(granted),
+            duplicates,
+            total_granted,
+            work.now,
+        )
     )
-    other_lists = {
-        listed_person.person: recipients_by_mark[listed_person.mark].find_list_membership(case.procedure.code, day)
-        for listed_person in people
-    }
-    doubled = {person: other.number for person, other in other_lists.items() if other and gives.once_a_year}
-    granted = {
-        listed_person.person: recipients_by_mark[listed_person.mark]
-        for listed_person in people
-        if listed_person.person not in doubled
-    }
-    if doubled:
-        await release_in_budget(work, case, gives, Decimal(determined.gives.sum) * len(doubled), day.year)
-    part_fields = (
-        registered.number,
-        day,
-        determined.gives,
-        tuple(granted),
-        doubled,
-        granted_so_far + len(granted),
-        work.now,
-    )
-    work.save(GrantedPart(application, part, *part_fields))
     membership = ListMembership(application, part, registered.number, registered.procedure, day)
     for recipient in granted.values():
-        recipient.add_to_list(membership)
-        work.save(recipient)
-        if recipient.circumstances:
-            await stop_for_circumstances(
-                work, *await load_share(work, membership, recipient.mark), recipient.circumstances
-            )
+        await _add_recipient_to_list(work, recipient, membership)
+
+
+def _find_duplicates(
+    people: list[ListedPerson], recipients_by_mark: dict[str, Recipient], procedure: str, day: date
+) -> dict[UUID, str]:
+    """Return the people who are already on a list for this procedure and day, each with that list's number."""
+    return {
+        listed.person: other_list.number
+        for listed in people
+        if (other_list := recipients_by_mark[listed.mark].find_list_membership(procedure, day))
+    }
+
+
+async def _add_recipient_to_list(work: UnitOfWork, recipient: Recipient, membership: ListMembership) -> None:
+    """Record the recipient's membership of the list, and stop the new share if a recorded circumstance applies."""
+    recipient.add_to_list(membership)
+    work.save(recipient)
+    if recipient.circumstances:
+        case, share = await load_share(work, membership, recipient.mark)
+        await stop_for_circumstances(work, case, share, recipient.circumstances)
 
 
 def _count_parts(case: Case, benefit: Giving) -> int:
     """Return the number of parts in the list.
 
-    Raises Waiting until the list and all its strike-outs have arrived, so that its size matches the approved one.
+    Raises DependencyMissing until the list and all its strike-outs have arrived, so that its size matches the approved one.
     """
     listed = case.get_latest_event(PeopleProposed)
     if listed is None or listed.people - len(_get_struck_people(case)) != benefit.people:

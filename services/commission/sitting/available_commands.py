@@ -22,11 +22,11 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
         yield from _offer_voting_commands(sitting, item, account)
     if protocol := sitting.protocol:
         path_params, digest = {"sitting": sitting.sitting}, {"digest": protocol.digest}
-        answer, papers = protocol.answers.get(account), list(iter_protocol_documents(sitting))
+        answer, documents = protocol.answers.get(account), list(iter_protocol_documents(sitting))
         if account in protocol.signers and not (answer and answer.signed):
             step = None if answer else "sign-protocol"  # a member recorded as not signing may still sign
             yield Offer(
-                "sign-protocol", protocol_api.sign, path_params, digest, step_kind=step, documents_to_sign=papers
+                "sign-protocol", protocol_api.sign, path_params, digest, step_kind=step, documents_to_sign=documents
             )
         if account == protocol.approver:
             yield Offer(
@@ -35,16 +35,16 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
                 path_params,
                 digest,
                 step_kind="approve-protocol",
-                documents_to_sign=papers,
+                documents_to_sign=documents,
             )
 
 
 def iter_protocol_documents(sitting: Sitting) -> Iterator[tuple[str, str]]:
     """Yield the kind and URL of each document that is signed: the protocol and one annex per application."""
-    at = f"{PREFIX}/sittings/{sitting.sitting}"
-    yield "protocol", f"{at}/protocol/paper"
+    sitting_url = f"{PREFIX}/sittings/{sitting.sitting}"
+    yield "protocol", f"{sitting_url}/protocol/paper"
     for item in sitting.active_items:
-        yield "protocol-annex", f"{at}/items/{item.application}/paper"
+        yield "protocol-annex", f"{sitting_url}/items/{item.application}/paper"
 
 
 def offer_secretary_commands(
@@ -81,13 +81,19 @@ def offer_secretary_commands(
         yield Offer(
             "record-not-signed", protocol_api.record_missing_signature, path_params, choices={"member": unanswered}
         )
+    yield _offer_roll_call_correction(sitting, members, titles)
+
+
+def _offer_roll_call_correction(sitting: Sitting, members: Mapping[str, str], titles: NamesById) -> Offer:
+    """Return the command that corrects the roll call, with a field for new reasons for each decided item."""
+    path_params = {"sitting": sitting.sitting}
     decided = {
         str(i.application): {"title": titles[i.application], **TEXT_SCHEMA}
         for i in sitting.active_items
         if i.vote_count
     }
     reasons = {"reasons": {"type": "object", "properties": decided}} if decided else {}
-    yield Offer(
+    return Offer(
         "correct-roll-call", protocol_api.correct_roll_call, path_params, choices={"present": members}, schema=reasons
     )
 
