@@ -49,7 +49,7 @@ class Settings(BaseModel):
 
     @classmethod
     def from_environment(cls, environment: Mapping[str, str] = os.environ) -> "Settings":
-        """Read the settings from environment variables. Raises Unset if a value is invalid."""
+        """Read the settings from environment variables. Raises ConfigurationError if a value is invalid."""
         return load_settings(cls, environment)
 
     @property
@@ -69,13 +69,13 @@ class Settings(BaseModel):
         return path.read_text().strip() if path.exists() else None
 
     def require_secret(self, name: str) -> str:
-        """Return the content of a secret file. Raises Unset if it is missing."""
+        """Return the content of a secret file. Raises ConfigurationError if it is missing."""
         if (secret := self.find_secret(name)) is None:
             raise ConfigurationError(f"the secret {name} isn't in {self.secrets} (SECRETS)")
         return secret
 
     def dsn(self, database: str, user: str = "postgres") -> str:
-        """Return the connection URL of a database. Raises Unset if a password is missing.
+        """Return the connection URL of a database. Raises ConfigurationError if a password is missing.
 
         Owner roles have no password: the administrator logs in and assumes the role.
         """
@@ -90,7 +90,7 @@ class Settings(BaseModel):
         return f"postgresql://{quote(login, safe='')}:{quote(password, safe='')}@/{name}?{urlencode(query)}"
 
     def kafka_cluster(self, user: str) -> KafkaCluster:
-        """Return the Kafka connection settings for this user. Raises Unset if the password is missing."""
+        """Return the Kafka connection settings for this user. Raises ConfigurationError if the password is missing."""
         name = self.kafka_admin if user == "admin" else self.kafka_prefix + user
         password = self.require_secret(f"kafka-{user}")
         tls = self.kafka_tls or self.kafka_ca is not None

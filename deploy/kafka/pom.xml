@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The jars of one Kafka broker. What a broker on this product's wire never loads is left out: 36 jars, 30 MB. -->
+<!-- The jars of one Kafka broker. Jars that Reglament's broker never loads are excluded: 36 jars, 30 MB. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>reglament</groupId>
@@ -13,7 +13,7 @@
       <artifactId>kafka_2.13</artifactId>
       <version>4.3.1</version>
       <exclusions>
-        <!-- Needed by nothing that a broker does with commons-validator. -->
+        <!-- Dependencies of commons-validator that a broker does not use. -->
         <exclusion><groupId>commons-beanutils</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>commons-digester</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>commons-collections</groupId><artifactId>*</artifactId></exclusion>
@@ -28,7 +28,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- Command-line tools; what they would bring along (Connect, Jetty, Jersey) they don't need. -->
+      <!-- Command-line tools, without the dependencies that they do not use here (Connect, Jetty, Jersey). -->
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-tools</artifactId>
       <version>4.3.1</version>

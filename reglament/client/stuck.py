@@ -60,8 +60,8 @@ def _build_entry(service: str, kind: str, what: str, since: str | None, subject:
 def _describe_deferred_event(service: str, held: dict[str, Any]) -> Entry:
     if held["error"]:
         return _build_entry(service, "parked", f"{held['reader']}: {held['error']}", held["since"], held["subject"])
-    why = f"awaits {', '.join(held['awaits'])}" if held["awaits"] else "is queued behind another event"
-    return _build_entry(service, "waiting", f"{held['reader']} {why}", held["since"], held["subject"])
+    reason = f"awaits {', '.join(held['awaits'])}" if held["awaits"] else "is queued behind another event"
+    return _build_entry(service, "waiting", f"{held['reader']} {reason}", held["since"], held["subject"])
 
 
 def _describe_delay(service: str, late: dict[str, Any]) -> Entry:

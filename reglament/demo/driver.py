@@ -153,9 +153,9 @@ class CaseDriver:
         The default is the procedure's first benefit, in full.
         """
         gives = self.stage.published.edition.procedure.gives
-        what = gives and gives.find_benefit(act.what or gives.what[0].code)
-        most = str(what.max_amount) if what and what.up_to else None
-        return {"what": what.code if what else act.what, "count": act.count or most}
+        benefit = gives and gives.find_benefit(act.what or gives.what[0].code)
+        max_count = str(benefit.max_amount) if benefit and benefit.up_to else None
+        return {"what": benefit.code if benefit else act.what, "count": act.count or max_count}
 
     def find_actor_handle(self, kind: str) -> str:
         """Return the handle of the demo user whose role performs steps of this kind."""

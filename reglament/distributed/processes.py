@@ -48,7 +48,7 @@ MAX_KAFKA_READY_CHECKS = 10
 
 
 def run(main: Callable[[Settings], Coroutine[Any, Any, None]]) -> None:
-    """Run a process's main function until it returns or the process is stopped. Raises Unset for a bad setting."""
+    """Run a process's main function until it returns or the process is stopped. Raises ConfigurationError for a bad setting."""
     configure_logging()
     stop_on_sigterm()
     raise_open_file_limit()
@@ -63,7 +63,7 @@ def run(main: Callable[[Settings], Coroutine[Any, Any, None]]) -> None:
 async def provision(settings: Settings) -> None:
     """Create databases and roles and apply migrations. Run it before the first start and after every upgrade.
 
-    Raises ServersUnfit.
+    Raises RequirementsNotMet.
     """
     enforce_requirements(await check_postgres_requirements(settings, stores.DATABASES))
     roles = [*SERVICES, "demonstration"]
@@ -73,7 +73,7 @@ async def provision(settings: Settings) -> None:
 
 
 async def topics(settings: Settings) -> None:
-    """Create the Kafka topics and access rights, as far as this administrator is allowed to. Raises ServersUnfit."""
+    """Create the Kafka topics and access rights, as far as this administrator is allowed to. Raises RequirementsNotMet."""
     admin, granted = settings.kafka_cluster("admin"), load_agencies()
     passwords = {user: settings.require_secret(f"kafka-{user}") for user in (*SERVICES, *granted)}
     enforce_requirements([await kafka.check_connection(admin, CREATE_TOPICS_TIMEOUT_SECONDS)])
@@ -88,7 +88,7 @@ async def topics(settings: Settings) -> None:
 
 
 async def _wait_for_kafka_grants(admin: KafkaCluster, services: dict[str, KafkaCluster]) -> None:
-    """Wait until all brokers know the new access rights, which reach them one by one. Raises ServersUnfit."""
+    """Wait until all brokers know the new access rights, which reach them one by one. Raises RequirementsNotMet."""
     found = await kafka.check_kafka_requirements(admin, services)
     for _ in range(MAX_KAFKA_READY_CHECKS):
         if all(need.met or not need.to_start for need in found):

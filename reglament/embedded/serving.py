@@ -35,8 +35,8 @@ ServingTask = Callable[[str], Awaitable[None]]
 def serve(home: Home, mode: Mode, port: int, work: ServingTask, *, is_temporary: bool = False) -> None:
     """Start the installation, run `work`, then stop everything. Call it from the main thread.
 
-    `is_temporary` means that the data folder is deleted afterwards. Raises AlreadyRunning, NoPort, KafkaUnavailable or
-    StartFailed.
+    `is_temporary` means that the data folder is deleted afterwards. Raises AlreadyRunning, PortUnavailable, KafkaUnavailable or
+    ServerStartFailed.
     """
     configure_logging(stream=(home.path / "reglament.log").open("a", buffering=1))
     stop_on_sigterm()

@@ -17,7 +17,7 @@ ALLOWED_METHODS = ("GET", "POST", "PUT", "PATCH", "DELETE")
 
 
 def add_cors(apps: Mapping[str, ASGIApp]) -> dict[str, ASGIApp]:
-    """Wrap the API apps so that the sites listed in ORIGINS can call them. Raises Unset if ORIGINS is invalid.
+    """Wrap the API apps so that the sites listed in ORIGINS can call them. Raises ConfigurationError if ORIGINS is invalid.
 
     Cookies are not allowed, because only the token identifies the caller.
     """
@@ -26,7 +26,7 @@ def add_cors(apps: Mapping[str, ASGIApp]) -> dict[str, ASGIApp]:
 
 
 def read_allowed_origins() -> list[str]:
-    """Return the origins in ORIGINS, normalised as browsers send them. Raises Unset if one is invalid."""
+    """Return the origins in ORIGINS, normalised as browsers send them. Raises ConfigurationError if one is invalid."""
     return [
         _normalise_origin(text) for part in os.environ.get("ORIGINS", "").split(",") if (text := part.strip().lower())
     ]

@@ -13,7 +13,7 @@ from reglament.storage.home_folder import HomeUnusable
 
 @contextmanager
 def open_postgres(home: Path, new: bool = False) -> Iterator[PostgresCluster]:
-    """Yield administrator access to PostgreSQL. Raises HomeUnusable, Unset or StartFailed.
+    """Yield administrator access to PostgreSQL. Raises HomeUnusable, ConfigurationError or ServerStartFailed.
 
     The embedded server is started for the duration of the block if necessary, and is created if `new` is true.
     """

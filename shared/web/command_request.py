@@ -74,9 +74,9 @@ class CommandRequest:
         brings.
         """
         state, wants_text = self.request.app.state, self.request.headers.get(DRY_RUN_HEADER) == DRY_RUN_TEXT_MODE
-        use: SigningMode = "earnest" if self.optional_key else "text" if wants_text else "trial"
+        signing_mode: SigningMode = "earnest" if self.optional_key else "text" if wants_text else "trial"
         return DocumentIssuer(
-            CommandSigner(state.notary, state.secret, self.actor_context.caller.holder, use),
+            CommandSigner(state.notary, state.secret, self.actor_context.caller.holder, signing_mode),
             is_demo_installation(self.request),
         )
 

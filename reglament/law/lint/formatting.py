@@ -20,8 +20,8 @@ def format_report(report: LintReport) -> Iterator[str]:
     for contradiction in report.declared_without_finding:
         yield f"  by reading  {contradiction.code}  {contradiction.about.en}"
         yield f"      {_format_readings(contradiction)}"
-    for what in report.not_compared:
-        yield f"  not compared  {what}"
+    for item in report.not_compared:
+        yield f"  not compared  {item}"
 
 
 def _format_readings(contradiction: Contradiction) -> str:
@@ -43,5 +43,6 @@ def format_coverage(text: ProcedureText, report: LintReport) -> Iterator[str]:
         yield f"  {item.about}  {item.paragraph}  {', '.join(item.entries) or 'MISSING'}"
     missing = [item.paragraph for item in list_sub_item_coverage(text) if not item.entries]
     yield f"  sub-items without data: {', '.join(missing) or 'none'}"
-    yield f"  data citing a paragraph that the act lacks: {', '.join(f'{f} ({p})' for f, p in find_invalid_citations(text)) or 'none'}"
+    invalid = [f"{entry} ({paragraph})" for entry, paragraph in find_invalid_citations(text)]
+    yield f"  data citing a paragraph that the act lacks: {', '.join(invalid) or 'none'}"
     yield f"  undeclared contradictions: {', '.join(f.key for f in report.undeclared) or 'none'}"

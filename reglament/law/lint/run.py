@@ -52,8 +52,8 @@ def lint(folder: Path | None, show_coverage: bool, as_json: bool) -> int:
             "procedures": [r.to_dict() for r in procedure_reports],
             "evaluations": [r.to_dict() for r in evaluation_reports],
         }
-        told = {"undeclared": undeclared, "astray": bad_citations, "beside": conflicts, "late": late}
-        print_json({**found, **told, "taken_over": [fault_to_json(note) for note in unreviewed_notes]})
+        problems = {"undeclared": undeclared, "astray": bad_citations, "beside": conflicts, "late": late}
+        print_json({**found, **problems, "taken_over": [fault_to_json(note) for note in unreviewed_notes]})
     else:
         print_lines(line for r in reports for line in formatting.format_report(r))
         print_lines(
