@@ -27,9 +27,11 @@ def offer_form_body(required: Mapping[tuple[str, str], BodyTitles], formed: Iter
     existing = {(body.kind, body.provider) for body in formed}
     for (kind, provider), titles in required.items():
         if (kind, provider) not in existing:
-            given = {"kind": kind, "provider": provider}
-            says = {"kind": titles.title, "provider": titles.provider_title}
-            yield Offer("form-body", bodies.form_body, {}, given, item=f"{provider}.{kind}", summary_values=says)
+            preset_fields = {"kind": kind, "provider": provider}
+            summary = {"kind": titles.title, "provider": titles.provider_title}
+            yield Offer(
+                "form-body", bodies.form_body, {}, preset_fields, item=f"{provider}.{kind}", summary_values=summary
+            )
 
 
 def offer_seat_commands(body: Body, today: date, sample_account: UUID) -> Iterator[Offer]:

@@ -4,17 +4,17 @@ from collections.abc import Iterable
 from typing import Any
 
 from services.commission.contract.domain import Contract
-from services.commission.contract.publish import publish as of_contract
+from services.commission.contract.publish import publish as publish_contract_event
 from services.commission.determination.domain import Determination
-from services.commission.determination.publish import publish as of_determination
+from services.commission.determination.publish import publish as publish_determination_event
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.publish import publish as of_entitlement
+from services.commission.entitlement.publish import publish as publish_entitlement_event
 from services.commission.people.domain import GrantedPart, ListPayment
-from services.commission.people.publish import publish as of_people
+from services.commission.people.publish import publish as publish_people_event
 from services.commission.result.domain import Result
-from services.commission.result.publish import publish as of_result
+from services.commission.result.publish import publish as publish_result_event
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.publish import publish as of_sitting
+from services.commission.sitting.publish import publish as publish_sitting_event
 from shared.contracts.common import PublicFact
 from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -27,16 +27,16 @@ def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tu
     """
     match aggregate:
         case Sitting():
-            return of_sitting(event, aggregate, work)
+            return publish_sitting_event(event, aggregate, work)
         case Determination():
-            return of_determination(event, aggregate, work)
+            return publish_determination_event(event, aggregate, work)
         case Entitlement():
-            return of_entitlement(event, aggregate, work)
+            return publish_entitlement_event(event, aggregate, work)
         case GrantedPart() | ListPayment():
-            return of_people(event, aggregate, work)
+            return publish_people_event(event, aggregate, work)
         case Contract():
-            return of_contract(event, aggregate, work)
+            return publish_contract_event(event, aggregate, work)
         case Result():
-            return of_result(event, aggregate, work)
+            return publish_result_event(event, aggregate, work)
         case _:
             return ()

@@ -42,10 +42,10 @@ def undo_step(case: Case, kind: str, at: datetime) -> StepDone:
 
 def _find_completion_event(case: Case, step: str, part: str | None) -> CaseEvent | None:
     """Return the effective event that completed this step or part, if any."""
-    candidates = [f for f in case.progress.effective_events if f.step and f.step.step == step and f.step.part == part]
-    return next((f for f in candidates if f.step and not f.step.undone), None)
+    candidates = [e for e in case.progress.effective_events if e.step and e.step.step == step and e.step.part == part]
+    return next((e for e in candidates if e.step and not e.step.undone), None)
 
 
 def _get_dependency_ids(case: Case, step: str) -> tuple[UUID, ...]:
     completions = [case.progress.get_completion(a.step) for a in case.procedure.steps[step][1].after]
-    return tuple(f.id for done in completions if done for f in done.events)
+    return tuple(e.id for done in completions if done for e in done.events)

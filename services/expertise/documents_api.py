@@ -60,8 +60,8 @@ async def download_report(request: Request, application: UUID, step: str, caller
     work, case = await _load_for_reader(request, application, caller)
     if not can_act_for_applicant(case, caller.account, work.now):
         await log_data_access(request, caller, [application])
-    place = document_location("report", application, step, version=len(_get_report_history(case, step).versions))
-    return await issue_and_serve_pdf(request, await _build_report_paper(request, work, case, step), place)
+    location = document_location("report", application, step, version=len(_get_report_history(case, step).versions))
+    return await issue_and_serve_pdf(request, await _build_report_paper(request, work, case, step), location)
 
 
 async def _load_for_reader(request: Request, application: UUID, caller: Caller) -> tuple[UnitOfWork, Case]:
@@ -92,11 +92,12 @@ async def _build_report_paper(request: Request, work: UnitOfWork, case: Case, st
 
 
 async def _find_report_by_code(
-    request: Request, work: UnitOfWork, drawing: int | None, application: str, step: str
+    request: Request, work: UnitOfWork, version_number: int | None, application: str, step: str
 ) -> PdfDocument:
     case = await load_case_anonymously(request, work, application)
     require_latest_version(
-        drawing, [case.calendar.local_date(version.happened_at) for version in _get_report_history(case, step).versions]
+        version_number,
+        [case.calendar.local_date(version.happened_at) for version in _get_report_history(case, step).versions],
     )
     return await _build_report_paper(request, work, case, step)
 

@@ -57,18 +57,18 @@ async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID
 
 
 async def file_conclusion(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: FileConclusion, press: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: FileConclusion, issuer: DocumentIssuer
 ) -> str:
     """File the experts' conclusion. This completes the examination, and the case goes to the deciding body."""
     at, case, examination = await _begin_command(
         work, acting, application, Role.INSTITUTE_EXPERT, command, after_all_activity=True
     )
     examination.conclude(acting.account, _build_findings(case, command), at)
-    return await _sign_and_save(work, press, case, examination, command.signature)
+    return await _sign_and_save(work, issuer, case, examination, command.signature)
 
 
 async def correct_conclusion(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectConclusion, press: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectConclusion, issuer: DocumentIssuer
 ) -> str:
     """File a corrected conclusion. This is possible until the case ends, whichever service has custody.
 
@@ -77,7 +77,7 @@ async def correct_conclusion(
     at, case, examination = await _begin_command(work, acting, application, Role.INSTITUTE_EXPERT, command)
     findings = _build_findings(case, command)
     examination.correct(acting.account, findings, command.reason, at)
-    return await _sign_and_save(work, press, case, examination, command.signature)
+    return await _sign_and_save(work, issuer, case, examination, command.signature)
 
 
 async def load_examination(work: UnitOfWork, case: Case) -> Examination:
@@ -149,12 +149,12 @@ def get_party_accounts(case: Case) -> set[UUID]:
 
 
 async def _sign_and_save(
-    work: UnitOfWork, press: DocumentIssuer, case: Case, examination: Examination, signature: str | None
+    work: UnitOfWork, issuer: DocumentIssuer, case: Case, examination: Examination, signature: str | None
 ) -> str:
     """Save the examination, together with the signature of its new conclusion if there is one."""
     if examination.pending_events:
         conclusion = examination.conclusions[-1]
-        await press.sign(
+        await issuer.sign(
             work, case, signature, examination.build_text(conclusion.findings, conclusion.corrects, conclusion.reason)
         )
     return _save_examination(work, examination)

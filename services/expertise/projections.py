@@ -107,8 +107,8 @@ def _get_time_limit_start(case: Case, open_step: OpenStep | None, done: list[Ste
     conclusion.
     """
     if open_step:
-        return open_step.since or max(f.at for f in open_step.dependencies)
-    step_data = [f.step for c in done for f in c.events if f.step]
+        return open_step.since or max(e.at for e in open_step.dependencies)
+    step_data = [e.step for c in done for e in c.events if e.step]
     return max([s.since or s.happened_at for s in step_data], default=case.registered.happened_at)
 
 

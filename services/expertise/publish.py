@@ -9,7 +9,7 @@ from typing import Any, Literal
 
 from services.expertise.domain import Examination
 from services.expertise.report.domain import Report
-from services.expertise.report.publish import publish as of_report
+from services.expertise.report.publish import publish as publish_report_event
 from shared.case.case import Case
 from shared.case.loading import get_loaded_case
 from shared.contracts.common import PublicFact
@@ -21,7 +21,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     """Yield the integration events for a domain event that is being saved. The case must already be loaded."""
     if isinstance(aggregate, Report):
-        yield from of_report(event, aggregate, work)
+        yield from publish_report_event(event, aggregate, work)
     if isinstance(aggregate, Examination):
         subject = str(aggregate.application)
         if integration_event := _translate_event(event, aggregate, get_loaded_case(work, subject)):

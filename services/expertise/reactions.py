@@ -27,7 +27,7 @@ async def _open_examinations(work: UnitOfWork, case: Case) -> None:
     """Create an examination for each open examine step that has none. Several can be open at once."""
     for open_step in [o for o in case.progress.open_steps if o.step.kind == EXAMINE_STEP]:
         if await work.find(Examination, Examination.create_id(case.application, open_step.step.code)) is None:
-            at = max((f.at for f in open_step.dependencies), default=work.now)
+            at = max((e.at for e in open_step.dependencies), default=work.now)
             work.save(
                 Examination(case.application, open_step.step.code, get_material_digests(case), get_scales(case), at)
             )

@@ -28,6 +28,6 @@ def iter_applicant_turns(case: Case) -> Iterator[ApplicantTurn]:
         if satisfied and len(satisfied) == len(prerequisites):
             yield ApplicantTurn(
                 step,
-                max((f for done in satisfied for f in done.events), key=legal_time_key),
+                max((e for done in satisfied for e in done.events), key=legal_time_key),
                 case.get_step_deadline(step.code),
             )

@@ -44,7 +44,7 @@ class Case:
         published: PublishedEdition,
     ) -> None:
         self.service, self.subject, self.registered = service, subject, registered
-        self.events = {f.id: f for f in events}
+        self.events = {e.id: e for e in events}
         self.edition, self.digest, self.published = published.edition, published.digest, published
 
     @property
@@ -71,8 +71,8 @@ class Case:
     @property
     def corrected_fields(self) -> dict[str, str | None]:
         """The current value of each corrected registration field. The value is None if it was erased."""
-        events = sorted(self.events.values(), key=lambda f: f.version)
-        return {f.body.field: f.body.now.text for f in events if isinstance(f.body, RegistrationCorrected)}
+        events = sorted(self.events.values(), key=lambda e: e.version)
+        return {e.body.field: e.body.now.text for e in events if isinstance(e.body, RegistrationCorrected)}
 
     @property
     def amount(self) -> str:
@@ -142,10 +142,10 @@ class Case:
 
     def get_latest_event(self, event_type: type[CaseFactT]) -> CaseFactT | None:
         """Return the body of the latest event of this type, or None if the case has no such event."""
-        candidates = [(f.version, f.body) for f in self.events.values() if isinstance(f.body, event_type)]
+        candidates = [(e.version, e.body) for e in self.events.values() if isinstance(e.body, event_type)]
         return max(candidates, key=itemgetter(0), default=(0, None))[1]
 
-    # -- checks on which steps can be done
+    # -- checks whether a step can be done
 
     def require_open_step(
         self, step: str, caller: Caller | None, at: datetime, now: datetime, part: str | None = None
@@ -236,7 +236,7 @@ class Case:
             since=open_step.since if deadline else None,
             due=deadline.at if deadline else None,
             because=encode_deadline_reasons(deadline) if deadline else (),
-            rests_on=tuple(f.id for f in open_step.dependencies),
+            rests_on=tuple(e.id for e in open_step.dependencies),
             pins=tuple(pins),
         )
 

@@ -12,13 +12,13 @@ EVENTS_WITH_DOCUMENTS = (PackageCorrected, PapersBrought, RepresentativeNamed)
 
 def list_correction_requests(case: Case) -> list[tuple[CaseEvent, CorrectionsAsked]]:
     """Return all correction requests that were sent to the applicant, oldest first."""
-    requests = [(f, f.body) for f in case.events.values() if isinstance(f.body, CorrectionsAsked)]
+    requests = [(e, e.body) for e in case.events.values() if isinstance(e.body, CorrectionsAsked)]
     return sorted(requests, key=lambda pair: pair[0].version)
 
 
 def list_correction_replies(case: Case) -> list[tuple[CaseEvent, PackageCorrected]]:
     """Return the applicant's replies to correction requests, oldest first."""
-    replies = [(f, f.body) for f in case.events.values() if isinstance(f.body, PackageCorrected)]
+    replies = [(e, e.body) for e in case.events.values() if isinstance(e.body, PackageCorrected)]
     return sorted(replies, key=lambda pair: pair[0].version)
 
 
@@ -45,7 +45,7 @@ def get_current_package(case: Case) -> tuple[Document, ...]:
     A corrected document replaces the old one; new documents come last.
     """
     documents_by_code = {d.code: d for d in case.registered.documents}
-    for event in sorted(case.events.values(), key=lambda f: f.version):
+    for event in sorted(case.events.values(), key=lambda e: e.version):
         if isinstance(event.body, EVENTS_WITH_DOCUMENTS):
             documents_by_code |= {d.code: d for d in event.body.documents}
     return tuple(documents_by_code.values())

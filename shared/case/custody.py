@@ -58,15 +58,15 @@ def _was_completed(events: CaseEventSet, after: After, event: CaseEvent, source:
 
     If `source` is given, only completions by that service count.
     """
-    step_events = (f for f in events.get_for_step(after.step) if source in (None, f.source))
-    completions = [f.step for f in step_events if f.source != event.source or f.version <= event.version]
+    step_events = (e for e in events.get_for_step(after.step) if source in (None, e.source))
+    completions = [e.step for e in step_events if e.source != event.source or e.version <= event.version]
     newest = completions[-1] if completions else None
     return newest is not None and not newest.undone and after.outcome in (None, newest.outcome)
 
 
 def find_handovers(procedure: Procedure, events: CaseEventSet) -> dict[CaseEvent, str]:
     """Return the events that hand the case over, each mapped to the service that receives it."""
-    return {f: service for f in events.ordered if (service := get_handover_target(procedure, events, f))}
+    return {e: service for e in events.ordered if (service := get_handover_target(procedure, events, e))}
 
 
 def find_late_events(events: CaseEventSet, handovers: Mapping[CaseEvent, str]) -> frozenset[CaseEvent]:
@@ -76,13 +76,13 @@ def find_late_events(events: CaseEventSet, handovers: Mapping[CaseEvent, str]) -
     """
     late_events: set[CaseEvent] = set()
     for handover in handovers:
-        after = [f for f in events.ordered if _needs_custody(f) and _is_written_after(f, handover)]
+        after = [e for e in events.ordered if _needs_custody(e) and _is_written_after(e, handover)]
         replies = (
             [g for g in events.ordered if g.source != handover.source and events.depends_on(g, handover)]
             if after
             else []
         )
-        late_events.update(f for f in after if not any(events.depends_on(f, g) for g in replies))
+        late_events.update(e for e in after if not any(events.depends_on(e, g) for g in replies))
     return frozenset(late_events)
 
 

@@ -102,9 +102,9 @@ def _require_may_change(case: Case, caller: Caller, rule: Suspension | Extension
 
 def _find_active_suspension(case: Case, at: datetime) -> tuple[CaseEvent, CaseSuspended] | None:
     """Return the suspension that has not been ended by a resumption and lasts beyond `at`, if any."""
-    resumed_ids = {f.body.stopped_by for f in case.events.values() if isinstance(f.body, CaseResumed)}
+    resumed_ids = {e.body.stopped_by for e in case.events.values() if isinstance(e.body, CaseResumed)}
     suspensions = [
-        (f, f.body) for f in case.events.values() if isinstance(f.body, CaseSuspended) and f.id not in resumed_ids
+        (e, e.body) for e in case.events.values() if isinstance(e.body, CaseSuspended) and e.id not in resumed_ids
     ]
     return next((pair for pair in suspensions if at < pair[1].until), None)
 

@@ -55,8 +55,8 @@ class CaseEventSet:
     def missing_dependencies(self) -> dict[UUID, tuple[UUID, ...]]:
         """The ids of the dependencies that have not arrived yet, by the id of the event that waits for them."""
         received_ids = self.by_id.keys()
-        incomplete = ((f, f.body.grounds) for f in self.ordered if not received_ids >= set(f.body.grounds))
-        return {f.id: tuple(i for i in ids if i not in received_ids) for f, ids in incomplete}
+        incomplete = ((e, e.body.grounds) for e in self.ordered if not received_ids >= set(e.body.grounds))
+        return {e.id: tuple(i for i in ids if i not in received_ids) for e, ids in incomplete}
 
     def get_dependency_closure(self, event: CaseEvent) -> frozenset[CaseEvent]:
         """Return the event together with all received events that it depends on, directly or indirectly."""

@@ -36,7 +36,7 @@ def parse_case_event(row: EventRow, keys: KeyRing | None) -> CaseEvent | None:
 def build_case(
     service: str, subject: str, rows: Iterable[EventRow], keys: KeyRing | None, editions: Mapping[str, PublishedEdition]
 ) -> Case:
-    """Build a case from stored rows. Raises Waiting if its registration or its edition has not arrived yet."""
+    """Build a case from stored rows. Raises DependencyMissing if its registration or its edition has not arrived yet."""
     return _build_from_events(service, subject, _parse_case_events(rows, keys), editions)
 
 
@@ -47,7 +47,7 @@ def _parse_case_events(rows: Iterable[EventRow], keys: KeyRing | None) -> list[C
 def _build_from_events(
     service: str, subject: str, events: list[CaseEvent], editions: Mapping[str, PublishedEdition]
 ) -> Case:
-    registered = next((f.body for f in events if isinstance(f.body, AnyRegistered)), None)
+    registered = next((e.body for e in events if isinstance(e.body, AnyRegistered)), None)
     if registered is None:
         raise DependencyMissing(subject)
     if registered.edition not in editions:
@@ -86,7 +86,7 @@ async def load_edition_contents(store: EventStore, active_at: datetime | None = 
 
 
 async def load_case(work: UnitOfWork, application: UUID | str) -> Case:
-    """Load an application's case, once per unit of work. Raises UnknownApplication or Waiting."""
+    """Load an application's case, once per unit of work. Raises UnknownApplication or DependencyMissing."""
     subject = str(application)
     if subject not in work.loaded_subjects:
         rows = await work.load_events(subject)

@@ -11,7 +11,7 @@ def was_completed_on_time(case: Case, open_step: OpenStep, due: datetime, part: 
 
     Such a step is not overdue. For a step with parts, check `part` if it is given, else every missing part.
     """
-    earlier_completions = [f.step for f in case.events.values() if f.step and f not in case.progress.late_events]
+    earlier_completions = [e.step for e in case.events.values() if e.step and e not in case.progress.late_events]
     timely_parts = {
         done.part
         for done in earlier_completions

@@ -42,7 +42,7 @@ def is_granted_in_kind(case: Case) -> bool:
 
 def calculate_payment_status(case: Case, gives: Giving) -> Standing:
     unpaid, owed, ground, since = set(list_payment_months(gives)) - get_paid_months(case), ZERO_TENGE, None, None
-    for event in sorted(case.events.values(), key=lambda f: f.version):
+    for event in sorted(case.events.values(), key=lambda e: e.version):
         match change := event.body:
             case GrantStopped():
                 owed, ground, since = change.owed, change.ground, change.since
@@ -57,7 +57,7 @@ def calculate_payment_status(case: Case, gives: Giving) -> Standing:
 def get_paid_months(case: Case) -> set[date]:
     """Return the months whose payments reached the applicant."""
     paid = set[date]()
-    for event in sorted(case.events.values(), key=lambda f: f.version):
+    for event in sorted(case.events.values(), key=lambda e: e.version):
         if isinstance(change := event.body, PaymentMade):
             paid |= set(change.months)
         elif isinstance(change, PaymentSentBack):

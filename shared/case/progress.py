@@ -36,7 +36,7 @@ class StepCompletion:
 
     @property
     def at(self) -> datetime:
-        return max(f.at for f in self.events)
+        return max(e.at for e in self.events)
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,7 +115,7 @@ def calculate_progress(procedure: Procedure, events: Iterable[CaseEvent]) -> Pro
     evaluator = _StepEvaluator(procedure, event_set, effective_events)
     completions = [c for code in procedure.steps if (c := evaluator.get_completion(code))]
     ended = evaluator.find_explicit_end(late_events) or evaluator.find_derived_end()
-    timely_events = [f for f in event_set.ordered if f not in late_events]
+    timely_events = [e for e in event_set.ordered if e not in late_events]
     custodian, handover = find_custodian(procedure, event_set, handovers, effective_events)
     open_steps = () if ended else tuple(o for code in procedure.steps if (o := evaluator.get_open_step(code)))
     return Progress(
@@ -143,9 +143,9 @@ def _find_effective_events(events: CaseEventSet, late_events: frozenset[CaseEven
     for event in events.ordered:
         if event.step and event not in late_events:
             latest[event.step.step, event.step.part] = event
-    candidate_ids = {f.id for f in latest.values()}.difference(events.missing_dependencies)
+    candidate_ids = {e.id for e in latest.values()}.difference(events.missing_dependencies)
     verdicts: dict[UUID, bool] = {}
-    return frozenset(f for f in events.ordered if _is_effective(f, events, candidate_ids, verdicts))
+    return frozenset(e for e in events.ordered if _is_effective(e, events, candidate_ids, verdicts))
 
 
 def _is_effective(event: CaseEvent, events: CaseEventSet, candidate_ids: set[UUID], verdicts: dict[UUID, bool]) -> bool:
@@ -174,7 +174,7 @@ class _StepEvaluator:
 
     def get_effective_events(self, code: str) -> list[CaseEvent]:
         """Return the effective events of this step, without those that undo it."""
-        return [f for f in self.events.get_for_step(code) if f in self.effective_events and not _is_undo(f)]
+        return [e for e in self.events.get_for_step(code) if e in self.effective_events and not _is_undo(e)]
 
     def get_parts(self, step: Step) -> tuple[str, ...] | None:
         """Return the step's parts: empty if it has none, None while the event that lists them has not arrived."""
@@ -196,10 +196,10 @@ class _StepEvaluator:
         if parts is None:
             return None
         if parts or step.parts_from:
-            events = [f for f in events if f.step and f.step.part in parts]
+            events = [e for e in events if e.step and e.step.part in parts]
             if len(events) < len(parts) or not self.are_prerequisites_met(step):
                 return None
-            events = events or [f for a in step.after for f in self.get_effective_events(a.step)]
+            events = events or [e for a in step.after for e in self.get_effective_events(a.step)]
         return StepCompletion(step, action, tuple(events), _combine_outcomes(events)) if events else None
 
     def _compute_skip(self, action: Action, step: Step) -> StepCompletion | None:
@@ -209,7 +209,7 @@ class _StepEvaluator:
         """
         if not self.are_prerequisites_met(step) or not all(self.get_completion(a.step) for a in step.only):
             return None
-        events = [f for a in step.after if (c := self.get_completion(a.step)) for f in c.events]
+        events = [e for a in step.after if (c := self.get_completion(a.step)) for e in c.events]
         return StepCompletion(step, action, tuple(events), SKIPPED_OUTCOME, skipped=True)
 
     def is_applicable(self, step: Step) -> bool:
@@ -227,9 +227,9 @@ class _StepEvaluator:
         action, step = self.procedure.steps[code]
         if self.get_completion(code) or not self.are_prerequisites_met(step) or not self.is_applicable(step):
             return None
-        answered = {f.step.part for f in self.get_effective_events(code) if f.step}
+        answered = {e.step.part for e in self.get_effective_events(code) if e.step}
         missing = tuple(p for p in self.get_parts(step) or () if p not in answered)
-        dependencies = tuple(f for a in step.after if (c := self.get_completion(a.step)) for f in c.events)
+        dependencies = tuple(e for a in step.after if (c := self.get_completion(a.step)) for e in c.events)
         other_starts = (o.runs_from for o in action.other_terms if o.runs_from and self.is_met(o.outcome))
         runs_from = next(other_starts, READY_MOMENT if action.until else action.runs_from)
         since = self.resolve_moment(runs_from, code) if runs_from else None
@@ -241,7 +241,7 @@ class _StepEvaluator:
         if moment.moment == "ready":
             return max(self.iter_prerequisite_times(code), default=None)
         if moment.moment:
-            stated = [f.body.moments[moment.moment] for f in self.events.ordered if moment.moment in f.body.moments]
+            stated = [e.body.moments[moment.moment] for e in self.events.ordered if moment.moment in e.body.moments]
             return stated[-1] if stated else None
         if moment.latest:
             done = self.get_completion(moment.latest)
@@ -263,9 +263,9 @@ class _StepEvaluator:
         effective.
         """
         step = self.procedure.steps[code][1]
-        events = [f for f in self.events.get_for_step(code) if not _is_undo(f) and self.events.has_all_dependencies(f)]
+        events = [e for e in self.events.get_for_step(code) if not _is_undo(e) and self.events.has_all_dependencies(e)]
         if not (step.parts or step.parts_from):
-            return [f.at for f in events]
+            return [e.at for e in events]
         completed, answered = [], dict[UUID, dict[str | None, datetime]]()
         for event in events:
             opening = next(
@@ -281,7 +281,7 @@ class _StepEvaluator:
 
     def find_explicit_end(self, late_events: frozenset[CaseEvent]) -> CaseEnd | None:
         """Return the end of the case that the custodian recorded explicitly: withdrawn, declined or closed."""
-        ends = [f for f in self.events.ordered if f.body.ends and f not in late_events]
+        ends = [e for e in self.events.ordered if e.body.ends and e not in late_events]
         first = min(ends, key=legal_time_key, default=None)
         return CaseEnd(first.body.ends, first) if first and first.body.ends else None
 
@@ -289,14 +289,14 @@ class _StepEvaluator:
         """Return the end of the case that follows from its completed steps, if any."""
         for end in self.procedure.ends:
             done = [self.get_completion(a.step) for a in end.after if self.is_met(a)]
-            events = [f for c in done if c for f in c.events]
+            events = [e for c in done if c for e in c.events]
             if len(done) == len(end.after):
                 return CaseEnd(end.outcome, max(events, key=legal_time_key))
         return None
 
 
 def _combine_outcomes(events: list[CaseEvent]) -> str:
-    outcomes = {f.step.outcome for f in events if f.step}
+    outcomes = {e.step.outcome for e in events if e.step}
     return outcomes.pop() if len(outcomes) == 1 else "done"
 
 
@@ -321,5 +321,5 @@ def _find_pauses(events: Iterable[CaseEvent]) -> tuple[Pause, ...]:
 
 def _find_extensions(events: Iterable[CaseEvent]) -> dict[str, ExtendsTerm]:
     """Return the latest time limit extension of each action, by action code."""
-    extension_events = sorted((f for f in events if isinstance(f.body, ExtendsTerm)), key=legal_time_key)
-    return {f.body.action: f.body for f in extension_events if isinstance(f.body, ExtendsTerm)}
+    extension_events = sorted((e for e in events if isinstance(e.body, ExtendsTerm)), key=legal_time_key)
+    return {e.body.action: e.body for e in extension_events if isinstance(e.body, ExtendsTerm)}

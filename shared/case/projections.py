@@ -24,7 +24,7 @@ class ProjectionContext:
     _cases: dict[str, Case] = field(default_factory=dict)
 
     def get_case(self, service: str, subject: str, rows: Sequence[EventRow]) -> Case:
-        """Return the case built from these rows. Raises Waiting if its registration or edition has not arrived yet."""
+        """Return the case built from these rows. Raises DependencyMissing if its registration or edition has not arrived yet."""
         if subject not in self._cases:
             self._cases[subject] = build_case(service, subject, rows, self.keys, self.editions)
         return self._cases[subject]

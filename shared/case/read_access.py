@@ -59,6 +59,6 @@ def _is_examiner(case: Case, caller: Caller) -> bool:
 
 async def _load_invited_members(store: EventStore, case: Case) -> set[UUID]:
     """Return the members invited to the sittings that have or had the application on their agenda."""
-    sittings = {str(f.body.sitting) for f in case.events.values() if isinstance(f.body, ApplicationScheduled)}
+    sittings = {str(e.body.sitting) for e in case.events.values() if isinstance(e.body, ApplicationScheduled)}
     rows = [r for r in await store.read_subjects(sittings) if r.type == SittingScheduled.name()]
     return {member for r in rows for member in SittingScheduled.model_validate_json(r.data).members}

@@ -21,8 +21,8 @@ class ReportHistory:
 def collect_reports(case: Case) -> dict[str, ReportHistory]:
     """Return the case's reports by step code, in the order in which they were filed."""
     reports: dict[str, ReportHistory] = {}
-    report_events = (f for f in case.progress.effective_events if isinstance(f.body, ReportFiled | ReportCorrected))
-    for report in (event.body for event in sorted(report_events, key=lambda f: f.version)):
+    report_events = (e for e in case.progress.effective_events if isinstance(e.body, ReportFiled | ReportCorrected))
+    for report in (event.body for event in sorted(report_events, key=lambda e: e.version)):
         if isinstance(report, ReportFiled) and report.step:
             reports[report.step.step] = ReportHistory(report.step.outcome, (report,))
         elif isinstance(report, ReportCorrected) and report.report in reports:

@@ -24,8 +24,8 @@ def list_representatives(case: Case) -> list[Representative | None]:
 
     None marks a time without a representative.
     """
-    events = sorted(case.events.values(), key=lambda f: f.version)
-    replacements = [f.body.representative for f in events if isinstance(f.body, RepresentativeNamed)]
+    events = sorted(case.events.values(), key=lambda e: e.version)
+    replacements = [e.body.representative for e in events if isinstance(e.body, RepresentativeNamed)]
     return [case.registered.representative, *replacements]
 
 

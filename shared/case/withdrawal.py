@@ -45,10 +45,10 @@ async def answer_withdrawal_requests(work: UnitOfWork, case: Case, on_withdrawal
 
 def list_unanswered_withdrawals(case: Case) -> list[CaseEvent]:
     """Return the withdrawal requests that have no answer yet, oldest first."""
-    answers = [f.body for f in case.events.values() if isinstance(f.body, ApplicationWithdrawn | WithdrawalDeclined)]
-    answered = {a.request for a in answers if isinstance(a, ApplicationWithdrawn | WithdrawalDeclined)}
-    requests = [f for f in case.events.values() if isinstance(f.body, WithdrawalRequested) and f.id not in answered]
-    return sorted(requests, key=lambda f: f.version)
+    bodies = (event.body for event in case.events.values())
+    answered = {body.request for body in bodies if isinstance(body, ApplicationWithdrawn | WithdrawalDeclined)}
+    requests = [e for e in case.events.values() if isinstance(e.body, WithdrawalRequested) and e.id not in answered]
+    return sorted(requests, key=lambda e: e.version)
 
 
 def find_withdrawal_cutoff(case: Case) -> CaseEvent | None:

@@ -114,16 +114,22 @@ def make_file_edit(file: str, old: str, new: str) -> Callable[[Path], Path]:
 INVALID_EDITS = {
     "a rule that nobody knows": (make_file_edit("scale.yaml", "rule: all-or-nothing", "rule: most"), "all-or-nothing"),
     "a question that nobody knows": (make_file_edit("scale.yaml", "asks: solvency", "asks: wealth"), "solvency"),
-    "a norm without audits": (make_file_edit("scale.yaml", "{asks: objects}", "{asks: objects, norm: cars}"), "a norm goes with"),
+    "a norm without audits": (
+        make_file_edit("scale.yaml", "{asks: objects}", "{asks: objects, norm: cars}"), "a norm is required for",
+    ),
     "points that rise": (make_file_edit("scale.yaml", "{code: fewer, points: 1", "{code: fewer, points: 3"), "never rise"),
     "another rule's outcomes": (make_file_edit("scale.yaml", "- {code: fewer,", "- {code: some,"), "none, fewer, not-fewer"),
     "shares that end too early": (make_file_edit("scale.yaml", 'at_most: "1"', 'at_most: "0.5"'), "the last is 1"),
-    "a share where there is none": (make_file_edit("scale.yaml", "- {code: fewer, ", '- {code: fewer, at_most: "0", '), "alone"),
-    "a comparison of what has no year": (make_file_edit("scale.yaml", "{asks: net-result}", "{asks: solvency}"), "of a year"),
-    "a number twice": (make_file_edit("scale.yaml", 'number: "3.2"', 'number: "3.1"'), "3.1 is there twice"),
+    "a share where there is none": (
+        make_file_edit("scale.yaml", "- {code: fewer, ", '- {code: fewer, at_most: "0", '), "allowed only",
+    ),
+    "a comparison of what has no year": (
+        make_file_edit("scale.yaml", "{asks: net-result}", "{asks: solvency}"), "only a net result",
+    ),
+    "a number twice": (make_file_edit("scale.yaml", 'number: "3.2"', 'number: "3.1"'), "3.1 is used twice"),
     "a number without a heading": (make_file_edit("scale.yaml", '{number: "3",', '{number: "9",'), "no heading above it"),
-    "a paragraph of another row": (make_file_edit("scale.yaml", '"annex 1 §7.2"', '"annex 1 §7.1"'), "its own number"),
-    "a choice that isn't made": (make_file_edit("scale.yaml", "code: given-late", "code: given-early"), "given-late isn't there"),
+    "a paragraph of another row": (make_file_edit("scale.yaml", '"annex 1 §7.2"', '"annex 1 §7.1"'), "own number"),
+    "a choice that isn't made": (make_file_edit("scale.yaml", "code: given-late", "code: given-early"), "given-late is missing"),
     "an answer that isn't understood": (
         make_file_edit("scale.yaml", "in_use: passporting", "in_use: all-four"), "not one of the readings",
     ),
@@ -133,7 +139,7 @@ INVALID_EDITS = {
     "a contradiction that nothing follows": (make_file_edit("scale.yaml", "{some-and-fewer: compared, ", "{"), "is none"),
     "a reading of what isn't there": (make_file_edit("scale.yaml", "follows: {reached-", "follows: {reach-"), "reach-zero"),
     "a fact without its texts": (make_file_edit("scale.yaml", "  solvency:\n", "  organisations:\n"), "organisations"),
-    "a reason that can't be filled in": (make_file_edit("scale.yaml", "{before}", "{last year}"), "can't be filled in"),
+    "a reason that can't be filled in": (make_file_edit("scale.yaml", "{before}", "{last year}"), "invalid placeholder"),
     "a text in two languages": (make_file_edit("scale.yaml", 'en: "Solvency"', 'de: "Solvenz"'), "add it here"),
     "a greatest total that the rows don't have": (
         make_file_edit("parts/llp-interests.yaml", "max: 16", "max: 17"), "add up to 16",
@@ -141,7 +147,9 @@ INVALID_EDITS = {
     "a row by no criterion": (
         make_file_edit("parts/llp-interests.yaml", 'scored_by: "7.2"', 'scored_by: "8"'), "no criterion 8",
     ),
-    "a part of another name": (make_file_edit("parts/llp-interests.yaml", "code: llp-", "code: llc-"), "its code is the same"),
+    "a part of another name": (
+        make_file_edit("parts/llp-interests.yaml", "code: llp-", "code: llc-"), "must match the file name",
+    ),
 }  # fmt: skip
 
 

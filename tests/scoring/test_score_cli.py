@@ -217,7 +217,7 @@ class TestScoreWithInvalidInput:
         )
         result = run_cli("score", "llp-interests", path, "--if", change)
         assert result.exit_code == 2
-        assert "no such organisation of this sheet" in result.stderr
+        assert "no such organisation for this sheet" in result.stderr
 
 
 class TestEvaluationLint:
@@ -259,4 +259,4 @@ class TestEvaluationLint:
         part.write_text(part.read_text().replace("max: 16", "max: 15"))
         result = run_cli("lint", copy)
         assert result.exit_code == 2
-        assert "llp-interests.yaml:5: max: the rows' greatest points add up to 16" in result.stderr
+        assert "llp-interests.yaml:5: max: the rows' maximum points add up to 16" in result.stderr

@@ -11,7 +11,6 @@ import pytest
 from services.scoring.organisation.projections import ORGANISATIONS
 from services.scoring.sheet import questions
 from services.scoring.sheet.compute import (
-    DecidingBinsLookup,
     build_sheet,
     judge_organisations,
     score_part,
@@ -154,9 +153,10 @@ class TestTally:
             StandingCount("for", "against", 1),
         ]
         tallies = {r.number: everyone for r in EDITION.rows(ENTERPRISES)} | {"1": Tally.from_counts(lines)}
-        list_deciding: DecidingBinsLookup = lambda r, _: [
-            nth_bin(i) for i in ((1, 2) if r.number == "1" else (0, 1, 2))
-        ]
+
+        def list_deciding(row: PartRow, _: object) -> list[str]:
+            return [nth_bin(i) for i in ((1, 2) if row.number == "1" else (0, 1, 2))]
+
         assert build_sheet(EDITION, ENTERPRISES, 2022, tallies, list_deciding, lambda _: ()) == in_memory
         assert in_memory.total == 19  # 1 now, 2 the year before: fewer 1 instead of 2
 

@@ -44,8 +44,8 @@ def get_registry_table() -> Table:
     people_table, config = people.people_table(), _load_date_column_config()
     since = config.day.model_copy(update={"also": config.day.also + config.for_good + config.passing})
     iin, *others = people_table.columns
-    unread = {"reads": "", "required": False, "offered": False, "hint": others[-1].hint}
-    columns = (iin, since, *(column.model_copy(update=unread) for column in others))
+    ignored_column_fields = {"reads": "", "required": False, "offered": False, "hint": others[-1].hint}
+    columns = (iin, since, *(column.model_copy(update=ignored_column_fields) for column in others))
     return replace(people_table, columns=columns, readers={"iin": people.iin, "day": cells.day})
 
 

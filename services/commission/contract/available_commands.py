@@ -15,18 +15,18 @@ def offer_contract_commands(contract: Contract, caller: Caller) -> Iterator[Offe
     time_fields = forbid_backdating_for_applicant(caller)
     if contract.in_force or contract.end_state:
         return
-    terms, paper = contract.terms, ("contract", f"{PREFIX}/contracts/{contract.terms.application}/paper")
+    terms, document = contract.terms, ("contract", f"{PREFIX}/contracts/{contract.terms.application}/paper")
     for party in terms.parties:
         if party not in contract.signatures and caller.has_role(PARTY_ROLES[party]):
-            given = {"party": party, **digest, **time_fields}
+            preset_fields = {"party": party, **digest, **time_fields}
             yield Offer(
                 "sign-contract",
                 api.sign,
                 path_params,
-                given,
+                preset_fields,
                 step_kind="sign-contract",
                 summary_values=terms.summary,
-                documents_to_sign=[paper],
+                documents_to_sign=[document],
             )
     if APPLICANT not in contract.signatures:
         yield Offer("record-signature", api.record_paper_signature, path_params, digest, step_kind="sign-contract")

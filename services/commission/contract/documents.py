@@ -24,7 +24,7 @@ from shared.procedure.kinds import APPLICANT, PARTY_ROLES
 
 def build_contract_document(
     case: Case,
-    act_documents: ActDocumentSettings,
+    document_settings: ActDocumentSettings,
     parties: Mapping[str, str | None],
     amount: str,
     protocol_number: str,
@@ -45,7 +45,7 @@ def build_contract_document(
         "sum": format_amount_in_words(amount),
         "protocol": protocol_number,
         "body": bilingual(case.procedure.sitting_body.title),
-        "parties": [_build_party_details(case, act_documents, party, name) for party, name in parties.items()],
+        "parties": [_build_party_details(case, document_settings, party, name) for party, name in parties.items()],
         "signed": signatures,
     }
     return PdfDocument("contract", case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
@@ -82,14 +82,14 @@ def _get_role_title(case: Case, party: str) -> BilingualText:
 
 
 def _build_party_details(
-    case: Case, act_documents: ActDocumentSettings, party: str, signed_by: str | None
+    case: Case, document_settings: ActDocumentSettings, party: str, signed_by: str | None
 ) -> dict[str, Any]:
     role = _get_role_title(case, party)
     if party == APPLICANT:
         applicant = applicant_values(case)
         signs = {"name": applicant["name"], "role": role}
         return {"party": party, **applicant, "address": None, "account": None, "signs": signs}
-    requisites = find_requisites(case.edition, party, act_documents.requisites)
+    requisites = find_requisites(case.edition, party, document_settings.requisites)
     name = requisites.name or (case.procedure.provider.title if party == "provider" else None)
     return {
         "party": party,

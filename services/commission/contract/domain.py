@@ -52,7 +52,7 @@ class Terms(BaseModel):
 
     @property
     def summary(self) -> dict[str, object]:
-        """The values shown to a party before signing, keyed by the field names of the sign command's texts."""
+        """The values shown to a party before signing, keyed by the labels of the `sign-contract` command."""
         parties = tuple(PARTY_ROLES[party] for party in self.parties)
         return {"number": self.number, "parties": parties, "amount": self.amount, "protocol": self.protocol_number}
 

@@ -26,7 +26,7 @@ SIGN_CONTRACT_STEP = "sign-contract"
 
 
 async def draft_contract(
-    work: UnitOfWork, press: DocumentIssuer, case: Case, protocol_number: str, protocol_digest: str, at: datetime
+    work: UnitOfWork, issuer: DocumentIssuer, case: Case, protocol_number: str, protocol_digest: str, at: datetime
 ) -> None:
     """Draft the contract for an application that the approved protocol grants.
 
@@ -35,11 +35,11 @@ async def draft_contract(
     existing = await work.find(Contract, contract_stream_id(case.application))
     if existing is None and case.get_steps_of_kind(SIGN_CONTRACT_STEP):
         parties = case.get_current_step(SIGN_CONTRACT_STEP).parts
-        act_documents = await load_document_settings(work, case.edition.act.code)
-        paper = build_contract_document(
-            case, act_documents, dict.fromkeys(parties), case.amount, protocol_number, at, (), press.specimens
+        document_settings = await load_document_settings(work, case.edition.act.code)
+        document = build_contract_document(
+            case, document_settings, dict.fromkeys(parties), case.amount, protocol_number, at, (), issuer.specimens
         )
-        stored = await press.store(work, case.person, paper, document_location("contract", case.application))
+        stored = await issuer.store(work, case.person, document, document_location("contract", case.application))
         terms = Terms(
             application=case.application,
             number=case.registered.number,
@@ -55,14 +55,14 @@ async def draft_contract(
 
 
 async def sign_contract(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: SignContract, press: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: SignContract, issuer: DocumentIssuer
 ) -> str:
     at = command.resolve_time(work)
     contract, case = await _load_contract_and_case(work, acting, application)
     if command.party not in contract.terms.parties:
         raise NotParty
     role, provider = PARTY_ROLES[command.party], case.registered.provider
-    if command.party == APPLICANT:  # they sign as applicant even if also an official: the role picks the key
+    if command.party == APPLICANT:  # an official may be the applicant, and the role selects the signing key
         work.actor = replace(work.actor, role=role, provider=None)
     else:
         acting.caller.require_provider_role(role, provider=provider)
@@ -72,7 +72,7 @@ async def sign_contract(
     is_new = bool(contract.pending_events)
     _save(work, contract, case, at)
     if is_new:
-        await press.sign(work, case, command.signature, contract.text)
+        await issuer.sign(work, case, command.signature, contract.text)
     return str(application)
 
 

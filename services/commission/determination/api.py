@@ -62,8 +62,8 @@ async def download_decision(application: UUID, request: Request, caller: Reader)
         await log_data_access(request, caller, [application])
     elif not is_visible_to_applicant(case):
         raise NotFound
-    place = document_location("determination", application, version=len(list_determinations(case)))
-    return await issue_and_serve_pdf(request, await build_determination_paper(request, work, case), place)
+    location = document_location("determination", application, version=len(list_determinations(case)))
+    return await issue_and_serve_pdf(request, await build_determination_paper(request, work, case), location)
 
 
 def require_involved_official(case: Case, caller: Caller) -> None:

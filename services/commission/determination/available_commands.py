@@ -52,12 +52,12 @@ async def offer_determination_commands(work: UnitOfWork, case: Case, language: L
         return []
     path_params, gives = {"application": case.application}, case.procedure.gives
     day = get_list_day(case) if case.procedure.people else case.calendar.local_date(work.now)
-    says = await _build_decision_summary(work, case, gives, day, language) if gives else {}
+    summary = await _build_decision_summary(work, case, gives, day, language) if gives else {}
     form = _build_benefit_form(case.procedure, language)
-    form["preset_fields"] |= {"total": says.get("total")}
+    form["preset_fields"] |= {"total": summary.get("total")}
     rights, grounds = await find_renewable_rights(work, case), {"ground": get_ground_titles(case, language)}
     if correctable:
-        grant = Offer("grant-instead", api.grant_instead, path_params, summary_values=says, **form)
+        grant = Offer("grant-instead", api.grant_instead, path_params, summary_values=summary, **form)
         return [
             _add_renewal_choice(grant, rights, language),
             Offer("refuse-instead", api.refuse_instead, path_params, choices=grounds),
@@ -67,7 +67,7 @@ async def offer_determination_commands(work: UnitOfWork, case: Case, language: L
         api.grant,
         path_params,
         step_kind=DETERMINE_STEP,
-        summary_values=says,
+        summary_values=summary,
         explain_any_refusal="example" not in form,
         **form,
     )
@@ -97,17 +97,17 @@ def _build_benefit_form(procedure: Procedure, language: Language) -> dict[str, A
     values.
     """
     gives = procedure.gives
-    given: dict[str, Any] = {} if gives and gives.in_kind else {"in_kind": None}
+    preset_fields: dict[str, Any] = {} if gives and gives.in_kind else {"in_kind": None}
     if gives is None or procedure.body or procedure.people:
-        return {"preset_fields": {"what": None, "count": None, **given}}
+        return {"preset_fields": {"what": None, "count": None, **preset_fields}}
     up_to = [what.up_to for what in gives.what]
     if up_to == [False]:
         return {
-            "preset_fields": {"what": gives.what[0].code, "count": None, **given},
+            "preset_fields": {"what": gives.what[0].code, "count": None, **preset_fields},
             "schema": _build_required_fields("what"),
         }
     return {
-        "preset_fields": given if any(up_to) else {"count": None, **given},
+        "preset_fields": preset_fields if any(up_to) else {"count": None, **preset_fields},
         "choices": {"what": {what.code: describe_benefit_option(what)[language] for what in gives.what}},
         "schema": _build_required_fields("what", "count") if all(up_to) else _build_required_fields("what"),
         "example": DRY_RUN_VALUES,

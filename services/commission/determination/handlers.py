@@ -41,7 +41,7 @@ CorrectionCommand = GrantInstead | RefuseInstead
 
 
 async def grant(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: GrantService, press: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: GrantService, issuer: DocumentIssuer
 ) -> str:
     """Grant an application and store the signed decision.
 
@@ -52,8 +52,8 @@ async def grant(
     gives, in_kind = await _grant_benefit(work, case, command, at), _as_personal_data(case, command.in_kind)
     if gives and command.at is None and command.total not in (None, Decimal(gives.total)):
         raise SumChanged(total=gives.total)
-    paper = build_decision(case, command.reasons, gives, command.in_kind, official, at, press.specimens)
-    common_fields = await _store_signed_document(work, case, command, paper, press)
+    document = build_decision(case, command.reasons, gives, command.in_kind, official, at, issuer.specimens)
+    common_fields = await _store_signed_document(work, case, command, document, issuer)
     work.save(
         Determination(
             application, "granted", None, by=acting.account, at=at, gives=gives, in_kind=in_kind, **common_fields
@@ -63,13 +63,13 @@ async def grant(
 
 
 async def refuse(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: RefuseService, press: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: RefuseService, issuer: DocumentIssuer
 ) -> str:
     """Refuse an application and store the signed refusal. Raises UnknownGround."""
     at, case, official = await _begin_determination(work, acting, application, command)
     require_applicable_ground(case, command.ground)
-    paper = build_refusal(case, DETERMINE_STEP, command.ground, command.reasons, official, at, press.specimens)
-    common_fields = await _store_signed_document(work, case, command, paper, press)
+    document = build_refusal(case, DETERMINE_STEP, command.ground, command.reasons, official, at, issuer.specimens)
+    common_fields = await _store_signed_document(work, case, command, document, issuer)
     work.save(Determination(application, "refused", command.ground, by=acting.account, at=at, **common_fields))
     return case.subject
 
@@ -96,17 +96,17 @@ async def _begin_determination(
 
 
 async def _store_signed_document(
-    work: UnitOfWork, case: Case, command: GrantService | RefuseService, paper: PdfDocument, press: DocumentIssuer
+    work: UnitOfWork, case: Case, command: GrantService | RefuseService, document: PdfDocument, issuer: DocumentIssuer
 ) -> dict[str, Any]:
     """Store the signed document and return the `Determination` arguments that a grant and a refusal have in common."""
-    drawing = len(list_determinations(case)) + 1
-    place = document_location("determination", case.application, version=drawing)
-    stored = await press.store_and_sign(work, case, paper, place, command.signature)
+    version_number = len(list_determinations(case)) + 1
+    location = document_location("determination", case.application, version=version_number)
+    stored = await issuer.store_and_sign(work, case, document, location, command.signature)
     correction = _as_personal_data(case, command.correction) if isinstance(command, CorrectionCommand) else None
     return {
         "reasons": _as_personal_data(case, command.reasons),
         "code": stored.code,
-        "drawing": drawing,
+        "drawing": version_number,
         "correction": correction,
     }
 
@@ -163,8 +163,8 @@ def _resolve_benefit(case: Case, gives: Gives, command: GrantService) -> Propose
 
 def get_benefit_proposed_by_body(case: Case) -> Proposed | None:
     """Return the benefit that the body recommended, or None if it concluded that no help is needed."""
-    decisions = [f for f in case.progress.effective_events if isinstance(f.body, ApplicationDecided)]
-    newest = max(decisions, key=lambda f: f.version, default=None)
+    decisions = [e for e in case.progress.effective_events if isinstance(e.body, ApplicationDecided)]
+    newest = max(decisions, key=lambda e: e.version, default=None)
     return newest.body.gives if newest and isinstance(newest.body, ApplicationDecided) else None
 
 

@@ -18,7 +18,7 @@ def publish(event: DomainEvent, _: Determination, work: UnitOfWork) -> Iterable[
         case Determination.Determined(application=application, outcome=outcome, at=at):
             case = copy_without_determinations(get_loaded_case(work, application))
             step = case.build_step_done(case.get_current_step(DETERMINE_STEP).code, outcome=outcome, at=at)
-            paper = "decision" if outcome == "granted" else "refusal"
+            kind = "decision" if outcome == "granted" else "refusal"
             yield (
                 str(application),
                 ApplicationDetermined(
@@ -26,7 +26,7 @@ def publish(event: DomainEvent, _: Determination, work: UnitOfWork) -> Iterable[
                     step=step,
                     ground=event.ground,
                     reasons=event.reasons,
-                    codes=known_codes({paper: event.code}),
+                    codes=known_codes({kind: event.code}),
                     gives=event.gives,
                     in_kind=event.in_kind,
                     correction=event.correction,

@@ -10,7 +10,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 class RenewableRight(NamedTuple):
-    """A right that can be renewed, with the number and subject of the application that granted it."""
+    """A right that can be renewed, with the number and project title of the application that granted it."""
 
     number: str
     title: str

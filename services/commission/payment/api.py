@@ -39,12 +39,12 @@ CursorOffset = Annotated[int, Field(ge=0, lt=2**31)]
 @router.get("/payments", name="mine", summary="My providers that pay benefits, with the amounts due")
 async def list_my_payers(request: Request, caller: Reader, language: RequestLanguage) -> list[PayerShown]:
     work = await begin_read_work(request, caller)
-    served = [
+    my_payers = [
         p
         for p in (await load_payers(work)).values()
         if any(caller.has_role(r, provider=p.code) for r in PROVIDER_ROLES)
     ]
-    return [await build_payer_response(work, payer, language) for payer in served]
+    return [await build_payer_response(work, payer, language) for payer in my_payers]
 
 
 @router.get(

@@ -16,14 +16,14 @@ def offer_result_commands(case: Case, result: Result | None) -> Iterator[Offer]:
         signed_later = {"signature": None} if case.get_steps_of_kind("sign-result") else {}
         yield Offer("prepare-result", api.prepare, path_params, signed_later, step_kind="prepare-result")
     if result and "sign-result" in open_kinds:
-        papers = [(kind, f"{PREFIX}/results/{case.application}/papers/{kind}") for kind in result.digests]
+        documents = [(kind, f"{PREFIX}/results/{case.application}/papers/{kind}") for kind in result.digests]
         yield Offer(
             "sign-result",
             api.sign,
             path_params,
             {"papers": dict(result.digests)},
             step_kind="sign-result",
-            documents_to_sign=papers,
+            documents_to_sign=documents,
         )
     if "register-result" in open_kinds:
         yield Offer("register-result", api.register, path_params, step_kind="register-result")

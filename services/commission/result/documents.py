@@ -32,24 +32,24 @@ PROVIDER_PARTY = "provider"
 
 async def store_result_documents(
     work: UnitOfWork,
-    press: DocumentIssuer,
+    issuer: DocumentIssuer,
     case: Case,
     terms: ResultTerms,
     reasons: str | None,
     at: datetime,
-    drawing: int,
+    version_number: int,
 ) -> dict[str, StoredDocument]:
     """Render and store the result documents that are to be signed, and return them by kind."""
-    act_documents, stored = await load_document_settings(work, case.edition.act.code), {}
+    document_settings, stored = await load_document_settings(work, case.edition.act.code), {}
     for kind in terms.papers:
-        paper = _build_document(case, act_documents, kind, terms, reasons, at, press.specimens)
-        place = document_location("result", case.application, kind, version=drawing)
-        stored[kind] = await press.store(work, case.person, paper, place)
+        document = _build_document(case, document_settings, kind, terms, reasons, at, issuer.specimens)
+        location = document_location("result", case.application, kind, version=version_number)
+        stored[kind] = await issuer.store(work, case.person, document, location)
     return stored
 
 
 def build_result_document(
-    case: Case, act_documents: ActDocumentSettings, result: Result, kind: str, signed_by: str | None, specimen: bool
+    case: Case, document_settings: ActDocumentSettings, result: Result, kind: str, signed_by: str | None, specimen: bool
 ) -> PdfDocument:
     """Build one document of a result.
 
@@ -58,18 +58,18 @@ def build_result_document(
     if kind not in result.digests:
         raise NotFound
     terms, number = result.terms, result.numbers.get(kind)
-    role = _describe_signer(case, act_documents, signed_by)["role"]
+    role = _describe_signer(case, document_settings, signed_by)["role"]
     signed = [build_signature_line(case, signed_by, role, result.signed_at)] if result.signed_at else []
     reasons = result.reasons.text
-    paper = _build_document(
-        case, act_documents, kind, terms, reasons, result.prepared_at[-1], specimen, number, signed_by, signed
+    document = _build_document(
+        case, document_settings, kind, terms, reasons, result.prepared_at[-1], specimen, number, signed_by, signed
     )
-    return replace(paper, signed_text=build_signed_texts(terms, reasons)[kind])
+    return replace(document, signed_text=build_signed_texts(terms, reasons)[kind])
 
 
 def _build_document(
     case: Case,
-    act_documents: ActDocumentSettings,
+    document_settings: ActDocumentSettings,
     kind: str,
     terms: ResultTerms,
     reasons: str | None,
@@ -82,7 +82,7 @@ def _build_document(
     if kind == "contract":
         parties = {PROVIDER_PARTY: signed_by, APPLICANT: None}
         return build_contract_document(
-            case, act_documents, parties, terms.amount, terms.protocol_number, at, signed, specimen, number
+            case, document_settings, parties, terms.amount, terms.protocol_number, at, signed, specimen, number
         )
     values: dict[str, Any] = {
         "number": number,
@@ -97,20 +97,20 @@ def _build_document(
         "decision": terms.outcome,
         "ground": None,
         "reasons": reasons,
-        "encloses": [paper for paper in terms.papers if paper != COVER_LETTER],
-        "signers": [_describe_signer(case, act_documents, signed_by)],
+        "encloses": [code for code in terms.papers if code != COVER_LETTER],
+        "signers": [_describe_signer(case, document_settings, signed_by)],
         "signed": signed,
     }
     return PdfDocument(kind, case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
 
 
-def _describe_signer(case: Case, act_documents: ActDocumentSettings, signed_by: str | None) -> dict[str, Any]:
+def _describe_signer(case: Case, document_settings: ActDocumentSettings, signed_by: str | None) -> dict[str, Any]:
     """Return the name and role of the official who signs the result or, if there is no signing step, who prepares
     it.
     """
     steps = case.get_steps_of_kind("sign-result") or case.get_steps_of_kind("prepare-result")
     head = (
-        find_requisites(case.edition, PROVIDER_PARTY, act_documents.requisites).signatory
+        find_requisites(case.edition, PROVIDER_PARTY, document_settings.requisites).signatory
         if steps[0].role == Role.HEAD
         else None
     )

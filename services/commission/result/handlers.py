@@ -20,16 +20,16 @@ from shared.web.commands import ActorContext, BackdatableCommand
 
 
 async def prepare_result(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: PrepareResult, press: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: PrepareResult, issuer: DocumentIssuer
 ) -> str:
     """Prepare the result documents from the current protocol."""
     at, case = await _begin_step(work, acting, application, "prepare-result", command)
     result = await work.find(Result, result_stream_id(application))
     decided, reasons = _get_decision_terms(case)
-    drawing = len(result.prepared_at) + 1 if result else 1
-    stored = await documents.store_result_documents(work, press, case, decided, reasons.text, at, drawing)
-    codes = {kind: paper.code for kind, paper in stored.items()}
-    terms = decided.model_copy(update={"files": {kind: paper.digest for kind, paper in stored.items()}})
+    version_number = len(result.prepared_at) + 1 if result else 1
+    stored = await documents.store_result_documents(work, issuer, case, decided, reasons.text, at, version_number)
+    codes = {kind: document.code for kind, document in stored.items()}
+    terms = decided.model_copy(update={"files": {kind: document.digest for kind, document in stored.items()}})
     text_digests = hash_texts(build_signed_texts(terms, None))
     if result is None:
         result = Result(terms, reasons, text_digests, at, codes)
@@ -37,18 +37,18 @@ async def prepare_result(
         acting.require_current_version(result)
         result.prepare_anew(terms, reasons, text_digests, at, codes)
     if not case.get_steps_of_kind("sign-result"):
-        await press.sign(work, case, command.signature, *build_signed_texts(terms, None).values())
+        await issuer.sign(work, case, command.signature, *build_signed_texts(terms, None).values())
     return _save_result(work, result)
 
 
 async def sign_result(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: SignResult, press: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: SignResult, issuer: DocumentIssuer
 ) -> str:
     at, case = await _begin_step(work, acting, application, "sign-result", command)
     result = await load_result(work, application)
     acting.require_current_version(result)
     result.sign(acting.account, command.papers, at)
-    await press.sign(work, case, command.signature, *build_signed_texts(result.terms, result.reasons.text).values())
+    await issuer.sign(work, case, command.signature, *build_signed_texts(result.terms, result.reasons.text).values())
     return _save_result(work, result)
 
 
@@ -59,7 +59,7 @@ async def register_result(work: UnitOfWork, acting: ActorContext, application: U
     acting.require_current_version(result)
     day = at.astimezone(case.calendar.zone).date()
     provider = case.procedure.provider
-    numbers = {paper: await allocate_document_number(work.store.pool, provider, day) for paper in result.digests}
+    numbers = {kind: await allocate_document_number(work.store.pool, provider, day) for kind in result.digests}
     result.register(numbers, at)
     return _save_result(work, result)
 

@@ -46,7 +46,7 @@ def select_result_documents(document_codes: tuple[str, ...], outcome: str) -> tu
     """
     if outcome == "granted":
         return document_codes
-    return tuple(dict.fromkeys(paper if paper == COVER_LETTER else REFUSAL for paper in document_codes))
+    return tuple(dict.fromkeys(code if code == COVER_LETTER else REFUSAL for code in document_codes))
 
 
 def build_signed_texts(terms: ResultTerms, reasons: str | None) -> dict[str, str]:
@@ -55,7 +55,7 @@ def build_signed_texts(terms: ResultTerms, reasons: str | None) -> dict[str, str
     From format 2 on, each text refers to its document's file, and the reasons appear only in that file.
     """
     texts_by_document = {
-        paper: canonical(_build_content(terms, paper, reasons)) for paper in terms.papers if paper != COVER_LETTER
+        code: canonical(_build_content(terms, code, reasons)) for code in terms.papers if code != COVER_LETTER
     }
     if COVER_LETTER in terms.papers:
         texts_by_document[COVER_LETTER] = canonical(
@@ -66,14 +66,14 @@ def build_signed_texts(terms: ResultTerms, reasons: str | None) -> dict[str, str
 
 def hash_texts(texts_by_document: Mapping[str, str]) -> dict[str, str]:
     """Return the SHA-256 digest of each document's text."""
-    return {paper: digest_of(text) for paper, text in texts_by_document.items()}
+    return {code: digest_of(text) for code, text in texts_by_document.items()}
 
 
-def _build_content(terms: ResultTerms, paper: str, reasons: str | None) -> dict[str, object]:
+def _build_content(terms: ResultTerms, code: str, reasons: str | None) -> dict[str, object]:
     decision = terms.model_dump(mode="json", exclude={"application", "number", "papers", "form", "files"})
-    return {**_build_header(terms, paper), **decision, **({"reasons": reasons} if terms.form == 1 else {})}
+    return {**_build_header(terms, code), **decision, **({"reasons": reasons} if terms.form == 1 else {})}
 
 
-def _build_header(terms: ResultTerms, paper: str) -> dict[str, object]:
-    head: dict[str, object] = {"paper": paper, "application": str(terms.application), "number": terms.number}
-    return head if terms.form == 1 else {**head, "file": terms.files[paper]}
+def _build_header(terms: ResultTerms, code: str) -> dict[str, object]:
+    header: dict[str, object] = {"paper": code, "application": str(terms.application), "number": terms.number}
+    return header if terms.form == 1 else {**header, "file": terms.files[code]}

@@ -45,11 +45,11 @@ async def offer_convene_command(work: UnitOfWork, case: Case, caller: Caller, la
     agenda = this_case | await _list_waiting_cases(
         work, caller, provider, make_agenda_key(body.kind, get_sitting_terms(case))
     )
-    given, choices = ({"body": next(iter(bodies))}, {}) if len(bodies) == 1 else ({}, {"body": bodies})
+    preset_fields, choices = ({"body": next(iter(bodies))}, {}) if len(bodies) == 1 else ({}, {"body": bodies})
     example = {"starts_at": DRY_RUN_START_TIME, "agenda": [case.subject]}
     schema = {"agenda": {"type": "array", "minItems": 1, "default": [case.subject]}}
     offer = Offer(
-        "convene", api.convene, {}, given, {**choices, "agenda": agenda}, CONVENE_STEP, example, schema=schema
+        "convene", api.convene, {}, preset_fields, {**choices, "agenda": agenda}, CONVENE_STEP, example, schema=schema
     )
     return [offer] if bodies else []
 

@@ -9,8 +9,8 @@ from shared.contracts.expertise import ExpertiseConcluded, ExpertiseCorrected
 
 def list_conclusion_versions(case: Case) -> list[ExpertiseConcluded | ExpertiseCorrected]:
     """Return all versions of the expert conclusion, in the order in which they were filed."""
-    events = sorted(case.events.values(), key=lambda f: f.version)
-    return [f.body for f in events if isinstance(f.body, ExpertiseConcluded | ExpertiseCorrected)]
+    events = sorted(case.events.values(), key=lambda e: e.version)
+    return [e.body for e in events if isinstance(e.body, ExpertiseConcluded | ExpertiseCorrected)]
 
 
 def get_latest_conclusion_digest(case: Case) -> str | None:

@@ -27,24 +27,26 @@ from shared.kernel.store.vault import derive_provider_key_id
 
 
 async def store_protocol_documents(
-    work: UnitOfWork, press: DocumentIssuer, sitting: Sitting, draft: Protocol, body: Body
+    work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting, draft: Protocol, body: Body
 ) -> dict[str, str]:
     """Render and store the protocol and its annexes, and return their digests (annexes by application id).
 
     Each annex is encrypted with its applicant's key, so erasing one person destroys no other document.
     """
-    cases, drawing = await load_cases(work, sitting.items.keys()), len(sitting.protocol_drafted_at) + 1
-    paper, place = (
-        build_protocol_document(sitting, draft, body, cases, press.specimens),
-        document_location(PROTOCOL_FILE_KEY, sitting.sitting, version=drawing),
+    cases, version_number = await load_cases(work, sitting.items.keys()), len(sitting.protocol_drafted_at) + 1
+    document, location = (
+        build_protocol_document(sitting, draft, body, cases, issuer.specimens),
+        document_location(PROTOCOL_FILE_KEY, sitting.sitting, version=version_number),
     )
-    files = {PROTOCOL_FILE_KEY: (await press.store(work, derive_provider_key_id(body.provider), paper, place)).digest}
+    files = {
+        PROTOCOL_FILE_KEY: (await issuer.store(work, derive_provider_key_id(body.provider), document, location)).digest
+    }
     active_ids = {item.application for item in sitting.active_items}
     for case in cases:
         if case.application in active_ids:
-            paper = build_annex_document(sitting, draft, body, case, press.specimens)
-            place = document_location(PROTOCOL_FILE_KEY, sitting.sitting, case.application, version=drawing)
-            files[str(case.application)] = (await press.store(work, case.person, paper, place)).digest
+            document = build_annex_document(sitting, draft, body, case, issuer.specimens)
+            location = document_location(PROTOCOL_FILE_KEY, sitting.sitting, case.application, version=version_number)
+            files[str(case.application)] = (await issuer.store(work, case.person, document, location)).digest
     return files
 
 

@@ -1,6 +1,7 @@
-"""The complete `Sitting` aggregate. It adds corrections to the agenda, meeting and protocol layers.
+"""The complete `Sitting` aggregate. It adds corrections, which are possible until the protocol is approved.
 
-Corrections are possible until the protocol is approved.
+The aggregate has one class for each phase, and each extends the previous one: `Agenda` (agenda.py), `Meeting`
+(meeting.py), `ProtocolSigning` (signing.py) and `Sitting`. Only `Sitting` is instantiated.
 """
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)

@@ -108,47 +108,47 @@ async def close_vote(
 
 
 async def draft_protocol(
-    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: DrawProtocol, press: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: DrawProtocol, issuer: DocumentIssuer
 ) -> str:
     at = command.resolve_time(work)
     sitting, body = await load_sitting_as_secretary(work, sitting_id, acting, only=())
     protocol = sitting.prepare_protocol(body.sittings[sitting_id].number)
     if sitting.protocol is None:
         sitting.draft_protocol(
-            protocol.number, await documents.store_protocol_documents(work, press, sitting, protocol, body), at
+            protocol.number, await documents.store_protocol_documents(work, issuer, sitting, protocol, body), at
         )
     await _check_cases_and_save(work, sitting, "draw-protocol", at)
     return str(sitting_id)
 
 
 async def sign_protocol(
-    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: SignProtocol, press: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: SignProtocol, issuer: DocumentIssuer
 ) -> str:
     at = command.resolve_time(work)
     sitting = await load_sitting_as_participant(work, sitting_id, acting, *SEATED_ROLES, only=())
     await work.load_person_keys([acting.account])
     dissent = Personal(person=acting.account, text=command.dissent) if command.dissent else None
     sitting.sign(acting.account, command.digest, at, dissent)
-    await _record_digital_signature(work, press, sitting, command.signature, command.dissent)
+    await _record_digital_signature(work, issuer, sitting, command.signature, command.dissent)
     await _check_cases_and_save(work, sitting, "sign-protocol", at)
-    await _draft_contracts(work, press, sitting, at)
+    await _draft_contracts(work, issuer, sitting, at)
     return str(sitting_id)
 
 
 async def record_not_signed(
-    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: RecordNotSigned, press: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: RecordNotSigned, issuer: DocumentIssuer
 ) -> str:
     at = command.resolve_time(work)
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, only=())
     await work.load_person_keys([command.member])
     sitting.record_not_signed(command.member, Personal(person=command.member, text=command.reason), at)
     await _check_cases_and_save(work, sitting, "sign-protocol", at)
-    await _draft_contracts(work, press, sitting, at)
+    await _draft_contracts(work, issuer, sitting, at)
     return str(sitting_id)
 
 
 async def approve_protocol(
-    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: ApproveProtocol, press: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: ApproveProtocol, issuer: DocumentIssuer
 ) -> str:
     """Approve the protocol after all other signatures, and draft the contracts for the granted applications.
 
@@ -157,27 +157,27 @@ async def approve_protocol(
     at = command.resolve_time(work)
     sitting = await load_sitting_as_participant(work, sitting_id, acting, Role.CHAIR, *SEATED_ROLES, only=())
     sitting.approve(acting.account, command.digest, at)
-    await _record_digital_signature(work, press, sitting, command.signature)
+    await _record_digital_signature(work, issuer, sitting, command.signature)
     await _check_cases_and_save(work, sitting, "approve-protocol", at)
-    await _draft_contracts(work, press, sitting, at)
+    await _draft_contracts(work, issuer, sitting, at)
     return str(sitting_id)
 
 
 async def _record_digital_signature(
-    work: UnitOfWork, press: DocumentIssuer, sitting: Sitting, signature: str | None, dissent: str | None = None
+    work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting, signature: str | None, dissent: str | None = None
 ) -> None:
     """Verify and store a participant's certificate signature of the protocol, if one applies.
 
     Members sign personally but in an official role, so the proof is kept under the provider's key.
     """
-    if sitting.pending_events and press.pen.uses_certificate(signature):
+    if sitting.pending_events and issuer.pen.uses_certificate(signature):
         office = derive_provider_key_id((await load_body(work, sitting.body)).provider)
-        await press.pen.sign(
+        await issuer.pen.sign(
             work, signature, office, build_protocol_text(sitting, sitting.drafted_protocol), dissent=dissent
         )
 
 
-async def _draft_contracts(work: UnitOfWork, press: DocumentIssuer, sitting: Sitting, at: datetime) -> None:
+async def _draft_contracts(work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting, at: datetime) -> None:
     """Draft the contracts of the granted applications, if the protocol is final."""
     if sitting.drafted_protocol.is_final:
         granted = [
@@ -187,7 +187,7 @@ async def _draft_contracts(work: UnitOfWork, press: DocumentIssuer, sitting: Sit
         ]
         for case in await load_cases(work, granted):
             await draft_contract(
-                work, press, case, sitting.drafted_protocol.number, sitting.drafted_protocol.digest, at
+                work, issuer, case, sitting.drafted_protocol.number, sitting.drafted_protocol.digest, at
             )
 
 

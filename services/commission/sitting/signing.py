@@ -1,6 +1,4 @@
-"""The third layer of the `Sitting` aggregate: the protocol is drafted, signed by members, and approved by the presiding
-one.
-"""
+"""The third layer of the `Sitting` aggregate: drafting, signing and approving the protocol."""
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 

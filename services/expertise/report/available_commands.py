@@ -51,8 +51,8 @@ def _build_incomes_form(case: Case) -> dict[str, Any]:
     members = {str(position): name.text or "–" for position, name in enumerate(list_household_names(case))}
     fields = {position: {"type": "string", "format": "money", "title": name} for position, name in members.items()}
     schema = {"incomes": {"type": "object", "required": list(members), "properties": fields}}
-    says = {"months": case.procedure.means.months} if case.procedure.means else {}
-    return {"schema": schema, "example": {"incomes": dict.fromkeys(members, "0")}, "summary_values": says}
+    summary = {"months": case.procedure.means.months} if case.procedure.means else {}
+    return {"schema": schema, "example": {"incomes": dict.fromkeys(members, "0")}, "summary_values": summary}
 
 
 def _get_open_steps(case: Case, caller: Caller, kind: str, language: Language) -> dict[str, str]:

@@ -25,25 +25,25 @@ from shared.web.commands import ActorContext, BackdatableCommand
 
 
 async def correct_report(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectReport, press: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectReport, issuer: DocumentIssuer
 ) -> str:
     case = await load_case(work, application)
     step = next((step for step in case.get_steps_of_kind(REPORT_STEP) if step.code == command.step), None)
     if step is None:
         raise NoSuchStep
     await _get_correctable_report(work, acting, case, step, command)
-    return await _file_correction(work, acting, case, step, command, command.outcome, None, press)
+    return await _file_correction(work, acting, case, step, command, command.outcome, None, issuer)
 
 
 async def correct_income(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectIncome, press: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectIncome, issuer: DocumentIssuer
 ) -> str:
     """Recalculate a household's income against the same threshold as the first time, even in a new year."""
     case = await load_case(work, application)
     step = case.get_current_step(COMPUTE_INCOME_STEP)
     first = (await _get_correctable_report(work, acting, case, step, command)).versions[0]
     outcome, income = await assess_household_income(work, case, command, first.happened_at)
-    return await _file_correction(work, acting, case, step, command, outcome, income, press)
+    return await _file_correction(work, acting, case, step, command, outcome, income, issuer)
 
 
 async def _get_correctable_report(
@@ -76,7 +76,7 @@ async def _file_correction(
     command: CorrectReport | CorrectIncome,
     outcome: Finding,
     income: Income | None,
-    press: DocumentIssuer,
+    issuer: DocumentIssuer,
 ) -> str:
     """Store the corrected report and its signed document.
 
@@ -86,9 +86,9 @@ async def _file_correction(
     if outcome != history.outcome and _outcome_affects_steps(case.procedure, step):
         raise OutcomeSetTheWay
     official = await load_official_name(work, acting.account)
-    paper = build_report_document(case, step, outcome, command.findings, income, official, at, press.specimens)
-    place = document_location("report", case.application, step.code, version=len(history.versions) + 1)
-    await press.store_and_sign(work, case, paper, place, command.signature)
+    document = build_report_document(case, step, outcome, command.findings, income, official, at, issuer.specimens)
+    location = document_location("report", case.application, step.code, version=len(history.versions) + 1)
+    await issuer.store_and_sign(work, case, document, location, command.signature)
     findings, reason = (Personal(person=case.person, text=text) for text in (command.findings, command.reason))
     filed = await work.load(Report, Report.create_id(case.application, step.code))
     filed.correct(outcome, findings, income, reason, acting.account, at)

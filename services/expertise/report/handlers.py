@@ -28,10 +28,10 @@ COMPUTE_INCOME_STEP = "compute-income"
 
 
 async def file_report(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: FileReport, press: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: FileReport, issuer: DocumentIssuer
 ) -> str:
     at, case, step = await _begin_step(work, acting, application, command, REPORT_STEP, command.step)
-    return await _store_report(work, acting, case, step, at, command.outcome, command, press)
+    return await _store_report(work, acting, case, step, at, command.outcome, command, issuer)
 
 
 async def pass_on(work: UnitOfWork, acting: ActorContext, application: UUID, command: PassOn) -> str:
@@ -49,12 +49,12 @@ async def inquire(work: UnitOfWork, acting: ActorContext, application: UUID, com
 
 
 async def compute_income(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: ComputeIncome, press: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: ComputeIncome, issuer: DocumentIssuer
 ) -> str:
     """Calculate the household's income per head and file it as a report. Raises IncomesMissing or MissingFigure."""
     at, case, step = await _begin_step(work, acting, application, command, COMPUTE_INCOME_STEP)
     outcome, income = await assess_household_income(work, case, command, at)
-    return await _store_report(work, acting, case, step, at, outcome, command, press, income)
+    return await _store_report(work, acting, case, step, at, outcome, command, issuer, income)
 
 
 async def assess_household_income(
@@ -112,13 +112,13 @@ async def _store_report(
     at: datetime,
     outcome: Finding,
     command: FileReport | ComputeIncome,
-    press: DocumentIssuer,
+    issuer: DocumentIssuer,
     income: Income | None = None,
 ) -> str:
     official, findings = await load_official_name(work, acting.account), command.findings
-    paper = build_report_document(case, step, outcome, findings, income, official, at, press.specimens)
-    await press.store_and_sign(
-        work, case, paper, document_location("report", case.application, step.code), command.signature
+    document = build_report_document(case, step, outcome, findings, income, official, at, issuer.specimens)
+    await issuer.store_and_sign(
+        work, case, document, document_location("report", case.application, step.code), command.signature
     )
     work.save(
         Report(case.application, step.code, outcome, _as_personal_data(case, findings), acting.account, at, income)

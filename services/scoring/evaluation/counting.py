@@ -81,8 +81,8 @@ async def count_sheet(
         return (r["bin"] for r in listed_by_row[row.number])
 
     def list_missing_facts(row: PartRow) -> Iterator[tuple[str, FactGap]]:
-        lacks = ((r["bin"], lack) for r in listed_by_row[row.number] for lack in json.loads(r["lacks"]))
-        return ((bin, FactGap(*lack)) for bin, (number, *lack) in lacks if number == row.number)
+        gaps = ((r["bin"], gap) for r in listed_by_row[row.number] for gap in json.loads(r["lacks"]))
+        return ((bin, FactGap(*gap)) for bin, (number, *gap) in gaps if number == row.number)
 
     sheet = build_sheet(edition, evaluation.part, evaluation.period, tallies, list_deciding_bins, list_missing_facts)
     return CountedSheet(sheet, next(iter(tallies.values())).organisations, missing_counts)

@@ -129,8 +129,8 @@ async def build_sheet_form(
         behind_count = await count_unprojected(connection, evaluation.evaluation)
         counted_sheet = await count_sheet(connection, edition, evaluation, MAX_ORGANISATIONS_IN_DRAFT)
     body = await load_body(work, evaluation.body)
-    about = SheetMetadata(body=body.name, drawn=evaluation.since.astimezone(zone).date(), behind=behind_count)
-    return build_form(counted_sheet.sheet, part, about, language)
+    metadata = SheetMetadata(body=body.name, drawn=evaluation.since.astimezone(zone).date(), behind=behind_count)
+    return build_form(counted_sheet.sheet, part, metadata, language)
 
 
 async def build_unopened_part_form(work: UnitOfWork, sibling: Evaluation, part: str, language: Language) -> SheetForm:

@@ -46,7 +46,7 @@ class Upload:
     """One upload of a file of facts, with its caller and idempotency key."""
 
     node: Node
-    who: EventActor
+    actor: EventActor
     acting: ActorContext
     evaluation: UUID
     key: IdempotencyKey
@@ -58,7 +58,7 @@ class Upload:
         """
         if stored_result := await find_previous_result(self.node.store, self.key):
             return Imported.model_validate_json(stored_result.result)
-        evaluation = await load_evaluation(await self.node.begin_work(self.who), self.evaluation)
+        evaluation = await load_evaluation(await self.node.begin_work(self.actor), self.evaluation)
         reporting_side = get_reporting_side(resolve_reporting_actor(self.acting, evaluation))
         with TemporaryDirectory(prefix="reglament-import-") as folder:
             file = Path(folder) / "table.xlsx"  # openpyxl needs the .xlsx extension.
@@ -98,7 +98,7 @@ class Upload:
             async def command(work: UnitOfWork, part: list[Organisation] = part) -> str:
                 return await handlers.import_batch(work, self.acting, self.evaluation, file, checked.rows, part)
 
-            new.update((await self.node.execute(command, self.who)).result.split())
+            new.update((await self.node.execute(command, self.actor)).result.split())
             done += len(part)
             await tracker.report_imported(done, checked.rows)
         return new
@@ -106,6 +106,6 @@ class Upload:
     async def _complete(self, file: str, checked: CheckedTable, new: set[str]) -> Imported:
         taken = FileTaken(file=file, rows=checked.rows, **checked.counts, new=len(new))
         outcome = await self.node.execute(
-            lambda work: handlers.complete_import(work, self.acting, self.evaluation, taken), self.who, self.key
+            lambda work: handlers.complete_import(work, self.acting, self.evaluation, taken), self.actor, self.key
         )
         return Imported.model_validate_json(outcome.result)

@@ -135,7 +135,7 @@ def project_organisation(subject: str, rows: list[EventRow], editions: dict[str,
     scoring_input, edition = organisation.scoring_input, editions[organisation.edition]
     facts = resolve_facts(scoring_input.facts)
     verdicts = {r.number: judge_effective_facts(r, facts, organisation.period) for r in edition.rows(organisation.part)}
-    lacks = [[number, *lack] for number, v in verdicts.items() for lack in v.lacks]
+    gaps = [[number, *gap] for number, v in verdicts.items() for gap in v.lacks]
     return [
         {
             "subject": subject,
@@ -147,7 +147,7 @@ def project_organisation(subject: str, rows: list[EventRow], editions: dict[str,
             "facts": len(scoring_input.facts),
             "digest": hash_organisation(scoring_input),
             "standings": encode_standings(verdicts.values()),
-            "lacks": lacks or None,
+            "lacks": gaps or None,
             "left_out": organisation.exclusion_reason,
             "set_aside": len(organisation.overruled_facts),
         }
@@ -304,7 +304,7 @@ def _build_list_item(record: Any, numbers: Sequence[str], compared_rows: Contain
     against = [number for number, now, _ in signs if now == SIGN_BY_STANDING["against"]]
     lacking = SIGN_BY_STANDING["missing"]
     missing = [n for n, now, before in signs if now == lacking or (before == lacking and n in compared_rows)]
-    lacks = summarise_missing_facts(
-        ((number, FactGap(*lack)) for number, *lack in json.loads(record["lacks"] or "[]")), compared_rows
+    gaps = summarise_missing_facts(
+        ((number, FactGap(*gap)) for number, *gap in json.loads(record["lacks"] or "[]")), compared_rows
     )
-    return OrganisationLine(**fields, against=against, missing=missing, lacks=lacks)
+    return OrganisationLine(**fields, against=against, missing=missing, lacks=gaps)

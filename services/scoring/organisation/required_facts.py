@@ -33,9 +33,9 @@ def list_required_facts(edition: ScaleEdition, part: str, period: int) -> dict[s
     }
 
 
-def summarise_missing_facts(lacks: Iterable[tuple[str, FactGap]], compared_rows: Container[str]) -> dict[str, str]:
-    """Return the reason why each needed fact is unusable, by fact key. `lacks` pairs each gap with its row number.
+def summarise_missing_facts(gaps: Iterable[tuple[str, FactGap]], compared_rows: Container[str]) -> dict[str, str]:
+    """Return the reason why each needed fact is unusable, by fact key. `gaps` pairs each gap with its row number.
 
     Last year's facts are needed only for the rows in `compared_rows`.
     """
-    return {lack.fact: lack.why for row, lack in lacks if not lack.before or row in compared_rows}
+    return {gap.fact: gap.why for row, gap in gaps if not gap.before or row in compared_rows}

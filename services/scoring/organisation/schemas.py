@@ -132,18 +132,18 @@ def build_organisation_response(
         version=organisation.version,
         reports=[_build_report_response(fact, counts, organisation.period, language) for fact, counts in reports],
         lacks=summarise_missing_facts(
-            ((number, lack) for number, row_verdict in verdicts.items() for lack in row_verdict.lacks), compared_rows
+            ((number, gap) for number, row_verdict in verdicts.items() for gap in row_verdict.lacks), compared_rows
         ),
     )
 
 
 def _build_row_response(number: str, row_verdict: Verdict) -> RowShown:
-    lacks = {lack.fact: lack.why for lack in row_verdict.lacks}
+    gaps = {gap.fact: gap.why for gap in row_verdict.lacks}
     return RowShown(
         number=number,
         standing=row_verdict.standing,
         before=row_verdict.before,
-        lacks=lacks,
+        lacks=gaps,
         assumed=list(row_verdict.assumed),
     )
 

@@ -76,9 +76,7 @@ def _render_periods_table(form: SheetForm, periods: Sequence[PeriodTotal]) -> st
 def _render_missing_facts(form: SheetForm) -> str:
     if not form.missing:
         return ""
-    rows = [
-        (lack.row, lack.organisation or "", lack.what, lack.whom) for lack in form.missing[:MAX_LISTED_MISSING_FACTS]
-    ]
+    rows = [(gap.row, gap.organisation or "", gap.what, gap.whom) for gap in form.missing[:MAX_LISTED_MISSING_FACTS]]
     more = len(form.missing) - len(rows)
     table = _render_table(form, form.label("missing"), ("row", "organisation", "what", "whom"), rows)
     return table + (f"<p>{escape(form.label('others', count=more))}</p>" if more else "")

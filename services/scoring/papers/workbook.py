@@ -76,8 +76,8 @@ def _add_detail_sheets(book: Workbook, form: SheetForm, title_prefix: str) -> No
     )
     if form.missing:
         headings = [form.label(w) for w in ("row", "organisation", "what", "whom")]
-        lacks = ((m.row, m.organisation or "", m.what, m.whom) for m in form.missing)
-        _add_table_sheet(book, title_prefix + form.label("missing"), headings, lacks, (8, 18, 50, 50))
+        gaps = ((m.row, m.organisation or "", m.what, m.whom) for m in form.missing)
+        _add_table_sheet(book, title_prefix + form.label("missing"), headings, gaps, (8, 18, 50, 50))
 
 
 def _add_table_sheet(

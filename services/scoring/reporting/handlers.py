@@ -171,8 +171,8 @@ def _require_reportable(by: Side, evaluation: Evaluation, bin: str, fact: Fact) 
         raise AssumedByOthers(organisation=bin, fact=fact.fact)
 
 
-def get_reporting_side(who: EventActor) -> Side:
-    return "authority" if who.role is Role.EVALUATOR else "evaluated"
+def get_reporting_side(actor: EventActor) -> Side:
+    return "authority" if actor.role is Role.EVALUATOR else "evaluated"
 
 
 def resolve_reporting_actor(acting: ActorContext, evaluation: Evaluation, bin: str | None = None) -> EventActor:

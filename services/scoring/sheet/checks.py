@@ -25,7 +25,7 @@ def validate_scale(scale: Scale, parts: Iterable[Part]) -> Iterator[Fault]:
         ("reasons", set(scale.reasons), {*get_args(ScoringRule), "not-enough-data"}),
     ):
         for missing in sorted(required - present):
-            yield Fault((name,), f"{missing} isn't there: add it with its texts")
+            yield Fault((name,), f"{missing} is missing: add it with its texts")
     for rule, reason in scale.reasons.items():
         yield from (
             Fault(("reasons", rule, lang), message) for lang, message in _find_invalid_placeholders(reason.model_dump())
@@ -40,7 +40,7 @@ def validate_part(part: Part, scale: Scale) -> Iterator[Fault]:
             yield Fault(("rows", i, "scored_by"), f"the scale has no criterion {line.scored_by}")
     total = sum(criteria[line.scored_by].max for line in part.rows if line.scored_by in criteria)
     if total != part.max:
-        yield Fault(("max",), f"the rows' greatest points add up to {total}")
+        yield Fault(("max",), f"the rows' maximum points add up to {total}")
 
 
 def _check_numbering(name: str, entries: Iterable[Heading], heading_count: int) -> Iterator[Fault]:
@@ -50,20 +50,23 @@ def _check_numbering(name: str, entries: Iterable[Heading], heading_count: int) 
     for i, entry in enumerate(listed):
         location = (name, i - heading_count) if i >= heading_count else ("headings", i)
         if occurrences[entry.number] > 1:
-            yield Fault((*location, "number"), f"{entry.number} is there twice; give each its own number")
+            yield Fault((*location, "number"), f"{entry.number} is used twice; give each row its own number")
         if not entry.paragraph.endswith(f"§{entry.number}"):
-            yield Fault((*location, "paragraph"), f"row {entry.number} stands at its own number of the annex")
+            yield Fault((*location, "paragraph"), f"the paragraph must end with the row's own number, §{entry.number}")
         if entry.number.partition(".")[0] not in occurrences:
             yield Fault((*location, "number"), f"{entry.number} has no heading above it")
 
 
 def _check_choices(scale: Scale) -> Iterator[Fault]:
     for code in sorted(set(ALLOWED_CHOICES) - set(scale.choices_in_use)):
-        yield Fault(("choices",), f"{code} isn't there: the calculation needs the answer")
+        yield Fault(("choices",), f"{code} is missing: the calculation needs this choice")
     for i, choice in enumerate(scale.choices):
         if choice.in_use not in ALLOWED_CHOICES.get(choice.code, ()):
-            answers = ", ".join(sorted(ALLOWED_CHOICES.get(choice.code, ()))) or "none: nothing asks it"
-            yield Fault(("choices", i, "in_use"), f"the calculation understands {answers}")
+            answers = (
+                ", ".join(sorted(ALLOWED_CHOICES.get(choice.code, ())))
+                or "none, because the calculation does not use this choice"
+            )
+            yield Fault(("choices", i, "in_use"), f"supported values: {answers}")
 
 
 def _check_contradictions(scale: Scale, headings: Iterable[Heading]) -> Iterator[Fault]:
@@ -75,10 +78,13 @@ def _check_contradictions(scale: Scale, headings: Iterable[Heading]) -> Iterator
     for i, contradiction in enumerate(scale.contradictions):
         readings = followed.pop(contradiction.code, set())
         if readings != {contradiction.in_use}:
-            summary = ", ".join(sorted(readings)) or "none: name it in follows where it decides, or make it a choice"
-            yield Fault(("contradictions", i, "in_use"), f"what criteria and rows follow is {summary}")
+            summary = (
+                ", ".join(sorted(readings))
+                or "none; list it under `follows` in each row that it affects, or make it a choice"
+            )
+            yield Fault(("contradictions", i, "in_use"), f"the reading that the criteria and rows follow is {summary}")
     for code in sorted(followed):
-        yield Fault(("contradictions",), f"{code} isn't there, and criteria or rows follow it")
+        yield Fault(("contradictions",), f"{code} is missing, but criteria or rows follow it")
 
 
 def _find_invalid_placeholders(texts: dict[str, str]) -> Iterator[tuple[str, str]]:
@@ -86,4 +92,7 @@ def _find_invalid_placeholders(texts: dict[str, str]) -> Iterator[tuple[str, str
         try:
             text.format_map(dict.fromkeys(REASON_PLACEHOLDERS, ""))
         except (KeyError, ValueError, IndexError) as error:
-            yield language, f"can't be filled in ({error}); there are: {', '.join(REASON_PLACEHOLDERS)}"
+            yield (
+                language,
+                f"has an invalid placeholder ({error}); allowed placeholders: {', '.join(REASON_PLACEHOLDERS)}",
+            )

@@ -37,7 +37,7 @@ def score_part(edition: ScaleEdition, part: str, facts: Facts) -> Sheet:
         )
 
     def list_missing_facts(row: PartRow) -> Iterator[tuple[str, FactGap]]:
-        return ((bin_, lack) for bin_, v in verdicts_by_row[row.number].items() for lack in v.lacks)
+        return ((bin_, gap) for bin_, v in verdicts_by_row[row.number].items() for gap in v.lacks)
 
     return build_sheet(
         edition, part, facts.period, tally_verdicts(verdicts_by_row), list_deciding_bins, list_missing_facts
@@ -152,7 +152,7 @@ def _list_missing_facts(
 ) -> Iterator[MissingFact]:
     """Yield the facts that an unscored row needs.
 
-    Also report if there is no organisation, or none that it applies to.
+    If the part has no organisations, or the row applies to none of them, yield one entry without an organisation.
     """
     asks = row.criterion.question.asks
     if not tally.count_missing(needs_last_year(tally)):
@@ -160,6 +160,6 @@ def _list_missing_facts(
         wording = scale.facts[fact_name]
         yield MissingFact(row.number, None, fact_name, "not-reported", wording.what, wording.whom)
     wording = scale.facts[asks]
-    for organisation, lack in get_missing_facts(row):
-        if not lack.before or needs_last_year(tally):
-            yield MissingFact(row.number, organisation, lack.fact, lack.why, wording.what, wording.whom)
+    for organisation, gap in get_missing_facts(row):
+        if not gap.before or needs_last_year(tally):
+            yield MissingFact(row.number, organisation, gap.fact, gap.why, wording.what, wording.whom)

@@ -117,7 +117,7 @@ def find_edition_for_period(period: int, candidates: Iterable[ScaleEdition] | No
         if e.evaluation.act.in_force.includes(last)
     ]
     if not found:
-        raise EditionNotFound(f"no evaluation at hand was in force on {last}")
+        raise EditionNotFound(f"no installed evaluation act was in force on {last}")
     return max(found, key=lambda e: e.evaluation.act.in_force.since)
 
 
@@ -133,7 +133,7 @@ def load_edition_from_folder(folder: Path) -> ScaleEdition:
     parts = {code: read_file(path, Part) for code, path in files.items()}
     _raise_on_faults(get_scale_path(folder), list(validate_scale(scale, parts.values())))
     for code, part in parts.items():
-        name_faults = [] if part.code == code else [Fault(("code",), f"the file is {code}.yaml; its code is the same")]
+        name_faults = [] if part.code == code else [Fault(("code",), f"the code must match the file name, {code}.yaml")]
         _raise_on_faults(files[code], [*name_faults, *validate_part(part, scale)])
     return create_edition(
         EvaluationRules(act=read_file(folder / "act.yaml", Act), scale=scale, parts=tuple(parts.values()))

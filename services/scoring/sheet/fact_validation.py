@@ -9,10 +9,10 @@ from shared.procedure.checks import Fault
 
 MisplacementReason = Literal["other-year", "without-result", "outside-period", "after-its-date"]
 MESSAGE_BY_REASON: dict[MisplacementReason, str] = {
-    "other-year": "a net result is of the period's year or of the year before; correct year, or leave the fact out",
-    "without-result": "who didn't exist in the period has no place in its sheet; give the amount, or leave the organisation out",
-    "outside-period": "a fact tells of audits made and of what was due in the period; correct the day, or leave it out",
-    "after-its-date": "nothing in a fact happens after its own date; correct the day or the fact's date",
+    "other-year": "a net result must be for the reporting year or the year before; correct `year`, or remove the fact",
+    "without-result": "give the amount, or remove the organisation if it didn't exist in the period",
+    "outside-period": "audit dates and deadlines must be in the period; correct the date, or remove the entry",
+    "after-its-date": "this date must not be later than the fact's own date; correct one of them",
 }
 
 
@@ -45,7 +45,7 @@ def validate_facts(facts: Facts) -> Iterator[Fault]:
         earlier = first.setdefault(organisation.bin, organisation)
         for field in ("name", "kind", "region"):
             if getattr(earlier, field) != getattr(organisation, field):
-                message = f"{organisation.bin} is there already with another {field}; give both the same"
+                message = f"{organisation.bin} is already listed with another {field}; use the same in both entries"
                 yield Fault(("organisations", i, field), message)
         for j, fact in enumerate(organisation.facts):
             yield from validate_fact(fact, facts.period, "organisations", i, "facts", j)

@@ -30,14 +30,14 @@ Choices = Mapping[str, str]
 
 
 def judge_net_result(fact: NetResult, _: Choices) -> Standing:
-    """Fail a negative result. A year in which the organisation did not exist is not applicable."""
+    """Return "against" for a loss, and "apart" (not applicable) if the organisation did not exist that year."""
     if fact.amount is None:
         return "apart"
     return "against" if fact.amount < 0 else "for"
 
 
 def judge_transfer(fact: Transfer, _: Choices) -> Standing:
-    """Pass if the payments made by the deadline cover the amount due."""
+    """Return "for" if the payments made by the deadline cover the amount due, and "apart" if nothing was due."""
     if not fact.due or fact.due_by is None:
         return "apart"
     in_time = sum(payment.amount for payment in fact.payments if payment.on <= fact.due_by)

@@ -46,7 +46,7 @@ class Question(RegulationModel):
     @model_validator(mode="after")
     def check_norm_only_for_audits(self) -> Self:
         if (self.norm is not None) != (self.asks == "audits"):
-            raise ValueError("a norm goes with audits, and with nothing else")
+            raise ValueError("a norm is required for audits and not allowed for other facts")
         return self
 
 
@@ -98,7 +98,7 @@ class Criterion(Heading):
             raise ValueError(f"{self.rule} has the outcomes {', '.join(OUTCOMES_BY_RULE[self.rule])}, in this order")
         points = [scored.points for scored in self.outcomes]
         if points != sorted(points, reverse=True):
-            raise ValueError("outcomes stand best first, so their points never rise")
+            raise ValueError("list the outcomes best first, so that their points never rise")
         return self
 
     @model_validator(mode="after")
@@ -106,15 +106,15 @@ class Criterion(Heading):
         bounds = [scored.at_most for scored in self.outcomes]
         if self.rule != "share-of-organisations":
             if any(bound is not None for bound in bounds):
-                raise ValueError("at_most goes with a rule of shares alone")
+                raise ValueError("at_most is allowed only with the rule share-of-organisations")
         elif None in bounds or bounds[-1] != 1 or bounds != sorted(set(bounds), key=lambda b: b or 0):
-            raise ValueError("each outcome says at_most, rising, and the last is 1")
+            raise ValueError("every outcome needs at_most, in ascending order, so that the last is 1")
         return self
 
     @model_validator(mode="after")
     def check_only_net_result_is_compared(self) -> Self:
         if self.rule == "compared-with-last-year" and self.question.asks != "net-result":
-            raise ValueError("only a net result is of a year; nothing else can be compared with the year before")
+            raise ValueError("only a net result can be compared with the year before")
         return self
 
 
