@@ -570,10 +570,16 @@ class TestWithdrawal:
         sitting = await office.convene_sitting(application)
         await office.begin_sitting(sitting)
         await office.decide_item(sitting, application)
+        decided_at = office.clock.at
+        office.clock.at += timedelta(minutes=5)
         await office.ask_to_withdraw(application)
         await office.wait_until_processed()
         assert (await office.get_event_names(application))[-1] == "WithdrawalDeclined"
-        assert (await office.load_case(application)).progress.ended is None
+        case = await office.load_case(application)
+        declined = case.get_latest_event(WithdrawalDeclined)
+        assert declined is not None
+        assert (declined.shut_at, declined.asked_at) == (decided_at, office.clock.at)
+        assert case.progress.ended is None
 
     @pytest.mark.parametrize(("choice", "possible"), [("for", True), ("against", False)])
     async def test_declined_withdrawal_mentions_the_contract_only_if_one_can_follow(

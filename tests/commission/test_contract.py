@@ -1,5 +1,6 @@
 """The grant contract: three parties sign one text, in any order."""
 
+import hashlib
 from datetime import UTC, datetime, timedelta
 from itertools import permutations
 from uuid import UUID
@@ -59,7 +60,9 @@ class TestDraftedContract:
 
     def test_contract_text_is_canonical_json(self) -> None:
         # keys sorted, no blanks; a reader recomputes SHA-256 over exactly this
-        assert build_contract().terms.text.startswith('{"amount":"3000000.00","application":"00000000-')
+        contract = build_contract()
+        assert contract.text.startswith('{"amount":"3000000.00","application":"00000000-')
+        assert contract.digest == hashlib.sha256(contract.text.encode()).hexdigest()
 
     def test_different_amount_gives_a_different_digest(self) -> None:
         terms = build_contract().terms

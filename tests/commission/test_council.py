@@ -15,10 +15,13 @@ from tests.commission.sittings import (
     DRAWN_AT,
     FARIDA,
     FOR,
+    FULL_COMPOSITION,
     HELD_AT,
     MEMBERS,
     OWNER_OF,
+    SAWMILL,
     SIGNED_AT,
+    STARTS_AT,
     applicant_text,
     build_begun_sitting,
     build_convened_sitting,
@@ -58,9 +61,15 @@ class TestProtocolWithoutApproval:
 
 
 class TestSecretaryAsSigner:
-    def test_signers_are_listed_only_once(self) -> None:
-        sitting = build_drafted_sitting(terms=COUNCIL_TERMS)
-        assert len(sitting.drafted_protocol.signers) == len(set(sitting.drafted_protocol.signers))
+    def test_secretary_who_is_also_a_member_signs_only_once(self) -> None:
+        composition = FULL_COMPOSITION.model_copy(update={"secretary": CHINGIZ})
+        sitting = build_convened_sitting(terms=COUNCIL_TERMS, composition=composition)
+        sitting.call_roll(MEMBERS, composition, STARTS_AT)
+        sitting.discuss(BAKERY, applicant_text(BAKERY, "heard"), HELD_AT)
+        for member in MEMBERS:
+            sitting.vote(BAKERY, member, FOR)
+        sitting.close_vote(BAKERY, applicant_text(BAKERY, "feasible plan"), DECIDED_AT)
+        assert sitting.prepare_protocol("1/2019").signers == MEMBERS
 
 
 class TestTermsStoredByOldReleases:
@@ -70,6 +79,12 @@ class TestTermsStoredByOldReleases:
 
 
 class TestExpertConclusionAtSitting:
+    def test_agenda_item_records_the_conclusion_with_which_it_was_added(self) -> None:
+        sitting = build_convened_sitting()
+        entry = AgendaEntry(application=SAWMILL, person=OWNER_OF[SAWMILL], conclusion="c" * 64)
+        sitting.add_item(entry, build_terms(), DRAWN_AT)
+        assert sitting.get_item(SAWMILL).conclusion == "c" * 64
+
     def test_adding_an_item_again_keeps_its_original_conclusion(self) -> None:
         sitting = build_convened_sitting()
         sitting.add_item(

@@ -193,6 +193,7 @@ class TestVote:
         sitting.vote(BAKERY, ASEL, FOR)
         with pytest.raises(VotedAlready):
             sitting.vote(BAKERY, ASEL, AGAINST)
+        assert sitting.get_item(BAKERY).votes == {ASEL: FOR}
 
     def test_abstaining_is_refused_if_the_rules_forbid_it(self) -> None:
         with pytest.raises(AbstentionNotAllowed):

@@ -55,6 +55,9 @@ class TestQuorum:
         # a share with a finite decimal: more than 0.66 of 6 = 3.96, so 4 are enough
         assert has_quorum(build_rules("0.66"), 6, 4)
 
+    def test_attendance_equal_to_the_quorum_share_is_not_enough(self) -> None:
+        assert not has_quorum(build_rules("0.75"), 8, 6)
+
 
 class TestVoteOutcome:
     def test_more_for_than_against_grants(self) -> None:

@@ -2,6 +2,8 @@
 members.
 """
 
+import asyncio
+
 from tests.journeys.filing import (
     COMMISSION,
     NOTIFICATION,
@@ -15,6 +17,7 @@ from tests.journeys.filing import (
     form_separate_body,
 )
 from tests.journeys.installation import Installation, format_karaganda_time
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 
 class TestDocumentCheck:
@@ -49,6 +52,8 @@ class TestDocumentCheck:
             "executor", f"{filing.path}/admission", body, code="before-its-ground", status=422
         )
         assert problem["paragraph"] == "§5.2"
+        assert "10:05" in problem["detail"]  # the stated time
+        assert "10:10" in problem["detail"]  # the time of the registration
 
     async def test_admitting_twice_is_refused(self, installation: Installation) -> None:
         filing = await create_admitted_application(installation)
@@ -84,8 +89,9 @@ class TestConvening:
         member, other = installation.get_account_id("member-1"), installation.get_account_id("member-2")
         assert (await sitting.get_details())["delivered"] == []
         listed = await installation.get("member-1", f"{COMMISSION}/convocations")
-        while sitting.id not in {c["sitting"] for c in listed["items"]}:  # the read model may lag
-            listed = await installation.get("member-1", f"{COMMISSION}/convocations")
+        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
+            while sitting.id not in {c["sitting"] for c in listed["items"]}:  # the read model may lag
+                listed = await installation.get("member-1", f"{COMMISSION}/convocations")
         details = await sitting.get_details()
         assert (details["delivered"], details["read"]) == ([member], [])
         await installation.get("member-1", f"{COMMISSION}/convocations/{sitting.id}")

@@ -1,9 +1,12 @@
 """Erasing a person: refused while a case is open or must be retained, and afterwards no data identifies the person."""
 
+import asyncio
+
 import pytest
 
 from tests.journeys.filing import CABINET, INTAKE, NOTIFICATION, create_decided_sitting, create_registered_application
 from tests.journeys.installation import Installation
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.both_modes
 
@@ -50,8 +53,9 @@ class TestAfterErasure:
         item = (await sitting.get_details())["items"][0]
         assert (item["note"], item["reasons"], item["count"]["outcome"]) == (None, None, "refused")
         official = await installation.get("head", f"{NOTIFICATION}/applications/{filing.id}")
-        while official["applicant"]["name"]:
-            official = await installation.get("head", f"{NOTIFICATION}/applications/{filing.id}")
+        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
+            while official["applicant"]["name"]:  # the read model may lag
+                official = await installation.get("head", f"{NOTIFICATION}/applications/{filing.id}")
         assert (official["status"]["code"], official["result"]["reasons"]) == ("refused", None)
         for view in ("cabinet", "queue"):
             await installation.send_ok(installation.operator, f"{NOTIFICATION}/views/{view}/rebuild")

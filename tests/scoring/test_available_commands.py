@@ -1,5 +1,6 @@
 """Tests for the commands available to each role at each stage of an evaluation, and for their forms."""
 
+import asyncio
 from collections.abc import AsyncIterator
 from typing import Any
 
@@ -7,6 +8,7 @@ import pytest_asyncio
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from tests.scoring.harness import Json, ScoringHarness, complete_facts, net_result_fact, start_scoring
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 CLINIC = "050140000011"
 SCHOOL = "050240000025"
@@ -110,15 +112,17 @@ async def test_stage_progress_shows_who_must_act_and_the_deadline(scoring: Scori
 
 class TestOpeningAYear:
     async def test_opening_a_year_covers_all_remaining_bodies_and_parts(self, scoring: ScoringHarness) -> None:
-        while "open-evaluations" not in (commands := await get_available_commands(scoring, "/evaluations")):
-            pass  # the body has just been registered
+        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
+            while "open-evaluations" not in (commands := await get_available_commands(scoring, "/evaluations")):
+                await asyncio.sleep(0.01)  # the body has just been registered
         form = commands["open-evaluations"]["form"]["properties"]
         # 2023 isn't over on 3 April 2023, and the order came into force in 2022
         assert form["period"]["oneOf"] == [{"const": 2022, "title": "2022"}]
         payload = {name: form[name]["default"] for name in ("period", "bodies", "parts")}
         await scoring.send_ok(scoring.evaluator_token, "/evaluations/openings", payload)
-        while len(lines := (await scoring.get("/evaluations"))["items"]) < 4:
-            pass
+        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
+            while len(lines := (await scoring.get("/evaluations"))["items"]) < 4:
+                await asyncio.sleep(0.01)
         assert {line["part"] for line in lines} == set(payload["parts"])
         assert "open-evaluations" not in await get_available_commands(scoring, "/evaluations")
 

@@ -101,6 +101,12 @@ class TestInvalidFact:
                 0, "llp-interests", instead=[{"fact": "transfer", "due": "5", "due_by": None, "payments": []}]
             )
 
+    def test_payment_must_not_be_negative(self) -> None:
+        payments = [{"on": "2022-04-10", "amount": "-5"}]
+        transfer = {"fact": "transfer", "due": "5", "due_by": "2022-04-15", "payments": payments}
+        with pytest.raises(ValidationError, match="write the number as text"):
+            build_organisation(0, "llp-interests", instead=[transfer])
+
     def test_amount_due_must_not_be_negative(self) -> None:
         with pytest.raises(ValidationError, match="write the number as text"):
             build_organisation(
@@ -165,7 +171,7 @@ class TestFactsInPeriod:
         )
         (fault,) = validate_facts(early)
         assert fault.loc[-1] == field
-        assert "after its own date" in fault.message
+        assert "later than the fact's own date" in fault.message
         assert list(validate_facts(late)) == []
 
     def test_same_bin_with_different_details_is_invalid(self) -> None:
