@@ -97,7 +97,7 @@ class TestInvalidOverlay:
             ),
             ("kz-2015: [", "calendar.yaml: "),
             ("kz-2015: {revision: 2}\n\nkz-2015: {revision: 3}", "line 3: kz-2015 appears twice; keep one"),
-            ("kz-2015:\n  revision: 2\n  corrections: []\n  corrections: []", "line 4: corrections is there twice"),
+            ("kz-2015:\n  revision: 2\n  corrections: []\n  corrections: []", "line 4: corrections appears twice"),
             ("- kz-2015", "valid dictionary"),
         ],
     )
