@@ -129,12 +129,15 @@ async def measure(scale: RunOptions) -> Report:
         "Overload at five times the capacity",
         f"Reglament admits applications at its best throughput: {OPTIMAL_CONNECTIONS} connections, each sending one request "
         "after another.",
-        f"In the first row, {OVERLOAD_FACTOR * OPTIMAL_CONNECTIONS} connections each send one request after another. In the second row, "
-        f"requests arrive at {OVERLOAD_FACTOR} times the baseline rate over {OVERLOAD_CONNECTIONS} connections, regardless of the "
+        f"In the first row, {OVERLOAD_FACTOR * OPTIMAL_CONNECTIONS} connections each send one request after another. "
+        "In the second row, "
+        f"requests arrive at {OVERLOAD_FACTOR} times the baseline rate "
+        f"over {OVERLOAD_CONNECTIONS} connections, regardless of the "
         "responses.",
         [callers, requests],
         [
-            f"In total, {load.status_counts[HTTP_OK]:,} requests succeeded and {load.status_counts[HTTP_SERVICE_UNAVAILABLE]:,} were rejected with "
+            f"In total, {load.status_counts[HTTP_OK]:,} requests succeeded and "
+            f"{load.status_counts[HTTP_SERVICE_UNAVAILABLE]:,} were rejected with "
             f"503 and Retry-After. All {stored_count:,} acknowledged commands are in the event store.",
             f"The process's resident memory was {before:.0f} MB at its best throughput and {after:.0f} MB after the "
             "overload.",

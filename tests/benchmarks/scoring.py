@@ -51,7 +51,8 @@ BASELINE_HASH_SQL = (
     "select sha256(convert_to(string_agg(digest, '' order by bin), 'UTF8')) from views.organisations"
     " where evaluation = $1 and left_out is null"
 )
-SEED_ORGANISATIONS_SQL = """insert into views.organisations(subject, evaluation, bin, name, region, version, facts, digest, standings)
+SEED_ORGANISATIONS_SQL = """insert into
+views.organisations(subject, evaluation, bin, name, region, version, facts, digest, standings)
   select 'organisation:' || $1::uuid || ':' || lpad(g::text, 12, '0'), $1, lpad(g::text, 12, '0'), 'Ұйым ' || g, 'KZ-10', 2, 12,
     encode(sha256(convert_to(s.digest || g, 'UTF8')), 'hex'), s.standings
   from generate_series($2::int, $3::int) g

@@ -27,7 +27,7 @@ NAME_BY_HANDLE = {person.handle: person.name for person in OFFICIALS}
 class BrowserCasePlayer:
     """Plays one worked case through the web pages. `driver` supplies the stage and the times in the act's time zone."""
 
-    town: Installation
+    installation: Installation
     stage: DemoEnvironment
     worked: WorkedCase
     walker: PageWalker
@@ -49,7 +49,7 @@ class BrowserCasePlayer:
             await self.stage.move_clock(self.driver.parse_local_time(act.at))
             self.prepare_answers(act)
             await self.perform_act(act)
-            await self.town.wait_until_consistent(self.application)
+            await self.installation.wait_until_consistent(self.application)
         return await self.get_state()
 
     @property
@@ -98,7 +98,7 @@ class BrowserCasePlayer:
         while task := await self.find_next_task(act.do, people):
             self.walker.preferred_choices = (next(votes), *preferences)
             await self.walker.do_task(*task, button=int(act.outcome == "refused"))
-            await self.town.wait_until_consistent(self.application)
+            await self.installation.wait_until_consistent(self.application)
             task_count += 1
         if not task_count:
             raise WalkerStuck(f"nobody of {', '.join(people)} finds {act.do} in the own work")

@@ -7,7 +7,7 @@ import pytest_asyncio
 from playwright.async_api import Browser
 
 from tests.browser.chromium import launch_chromium
-from tests.browser.sample_pages import SamplePage, prepare_sample_pages
+from tests.browser.sample_pages import MARKUP_INPUT, SamplePage, prepare_sample_pages
 from tests.browser.visitors import Visitors
 from tests.journeys.conftest import run_installation
 from tests.journeys.installation import Installation
@@ -30,20 +30,21 @@ def bootstrap(mode: str, request: pytest.FixtureRequest) -> str | None:
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")
-async def town(
+async def installation(
     mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
 ) -> AsyncIterator[Installation]:
-    async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("pages")) as town:
-        yield town
+    async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("pages")) as installation:
+        yield installation
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")
-async def visitors(town: Installation, browser: Browser) -> AsyncIterator[Visitors]:
-    visitors = Visitors(browser, town.url)
+async def visitors(installation: Installation, browser: Browser) -> AsyncIterator[Visitors]:
+    visitors = Visitors(browser, installation.url)
     yield visitors
     await visitors.close()
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")
-async def all_pages(town: Installation, visitors: Visitors) -> dict[str, SamplePage]:
-    return await prepare_sample_pages(town, visitors.numbers)
+async def all_pages(installation: Installation, visitors: Visitors) -> dict[str, SamplePage]:
+    """The sample data can be created only once per installation, so all tests share it, with markup as the user's text."""
+    return await prepare_sample_pages(installation, visitors.numbers, MARKUP_INPUT)

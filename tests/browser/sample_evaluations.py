@@ -13,18 +13,18 @@ EVALUATION_USERS = {
 CLINIC_BIN = "050140000011"
 
 
-async def create_sample_evaluations(town: Installation) -> dict[str, str]:
+async def create_sample_evaluations(installation: Installation) -> dict[str, str]:
     """Create the sample evaluations and return their ids.
 
     The clock is moved to April 2023, because the order came into force in 2022 and a year is evaluated after it ends.
     """
     tables = load_sample_evaluations()
     story_result = await EvaluationScenario(
-        town.operator, tables["evaluation-2022/state-institutions"], lambda _: None
+        installation.operator, tables["evaluation-2022/state-institutions"], lambda _: None
     ).play()
     body = next(
         b["id"]
-        for b in await town.operator.get(f"{SCORING_API_PATH}/bodies")
+        for b in await installation.operator.get(f"{SCORING_API_PATH}/bodies")
         if b["bin"] == story_result["body"]["bin"]
     )
     reporter = {"role": "reporter", "body": body, "provider": CLINIC_BIN}
@@ -40,9 +40,9 @@ async def create_sample_evaluations(town: Installation) -> dict[str, str]:
             "password": DEMO_PASSWORD,
             "grants": [grant],
         }
-        await town.operator.command("/api/intake/v1/accounts", account)
-    authority = town.make_client(None, Grant(role=Role.EVALUATOR))
-    evaluated_body = town.make_client(None, Grant(role=Role.EVALUATED_BODY, body=body))
+        await installation.operator.command("/api/intake/v1/accounts", account)
+    authority = installation.make_client(None, Grant(role=Role.EVALUATOR))
+    evaluated_body = installation.make_client(None, Grant(role=Role.EVALUATED_BODY, body=body))
 
     async def open_evaluation(part: str) -> str:
         return str(

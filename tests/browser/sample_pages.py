@@ -18,6 +18,7 @@ from tests.journeys.installation import Installation
 
 REFUSAL_REASONS = "Сметада есеп жоқ: 3-бет."
 LIST_PROCEDURE = "sozak-2015/memorial-days"
+MARKUP_INPUT = '<b id=hurt>Нан</b> <img src="x" onerror="document.title = 1"> "&amp;" {{ 7 * 7 }}'
 OPERATOR_IIN = make_valid_number("70010130099")
 AUDITOR_IIN = make_valid_number("70010130199")
 
@@ -100,22 +101,25 @@ SAMPLE_PAGES = (
 
 
 async def prepare_sample_pages(
-    town: Installation, numbers: dict[str, str], user_text: str = "Наубайхана"
+    installation: Installation, numbers: dict[str, str], user_text: str = "Наубайхана"
 ) -> dict[str, SamplePage]:
     """Create the sample data and return the pages by name, with their addresses filled in.
 
     Members are voting on one application, and the check of another is overdue. `user_text` is used as project title and
     applicant name. Visitors who are not officials are added to `numbers`.
     """
-    published, list_case = town.stage.published, await create_paid_list_case(town)
-    evaluations = await create_sample_evaluations(town)
-    late, voted = await create_waiting_case(town, user_text), await create_waiting_case(town, user_text, acts=4)
+    published, list_case = installation.stage.published, await create_paid_list_case(installation)
+    evaluations = await create_sample_evaluations(installation)
+    late, voted = (
+        await create_waiting_case(installation, user_text),
+        await create_waiting_case(installation, user_text, acts=4),
+    )
     for number, name, role in (
         (OPERATOR_IIN, "Арман Тұрсынов", "operator"),
         (AUDITOR_IIN, "Жанар Сейітова", "auditor"),
     ):
         account = {"number": number, "name": name, "password": DEMO_PASSWORD, "grants": [{"role": role}]}
-        await town.operator.command("/api/intake/v1/accounts", account)
+        await installation.operator.command("/api/intake/v1/accounts", account)
     numbers |= {
         "applicant": voted.applicant.number,
         "operator": OPERATOR_IIN,
@@ -130,12 +134,12 @@ async def prepare_sample_pages(
         "late": late.application,
         "voted": voted.application,
         "sitting": voted.sitting,
-        "executor": town.stage.accounts["executor"],
-        "applicant": (await town.get("executor", f"/api/intake/v1/applications/{voted.application}"))["applicant"][
-            "account"
-        ],
-        "body": town.stage.body,
-        "code": await _get_verification_code(town, late),
+        "executor": installation.stage.accounts["executor"],
+        "applicant": (await installation.get("executor", f"/api/intake/v1/applications/{voted.application}"))[
+            "applicant"
+        ]["account"],
+        "body": installation.stage.body,
+        "code": await _get_verification_code(installation, late),
         "draft": await fill_draft(
             await voted.get_applicant_client(), InventedApplicant.generate(user_text, published), published.edition
         ),
@@ -143,18 +147,19 @@ async def prepare_sample_pages(
     return {page.name: replace(page, address=page.address.format_map(placeholders)) for page in SAMPLE_PAGES}
 
 
-async def _get_verification_code(town: Installation, case: CaseDriver) -> str:
+async def _get_verification_code(installation: Installation, case: CaseDriver) -> str:
     """Return the verification code printed at the bottom of the case's receipt."""
-    clerk = await town.stage.get_client("clerk")
+    clerk = await installation.stage.get_client("clerk")
     _, pdf = await clerk.file(f"/api/intake/v1/applications/{case.application}/receipt/paper")
     return re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", words_on(pdf))[0]
 
 
-async def create_paid_list_case(town: Installation) -> CaseDriver:
+async def create_paid_list_case(installation: Installation) -> CaseDriver:
     """Play a case for a list of people until it is paid, so that everyone on the list has a letter."""
     published, worked = load_worked_case(LIST_PROCEDURE, "granted")
     case = CaseDriver(
-        await town.get_stage(LIST_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)), worked
+        await installation.get_stage(LIST_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)),
+        worked,
     )
     await case.play()
     return case
@@ -174,10 +179,10 @@ async def _create_returned_payment(list_case: CaseDriver) -> str:
     return str(returned["id"])
 
 
-async def create_waiting_case(town: Installation, user_text: str = "Наубайхана", acts: int = 1) -> CaseDriver:
+async def create_waiting_case(installation: Installation, user_text: str = "Наубайхана", acts: int = 1) -> CaseDriver:
     """Play the first `acts` acts of the worked case. By default the case is registered and waits for its check."""
     _, worked = load_worked_case(PROCEDURE, "granted")
-    case = CaseDriver(town.stage, worked.model_copy(update={"acts": worked.acts[:acts]}))
+    case = CaseDriver(installation.stage, worked.model_copy(update={"acts": worked.acts[:acts]}))
     project = {**case.applicant.project, "title": user_text}
     case.applicant = replace(case.applicant, name=user_text, project=project)
     await case.play()

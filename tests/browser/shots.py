@@ -14,9 +14,9 @@ from tests.journeys.conftest import run_installation
 
 
 async def take_screenshots(folder: Path, languages: list[Language], name_filter: str, home: Path) -> None:
-    async with run_installation("embedded", None, home) as town, launch_chromium() as browser:
-        visitors = Visitors(browser, town.url)
-        for sample_page in (await prepare_sample_pages(town, visitors.numbers)).values():
+    async with run_installation("embedded", None, home) as installation, launch_chromium() as browser:
+        visitors = Visitors(browser, installation.url)
+        for sample_page in (await prepare_sample_pages(installation, visitors.numbers)).values():
             for language in languages if name_filter in sample_page.name else ():
                 for width in VIEWPORT_HEIGHT_BY_WIDTH:
                     async with visitors.page(sample_page.visitor, DisplaySettings(language, width)) as page:

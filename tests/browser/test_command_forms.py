@@ -13,29 +13,29 @@ CLICK_THREE_TIMES_JS = "button => { button.click(); button.click(); button.click
 READ_FORM_DATA_JS = "() => Object.fromEntries(new FormData(document.querySelector('main form')))"
 
 
-async def count_refusals(town: Installation, case: CaseDriver) -> int:
+async def count_refusals(installation: Installation, case: CaseDriver) -> int:
     """Return how many refusal events the case has."""
-    await town.wait_until_consistent(case.application)
-    state = await town.get("executor", f"/api/notification/v1/applications/{case.application}")
+    await installation.wait_until_consistent(case.application)
+    state = await installation.get("executor", f"/api/notification/v1/applications/{case.application}")
     return sum(entry["event"] == "ApplicationRefused" for entry in state["timeline"])
 
 
 class TestCommandRunsOnce:
     async def test_command_runs_once_when_its_button_is_clicked_three_times(
-        self, town: Installation, visitors: Visitors
+        self, installation: Installation, visitors: Visitors
     ) -> None:
-        case = await create_waiting_case(town)
+        case = await create_waiting_case(installation)
         async with visitors.page("executor", DisplaySettings()) as page:
             await fill_refusal_form(page, case.application)
             await page.locator("main form button").last.evaluate(CLICK_THREE_TIMES_JS)
             await page.locator("[role=status], .errors").first.wait_for()
             assert await page.locator("[role=status]").count() == 1
-        assert await count_refusals(town, case) == 1
+        assert await count_refusals(installation, case) == 1
 
     async def test_command_runs_once_despite_reload_back_and_forward(
-        self, town: Installation, visitors: Visitors
+        self, installation: Installation, visitors: Visitors
     ) -> None:
-        case = await create_waiting_case(town)
+        case = await create_waiting_case(installation)
         async with visitors.page("executor", DisplaySettings()) as page:
             await fill_refusal_form(page, case.application)
             await page.locator("main form button").last.click()
@@ -44,23 +44,25 @@ class TestCommandRunsOnce:
                 await move()
                 assert await page.locator("main h1").inner_text() == "Наубайхана"
                 assert await page.locator(".errors").count() == 0
-        assert await count_refusals(town, case) == 1
+        assert await count_refusals(installation, case) == 1
 
     async def test_command_runs_once_when_the_same_form_is_posted_again(
-        self, town: Installation, visitors: Visitors
+        self, installation: Installation, visitors: Visitors
     ) -> None:
         """A browser without the portal's script does this when the user reloads the response."""
-        case = await create_waiting_case(town)
+        case = await create_waiting_case(installation)
         async with visitors.page("executor", DisplaySettings()) as page:
             await fill_refusal_form(page, case.application)
             form_data, action = await page.evaluate(READ_FORM_DATA_JS), f"/cases/{case.application}/refuse"
             responses = [await page.request.post(action, multipart=form_data, max_redirects=0) for _ in range(2)]
         assert [response.status for response in responses] == [303, 303]
-        assert await count_refusals(town, case) == 1
+        assert await count_refusals(installation, case) == 1
 
-    async def test_command_runs_once_when_its_response_is_lost(self, town: Installation, visitors: Visitors) -> None:
+    async def test_command_runs_once_when_its_response_is_lost(
+        self, installation: Installation, visitors: Visitors
+    ) -> None:
         """The page reports the lost connection, resends the same request and continues by itself."""
-        case, fetched = await create_waiting_case(town), []
+        case, fetched = await create_waiting_case(installation), []
 
         async def drop_first_response(route: Route) -> None:
             fetched.append(await route.fetch(max_redirects=0))
@@ -72,12 +74,12 @@ class TestCommandRunsOnce:
             await page.locator("main form button").last.click()
             await page.get_by_text("Связь прервалась").wait_for()
             await page.locator("[role=status]").wait_for()
-        assert await count_refusals(town, case) == 1
+        assert await count_refusals(installation, case) == 1
 
 
-async def test_form_posted_from_another_site_is_refused(town: Installation, visitors: Visitors) -> None:
+async def test_form_posted_from_another_site_is_refused(installation: Installation, visitors: Visitors) -> None:
     """This holds even for an exact copy of the form, in the browser of a user who may run the command."""
-    case = await create_waiting_case(town)
+    case = await create_waiting_case(installation)
     async with visitors.page("executor", DisplaySettings()) as page:
         await fill_refusal_form(page, case.application)
         form = await page.locator("main form").evaluate("form => { form.action = form.action; return form.outerHTML }")
@@ -90,4 +92,4 @@ async def test_form_posted_from_another_site_is_refused(town: Installation, visi
         response = await sent.value
         assert response
         assert response.status == 403
-    assert await count_refusals(town, case) == 0
+    assert await count_refusals(installation, case) == 0

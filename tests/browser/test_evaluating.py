@@ -13,22 +13,24 @@ PEOPLE = {"evaluator": make_valid_number("70010130599"), "evaluated-body": make_
 PHONE = DisplaySettings("en", 360)
 
 
-async def test_evaluation_runs_from_a_new_body_to_the_comparison(town: Installation, browser: Browser) -> None:
-    visitors = Visitors(browser, town.url, {"java_script_enabled": False}, PEOPLE)
-    clock = town.system.nodes["intake"].clock
+async def test_evaluation_runs_from_a_new_body_to_the_comparison(installation: Installation, browser: Browser) -> None:
+    visitors = Visitors(browser, installation.url, {"java_script_enabled": False}, PEOPLE)
+    clock = installation.system.nodes["intake"].clock
     before = await clock.now()
-    await town.set_clock("2024-02-05 10:00")
+    await installation.set_clock("2024-02-05 10:00")
     try:
-        await create_user(town, "evaluator")
+        await create_user(installation, "evaluator")
         async with visitors.page("evaluator", PHONE) as page:
             await add_body_and_open_year(page)
             await import_facts_table(page)
             for command in ("Close the reporting", "Compute the points", "Send the sheet to the body"):
                 await submit_command(page, command)
             [body] = [
-                item["id"] for item in await town.operator.get(f"{SCORING_API_PATH}/bodies") if item["bin"] == BIN
+                item["id"]
+                for item in await installation.operator.get(f"{SCORING_API_PATH}/bodies")
+                if item["bin"] == BIN
             ]
-            await create_user(town, "evaluated-body", body=body)
+            await create_user(installation, "evaluated-body", body=body)
             async with visitors.page("evaluated-body", PHONE) as body_page:
                 await body_page.goto("/")
                 await click_link(body_page, "With the body")
@@ -77,9 +79,9 @@ async def import_facts_table(page: Page) -> None:
     await page.goto(evaluation)
 
 
-async def create_user(town: Installation, role: str, **scope: str) -> None:
+async def create_user(installation: Installation, role: str, **scope: str) -> None:
     account = {"number": PEOPLE[role], "name": "Айгүл", "password": DEMO_PASSWORD, "grants": [{"role": role, **scope}]}
-    await town.operator.command("/api/intake/v1/accounts", account)
+    await installation.operator.command("/api/intake/v1/accounts", account)
 
 
 async def click_link(page: Page, link: str) -> None:

@@ -10,7 +10,7 @@ from playwright.async_api import Page
 
 from services.portal import main as portal
 from shared.texts.languages import LANGUAGES
-from tests.browser.sample_pages import SAMPLE_PAGES, SamplePage
+from tests.browser.sample_pages import MARKUP_INPUT, SAMPLE_PAGES, SamplePage
 from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors
 
 AXE_OPTIONS = {
@@ -27,6 +27,7 @@ FIND_OVERFLOW_JS = """() => {
 """A script that lists the elements that are wider than their box or than the screen."""
 
 
+PAGES_SHOWING_INPUT = {"work", "case", "command", "sitting", "sitting-vote", "application"}
 NON_PAGE_ROUTE_SUFFIXES = (
     *("/live", "/documents/{digest}", "/paper", "/papers/{paper:int}", "/file", "/password/code"),
     *(".zip", ".xlsx", "/sheet.{kind}"),
@@ -73,6 +74,15 @@ class TestEveryPage:
             assert page.url.endswith(sample_page.address)
             assert len(await response.body()) < 50_000
             assert [kind for kind in resource_types if kind not in ("eventsource", "fetch")] == ["document"]
+
+    async def test_markup_typed_by_an_applicant_is_shown_as_text(
+        self, visitors: Visitors, sample_page: SamplePage
+    ) -> None:
+        async with visitors.page(sample_page.visitor, DisplaySettings()) as page:
+            await page.goto(sample_page.address)
+            assert await page.locator("#hurt, [onerror]").count() == 0
+            if sample_page.name in PAGES_SHOWING_INPUT:
+                assert MARKUP_INPUT in await page.locator("main").inner_text()
 
 
 async def find_accessibility_violations(page: Page) -> list[str]:

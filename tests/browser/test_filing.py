@@ -46,8 +46,8 @@ async def sign_and_file(page: Page) -> str:
     return page.url.partition("?")[0].rsplit("/", 1)[1]
 
 
-async def test_application_is_signed_filed_and_updated_live(town: Installation, visitors: Visitors) -> None:
-    number = InventedApplicant.generate("from home", town.stage.published).number
+async def test_application_is_signed_filed_and_updated_live(installation: Installation, visitors: Visitors) -> None:
+    number = InventedApplicant.generate("from home", installation.stage.published).number
     async with visitors.page("", PHONE) as page:
         await log_in(page, number)
         await fill_draft(page, visitors, number)
@@ -56,16 +56,16 @@ async def test_application_is_signed_filed_and_updated_live(town: Installation, 
         assert "KRG/2019/" in await page.locator(".over").inner_text()
         pdf = await (await page.request.get(f"/cases/{application}/papers/0")).body()
         assert [signed.holder.iin for signed, _ in verify_embedded_signatures(pdf).signatures] == [number]
-        await town.send_ok("executor", f"/api/intake/v1/applications/{application}/admission", {})
+        await installation.send_ok("executor", f"/api/intake/v1/applications/{application}/admission", {})
         await page.locator("[aria-current=step]", has_text="Күн тәртібі").wait_for()
         await page.context.clear_cookies()
 
 
 async def test_invalid_upload_is_reported_and_the_other_files_stay_selected(
-    town: Installation, visitors: Visitors
+    installation: Installation, visitors: Visitors
 ) -> None:
     async with visitors.page("", PHONE) as page:
-        await log_in(page, town.new_iin())
+        await log_in(page, installation.new_iin())
         await page.get_by_role("button", name="Өтінім беру").click()
         await page.click("[data-command=give-documents]")
         scans = page.locator("[type=file]")
@@ -79,16 +79,16 @@ async def test_invalid_upload_is_reported_and_the_other_files_stay_selected(
 
 
 async def test_filing_succeeds_after_a_wrong_key_and_a_concurrent_change_are_reported(
-    town: Installation, visitors: Visitors
+    installation: Installation, visitors: Visitors
 ) -> None:
-    number = town.new_iin()
+    number = installation.new_iin()
     async with visitors.page("", PHONE) as page, visitors.page("", PHONE) as other:
         await log_in(page, number)
         await fill_draft(page, visitors, number)
         await other.goto(page.url.partition("?")[0] + "/give-project")
         await page.click("[data-command=file-application]")
         await page.check("[name=consent]")
-        wrong_signer = {"text": (await _fetch_text_to_sign(page))["text"], "whose": {"iin": town.new_iin()}}
+        wrong_signer = {"text": (await _fetch_text_to_sign(page))["text"], "whose": {"iin": installation.new_iin()}}
         await page.route(lambda url: url.endswith("?text"), lambda route: route.fulfill(json=wrong_signer), times=1)
         await page.click("[data-eds]")
         await page.get_by_text("ЖСН немесе БСН-ге берілген кілтпен қол қойыңыз").wait_for()
@@ -109,9 +109,12 @@ async def _fetch_text_to_sign(page: Page) -> dict[str, str]:
 
 
 async def test_applicant_with_a_counter_code_can_file_without_javascript(
-    town: Installation, visitors: Visitors
+    installation: Installation, visitors: Visitors
 ) -> None:
-    number, no_script_visitors = town.new_iin(), Visitors(visitors.browser, town.url, {"java_script_enabled": False})
+    number, no_script_visitors = (
+        installation.new_iin(),
+        Visitors(visitors.browser, installation.url, {"java_script_enabled": False}),
+    )
     async with no_script_visitors.page("clerk", PHONE) as page:
         await page.goto(f"/services/{PROCEDURE}")
         await page.click("[data-command=give-first-code]")
@@ -134,8 +137,8 @@ async def test_applicant_with_a_counter_code_can_file_without_javascript(
     await no_script_visitors.close()
 
 
-async def test_official_signs_a_refusal_with_their_certificate(town: Installation, visitors: Visitors) -> None:
-    case = CaseDriver(town.stage, load_worked_case(PROCEDURE, "portal-refused")[1])
+async def test_official_signs_a_refusal_with_their_certificate(installation: Installation, visitors: Visitors) -> None:
+    case = CaseDriver(installation.stage, load_worked_case(PROCEDURE, "portal-refused")[1])
     await case.wait_for_automatic_steps(await case.register(case.worked.acts[0]))
     async with visitors.page("executor", PHONE) as page:
         await page.goto(f"/cases/{case.application}/refuse")
@@ -159,9 +162,9 @@ async def test_portal_step_of_an_unconnected_system_explains_its_replacement(vis
 
 
 async def test_application_is_filed_once_although_every_first_response_is_lost(
-    town: Installation, visitors: Visitors
+    installation: Installation, visitors: Visitors
 ) -> None:
-    number, sent = InventedApplicant.generate("lost", town.stage.published).number, Counter[str]()
+    number, sent = InventedApplicant.generate("lost", installation.stage.published).number, Counter[str]()
 
     async def drop_first_response(route: Route) -> None:
         sent[route.request.url] += 1

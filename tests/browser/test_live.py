@@ -13,8 +13,8 @@ SET_VISIBILITY_JS = """there => {
 }"""
 
 
-async def test_refusal_appears_on_the_applicants_open_page(town: Installation, visitors: Visitors) -> None:
-    case = await create_waiting_case(town)
+async def test_refusal_appears_on_the_applicants_open_page(installation: Installation, visitors: Visitors) -> None:
+    case = await create_waiting_case(installation)
     visitors.numbers["refused"] = case.applicant.number
     async with visitors.page("refused", DisplaySettings("kk", 360)) as page:
         await page.goto(f"/cases/{case.application}")
@@ -23,8 +23,8 @@ async def test_refusal_appears_on_the_applicants_open_page(town: Installation, v
         await page.locator(".now").get_by_text(REFUSAL_REASONS).wait_for()
 
 
-async def test_hidden_page_disconnects_and_catches_up_when_shown_again(town, visitors):
-    case = await create_waiting_case(town)
+async def test_hidden_page_disconnects_and_catches_up_when_shown_again(installation, visitors):
+    case = await create_waiting_case(installation)
     async with visitors.page("executor", DisplaySettings("kk", 360)) as page:
         async with page.expect_request("**/live"):
             await page.goto(f"/cases/{case.application}")
@@ -36,12 +36,12 @@ async def test_hidden_page_disconnects_and_catches_up_when_shown_again(town, vis
         await page.locator(".way .done").nth(1).wait_for()
 
 
-async def test_ballot_appears_on_a_members_open_page_after_the_discussion(town, visitors):
-    case, (_, worked) = await create_waiting_case(town, acts=3), load_worked_case(PROCEDURE, "granted")
-    await town.stage.move_clock(case.parse_local_time(worked.acts[3].at))
+async def test_ballot_appears_on_a_members_open_page_after_the_discussion(installation, visitors):
+    case, (_, worked) = await create_waiting_case(installation, acts=3), load_worked_case(PROCEDURE, "granted")
+    await installation.stage.move_clock(case.parse_local_time(worked.acts[3].at))
     sitting = f"/api/commission/v1/sittings/{case.sitting}"
     await case.send_command(
-        "secretary", f"{sitting}/roll-call", {"present": [town.stage.accounts[m] for m in MEMBER_HANDLES]}
+        "secretary", f"{sitting}/roll-call", {"present": [installation.stage.accounts[m] for m in MEMBER_HANDLES]}
     )
     async with visitors.page("member-1", DisplaySettings("kk", 360)) as page:
         await page.goto(f"/sittings/{case.sitting}")

@@ -36,10 +36,12 @@ class PublicSite(NamedTuple):
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def public_site(town: Installation, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[PublicSite]:
+async def public_site(
+    installation: Installation, tmp_path_factory: pytest.TempPathFactory
+) -> AsyncIterator[PublicSite]:
     _, tls = create_self_signed_certificate(tmp_path_factory.mktemp("tls"))
     async with (
-        open_tls_tunnel(int(town.url.rsplit(":", 1)[1]), tls) as port,
+        open_tls_tunnel(int(installation.url.rsplit(":", 1)[1]), tls) as port,
         launch_chromium(f"--ip-address-space-overrides=127.0.0.1:{port}=public") as browser,
     ):
         yield PublicSite(browser, f"https://127.0.0.1:{port}", tls)
@@ -73,9 +75,11 @@ async def fake_ncalayer(public_site: PublicSite, handler: MessageHandler) -> Asy
         yield
 
 
-async def test_user_logs_in_through_ncalayer_on_their_own_machine(town: Installation, public_site: PublicSite) -> None:
-    clock = town.system.nodes["intake"].clock
-    authority = DemonstrationAuthority(town.home.secret, clock)
+async def test_user_logs_in_through_ncalayer_on_their_own_machine(
+    installation: Installation, public_site: PublicSite
+) -> None:
+    clock = installation.system.nodes["intake"].clock
+    authority = DemonstrationAuthority(installation.home.secret, clock)
 
     async def sign_message(message: Any) -> Any:
         return handle_message(message, authority, await clock.now())

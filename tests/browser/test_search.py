@@ -12,10 +12,10 @@ APPLICANT_NAME = "Қарлығаш Нұрсейіт"
 
 
 async def test_search_by_name_keeps_it_out_of_urls_and_survives_going_back(
-    town: Installation, visitors: Visitors
+    installation: Installation, visitors: Visitors
 ) -> None:
-    cases = [await create_waiting_case(town, APPLICANT_NAME) for _ in range(2)]
-    await wait_until_listed(town, *cases)
+    cases = [await create_waiting_case(installation, APPLICANT_NAME) for _ in range(2)]
+    await wait_until_listed(installation, *cases)
     async with visitors.page("clerk", DisplaySettings("ru", 360)) as page:
         addresses: list[str] = []
         page.on("request", lambda request: addresses.append(unquote(request.url)))
@@ -32,10 +32,10 @@ async def test_search_by_name_keeps_it_out_of_urls_and_survives_going_back(
         assert not [address for address in addresses if "карлыгаш" in address]
 
 
-async def test_a_number_leads_straight_to_the_application(town: Installation, visitors: Visitors) -> None:
-    case = await create_waiting_case(town)
-    await wait_until_listed(town, case)
-    head = await town.stage.get_client("head")
+async def test_a_number_leads_straight_to_the_application(installation: Installation, visitors: Visitors) -> None:
+    case = await create_waiting_case(installation)
+    await wait_until_listed(installation, case)
+    head = await installation.stage.get_client("head")
     number = (await head.get(f"/api/notification/v1/applications/{case.application}"))["number"]
     async with visitors.page("executor", DisplaySettings("kk", 1280)) as page:
         await page.goto("/cases")
@@ -44,15 +44,15 @@ async def test_a_number_leads_straight_to_the_application(town: Installation, vi
         await page.wait_for_url(f"**/cases/{case.application}")
 
 
-async def test_new_work_appears_on_the_open_page(town: Installation, visitors: Visitors) -> None:
+async def test_new_work_appears_on_the_open_page(installation: Installation, visitors: Visitors) -> None:
     async with visitors.page("executor", DisplaySettings("kk", 1280)) as page:
         async with page.expect_response("**/live"):
             await page.goto("/")
-        case = await create_waiting_case(town, "Жаңа келген өтінім")
+        case = await create_waiting_case(installation, "Жаңа келген өтінім")
         await page.locator(f'.work a[href="/cases/{case.application}"]').wait_for()
 
 
-async def wait_until_listed(town: Installation, *cases: CaseDriver) -> None:
+async def wait_until_listed(installation: Installation, *cases: CaseDriver) -> None:
     """Wait until the register lists these cases."""
     for case in cases:
-        await town.wait_until_consistent(case.application)
+        await installation.wait_until_consistent(case.application)

@@ -26,9 +26,9 @@ async def test_session_secrets_are_only_in_http_only_cookies(
 
 
 async def test_form_input_survives_logging_in_again_after_the_session_ends(
-    town: Installation, visitors: Visitors
+    installation: Installation, visitors: Visitors
 ) -> None:
-    case = await create_waiting_case(town)
+    case = await create_waiting_case(installation)
     async with visitors.page("executor", DisplaySettings("ru", 360)) as page:
         await fill_refusal_form(page, case.application)
         await page.context.clear_cookies(name="session")

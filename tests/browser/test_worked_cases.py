@@ -69,34 +69,36 @@ def slow_time() -> Iterator[None]:
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def town(
+async def installation(
     mode: str, bootstrap: str | None, slow_time: None, tmp_path_factory: pytest.TempPathFactory
 ) -> AsyncIterator[Installation]:
     """An installation whose clock is moved only by the worked cases."""
-    async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("clicked")) as town:
-        yield town
+    async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("clicked")) as installation:
+        yield installation
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def visitors(town: Installation, browser: Browser) -> AsyncIterator[Visitors]:
+async def visitors(installation: Installation, browser: Browser) -> AsyncIterator[Visitors]:
     """Browser users who log in once, after they have been granted their roles for every procedure."""
     for code in load_all_editions():
-        await town.get_stage(
+        await installation.get_stage(
             code, parse_local_time("2015-01-05 09:00", "Asia/Almaty")
         )  # before the first of their cases
-    visitors = Visitors(browser, town.url)
+    visitors = Visitors(browser, installation.url)
     yield visitors
     await visitors.close()
 
 
-async def play_and_compare(town: Installation, visitors: Visitors, code: str, name: str, look: DisplaySettings) -> None:
+async def play_and_compare(
+    installation: Installation, visitors: Visitors, code: str, name: str, look: DisplaySettings
+) -> None:
     if (code, name) == CASE_WITHOUT_JAVASCRIPT:
-        visitors = Visitors(visitors.browser, town.url, {"java_script_enabled": False})
+        visitors = Visitors(visitors.browser, installation.url, {"java_script_enabled": False})
     hands = KeyboardInput() if (code, name) == CASE_BY_KEYBOARD else PointerInput()
     published, worked = load_worked_case(code, name)
     first = worked.acts[0]
-    stage = await town.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
-    state = await BrowserCasePlayer(town, stage, worked, PageWalker(visitors, look, hands)).play()
+    stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
+    state = await BrowserCasePlayer(installation, stage, worked, PageWalker(visitors, look, hands)).play()
     assert compare_with_expected(build_case_report(state, published, seconds=0), published, worked) == []
     assert state["status"]["code"] == worked.expect.outcome
 
@@ -105,15 +107,15 @@ async def play_and_compare(town: Installation, visitors: Visitors, code: str, na
 class TestWorkedCase:
     @pytest.mark.parametrize(("code", "name", "look"), with_display_settings(EMBEDDED_SAMPLE), ids=str)
     async def test_worked_case_played_in_a_browser_gives_the_expected_result(
-        self, town: Installation, visitors: Visitors, code: str, name: str, look: DisplaySettings
+        self, installation: Installation, visitors: Visitors, code: str, name: str, look: DisplaySettings
     ) -> None:
-        await play_and_compare(town, visitors, code, name, look)
+        await play_and_compare(installation, visitors, code, name, look)
 
 
 @pytest.mark.parametrize("mode", ["kafka"], indirect=True, scope="session")
 class TestWorkedCaseOverKafka:
     @pytest.mark.parametrize(("code", "name", "look"), with_display_settings(KAFKA_SAMPLE), ids=str)
     async def test_worked_case_played_over_kafka_gives_the_expected_result(
-        self, town: Installation, visitors: Visitors, code: str, name: str, look: DisplaySettings
+        self, installation: Installation, visitors: Visitors, code: str, name: str, look: DisplaySettings
     ) -> None:
-        await play_and_compare(town, visitors, code, name, look)
+        await play_and_compare(installation, visitors, code, name, look)

@@ -15,7 +15,8 @@ from tests.browser.visitors import DisplaySettings, Visitors
 
 ACTION_BUTTON_PATTERN = re.compile(r'class="(button|ballot)\b')
 """Matches a button or ballot. A work list also shows items that wait for other people, and those have neither."""
-READ_FORM_FIELDS_JS = """form => [...form.querySelectorAll('input, select, textarea')].filter(e => e.checkVisibility()).map(e => ({
+READ_FORM_FIELDS_JS = """form => [...form.querySelectorAll('input, select, textarea')]
+  .filter(e => e.checkVisibility()).map(e => ({
   name: e.name, value: e.value, ticked: e.checked, needed: e.required, label: e.closest('label')?.innerText ?? '',
   kind: e.type === 'text' ? e.inputMode || 'text' : e.type, options: [...e.options ?? []].map(o => o.value),
   paper: e.closest('.paper') && !e.closest('.paper').querySelector('.quiet') ? e.closest('.paper').innerText : null }))"""

@@ -33,7 +33,7 @@ def mode(request: pytest.FixtureRequest) -> str:
 class ObservedInstallation:
     """A running installation with its spans, logs, requested URLs and Kafka cluster."""
 
-    town: Installation
+    installation: Installation
     collected: FakeCollector
     flush: Flush
     log_output: io.StringIO
@@ -41,7 +41,7 @@ class ObservedInstallation:
     cluster: KafkaCluster | None
 
     async def fetch_metrics(self) -> str:
-        return (await self.town.http.get("/metrics")).text
+        return (await self.installation.http.get("/metrics")).text
 
 
 @pytest.fixture(scope="module")
@@ -84,7 +84,7 @@ async def observed(
                     published, _ = load_worked_case(PROCEDURE, "granted")
                     stage = DemoEnvironment(http, Client(http, home.operator_token()), published)
                     await stage.prepare(parse_karaganda_time("2019-11-25 09:00"))
-                    town = Installation(mode, url, home, system, http, stage)
-                    yield ObservedInstallation(town, collected, flush, captured_log, urls, cluster)
+                    installation = Installation(mode, url, home, system, http, stage)
+                    yield ObservedInstallation(installation, collected, flush, captured_log, urls, cluster)
         finally:
             await system.stop()

@@ -51,9 +51,11 @@ def build_trace_headers(trace: str) -> dict[str, str]:
     return {"traceparent": f"00-{trace}-b7ad6b7169203331-01"}
 
 
-async def send_command(town: Installation, caller: Client, path: str, body: Json, headers: dict[str, str]) -> Json:
+async def send_command(
+    installation: Installation, caller: Client, path: str, body: Json, headers: dict[str, str]
+) -> Json:
     """Send a command with these headers, assert that it succeeds at once and return the response body."""
-    response = await town.send(caller, path, body, headers=headers)
+    response = await installation.send(caller, path, body, headers=headers)
     assert response.is_success, response.text
     result: Json = response.json()
     return result
@@ -68,15 +70,17 @@ async def wait_for_spans(watched: ObservedInstallation, trace: str, names: set[s
     return watched.collected.get_trace_spans(trace)
 
 
-async def withdraw_before_open_cabinet(town: Installation) -> tuple[ApplicationDriver, Json]:
+async def withdraw_before_open_cabinet(installation: Installation) -> tuple[ApplicationDriver, Json]:
     """Withdraw an application that the commission has, under a known trace, while the applicant's live cabinet is
     open.
     """
-    filing = (await create_convened_sitting(town)).applications[0]
+    filing = (await create_convened_sitting(installation)).applications[0]
     await filing.get_cabinet_state()
-    async with watch_cabinet(town, filing.applicant.token) as reader:
+    async with watch_cabinet(installation, filing.applicant.token) as reader:
         await reader.receive_frame()
-        await send_command(town, filing.applicant, f"{filing.path}/withdrawal", {}, build_trace_headers(TRACE_ID))
+        await send_command(
+            installation, filing.applicant, f"{filing.path}/withdrawal", {}, build_trace_headers(TRACE_ID)
+        )
         return filing, await reader.wait_for_version(reader.versions[-1] + 2)
 
 
@@ -86,7 +90,7 @@ class TestCommandTrace:
     """
 
     async def test_command_forms_one_trace_from_request_to_cabinet_update(self, observed: ObservedInstallation) -> None:
-        _, frame = await withdraw_before_open_cabinet(observed.town)
+        _, frame = await withdraw_before_open_cabinet(observed.installation)
         assert frame["state"]["status"]["code"] == "withdrawn"
         wanted = {
             f"reglament-intake POST {INTAKE}/applications/{{application}}/withdrawal",
@@ -98,8 +102,10 @@ class TestCommandTrace:
             "reglament-notification view cabinet ApplicationWithdrawn",
             "reglament-intake view applications ApplicationWithdrawn",
             "reglament-notification frame",
-            *self.get_transport_span_names(observed.town.mode, "WithdrawalRequested", "intake", "commission"),
-            *self.get_transport_span_names(observed.town.mode, "ApplicationWithdrawn", "commission", "notification"),
+            *self.get_transport_span_names(observed.installation.mode, "WithdrawalRequested", "intake", "commission"),
+            *self.get_transport_span_names(
+                observed.installation.mode, "ApplicationWithdrawn", "commission", "notification"
+            ),
         }
         spans = await wait_for_spans(observed, TRACE_ID, wanted)
         ids = {span.id for span in spans} | {"b7ad6b7169203331"}
@@ -113,27 +119,33 @@ class TestCommandTrace:
 
     async def test_command_links_to_the_trace_of_its_causal_dependency(self, observed: ObservedInstallation) -> None:
         first, second = uuid4().hex, uuid4().hex
-        filing = ApplicationDriver(observed.town, observed.town.new_iin())
-        await observed.town.set_clock("2019-11-25 10:10")
-        clerk, executor = [await observed.town.stage.get_client(role_name) for role_name in ("clerk", "executor")]
+        filing = ApplicationDriver(observed.installation, observed.installation.new_iin())
+        await observed.installation.set_clock("2019-11-25 10:10")
+        clerk, executor = [
+            await observed.installation.stage.get_client(role_name) for role_name in ("clerk", "executor")
+        ]
         path = APPLICATIONS_URL
         filing.id = (
             await send_command(
-                observed.town, clerk, path, build_canary_application(filing.number), build_trace_headers(first)
+                observed.installation, clerk, path, build_canary_application(filing.number), build_trace_headers(first)
             )
         )["id"]
-        await observed.town.set_clock("2019-11-26 15:00")
-        await send_command(observed.town, executor, f"{filing.path}/admission", {}, build_trace_headers(second))
+        await observed.installation.set_clock("2019-11-26 15:00")
+        await send_command(observed.installation, executor, f"{filing.path}/admission", {}, build_trace_headers(second))
         spans = await wait_for_spans(observed, second, {"reglament-intake command"})
         assert first in {link for span in spans for link in span.links}
 
     async def test_trace_and_correlation_are_stored_with_events_and_logged(
         self, observed: ObservedInstallation
     ) -> None:
-        trace, correlation, filing = uuid4().hex, str(uuid4()), await create_registered_application(observed.town)
+        trace, correlation, filing = (
+            uuid4().hex,
+            str(uuid4()),
+            await create_registered_application(observed.installation),
+        )
         headers = {**build_trace_headers(trace), "X-Correlation-Id": correlation}
-        await send_command(observed.town, filing.applicant, f"{filing.path}/withdrawal", {}, headers)
-        [row] = await observed.town.system.nodes["intake"].store.pool.fetch(
+        await send_command(observed.installation, filing.applicant, f"{filing.path}/withdrawal", {}, headers)
+        [row] = await observed.installation.system.nodes["intake"].store.pool.fetch(
             "select meta from events where subject = $1 and type = 'WithdrawalRequested'", filing.id
         )
         meta = json.loads(row.meta)
@@ -156,16 +168,20 @@ class CanaryRun:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def canary_run(observed: ObservedInstallation) -> AsyncIterator[CanaryRun]:
-    town, person, clumsy = observed.town, observed.town.new_iin(), observed.town.new_iin()
-    filing = ApplicationDriver(town, person)
-    await town.set_clock("2019-11-25 10:10")
+    installation, person, clumsy = (
+        observed.installation,
+        observed.installation.new_iin(),
+        observed.installation.new_iin(),
+    )
+    filing = ApplicationDriver(installation, person)
+    await installation.set_clock("2019-11-25 10:10")
     # a client program may well build its idempotency keys from people's IINs
     filing.id = (
-        await town.send(
-            await town.stage.get_client("clerk"), APPLICATIONS_URL, build_canary_application(person), key=person
+        await installation.send(
+            await installation.stage.get_client("clerk"), APPLICATIONS_URL, build_canary_application(person), key=person
         )
     ).json()["id"]
-    filing.account = str((await town.load_case("intake", filing.id)).registered.applicant.account)
+    filing.account = str((await installation.load_case("intake", filing.id)).registered.applicant.account)
     await _send_misplaced_personal_data(observed, clumsy)
     await _run_case_to_contract(filing)
     await asyncio.to_thread(observed.flush)
@@ -174,30 +190,32 @@ async def canary_run(observed: ObservedInstallation) -> AsyncIterator[CanaryRun]
 
 async def _send_misplaced_personal_data(watched: ObservedInstallation, number: str) -> None:
     """Send personal data where it does not belong: in headers, an unknown URL, a refused body and a failed login."""
-    town, clerk = watched.town, await watched.town.stage.get_client("clerk")
+    installation, clerk = watched.installation, await watched.installation.stage.get_client("clerk")
     canary_headers = {"traceparent": NAME.encode().hex(), "tracestate": f"x={number}", "baggage": f"iin={number}"}
     canary_headers |= {"X-Correlation-Id": number, "User-Agent": EMAIL, "Accept-Language": "kk"}
     sent = len(watched.urls)
-    await town.send(clerk, f"{INTAKE}/{number}", {}, headers=canary_headers)
-    await town.send(clerk, f"{INTAKE}/applications/{number}/admission", {"email": EMAIL}, headers=canary_headers)
-    await town.send(
+    await installation.send(clerk, f"{INTAKE}/{number}", {}, headers=canary_headers)
+    await installation.send(
+        clerk, f"{INTAKE}/applications/{number}/admission", {"email": EMAIL}, headers=canary_headers
+    )
+    await installation.send(
         clerk, APPLICATIONS_URL, {**build_canary_application(number), "receipt": EMAIL}, headers=canary_headers
     )
-    await town.send(
+    await installation.send(
         clerk, APPLICATIONS_URL, build_canary_application(number[:-1] + "x"), headers=canary_headers, key=number
     )
-    await town.http.post(
+    await installation.http.post(
         f"{INTAKE}/sessions", json={"number": number, "password": DEMO_PASSWORD}, headers=canary_headers
     )
     del watched.urls[sent:]  # the caller put the data in these URLs, so they are not leaks
 
 
 async def _run_case_to_contract(filing: ApplicationDriver) -> None:
-    town = filing.installation
+    installation = filing.installation
     await filing.admit()
-    async with watch_cabinet(town, filing.applicant.token) as reader:
+    async with watch_cabinet(installation, filing.applicant.token) as reader:
         await reader.receive_frame()
-    sitting = await (await convene_sitting(town, filing)).call_roll()
+    sitting = await (await convene_sitting(installation, filing)).call_roll()
     await sitting.discuss()
     await sitting.vote({"chair": "for"})
     await sitting.decide(silent=PRESENT_MEMBERS[1:])
@@ -205,10 +223,10 @@ async def _run_case_to_contract(filing: ApplicationDriver) -> None:
     await sitting.sign("member-1", "member-2")
     await sitting.approve()
     await filing.notify_applicant()
-    await town.set_clock("2019-12-09 10:00")
+    await installation.set_clock("2019-12-09 10:00")
     for party in ("provider", "financial-agency", "applicant"):
         await filing.sign_contract(party)
-    await town.wait_until_consistent(filing.id)
+    await installation.wait_until_consistent(filing.id)
 
 
 class TestNoPersonalDataLeaks:
@@ -231,7 +249,7 @@ class TestNoPersonalDataLeaks:
 
     async def test_no_personal_data_in_tables_other_than_read_models(self, canary_run: CanaryRun) -> None:
         """These tables include the events, which are copied to other services, and the idempotency records."""
-        for node in canary_run.observed.town.system.nodes.values():
+        for node in canary_run.observed.installation.system.nodes.values():
             for table in await node.store.pool.fetch(LIST_TABLES_SQL):
                 rows = await node.store.pool.fetch(f"select t::text as text from {table['name']} t")
                 text = "\n".join(r["text"] for r in rows)
@@ -239,7 +257,7 @@ class TestNoPersonalDataLeaks:
 
     async def test_canary_search_finds_data_that_is_present(self, canary_run: CanaryRun) -> None:
         """This is the positive control: the cabinet's read model does contain people's own data."""
-        store = canary_run.observed.town.system.nodes["notification"].store
+        store = canary_run.observed.installation.system.nodes["notification"].store
         text = "\n".join(r["text"] for r in await store.pool.fetch("select t::text as text from views.cabinet t"))
         assert NAME in find_canaries(text, canary_run.canaries)
 
@@ -290,13 +308,13 @@ class TestExposedMetrics:
         assert {(service, "accepted") for service in ("intake", "commission", "notification")} <= seen
 
     async def test_metrics_count_overdue_steps(self, canary_run: CanaryRun) -> None:
-        town = canary_run.observed.town
-        filing = await create_registered_application(town)
+        installation = canary_run.observed.installation
+        filing = await create_registered_application(installation)
         await filing.get_cabinet_state()
-        node = town.system.nodes["notification"]
+        node = installation.system.nodes["notification"]
         await measure_overdue(node)
         before = sum_overdue_steps(await canary_run.observed.fetch_metrics())
-        await town.set_clock("2020-01-20 10:00")  # two months later; the check was due within days
+        await installation.set_clock("2020-01-20 10:00")  # two months later; the check was due within days
         await measure_overdue(node)
         assert sum_overdue_steps(await canary_run.observed.fetch_metrics()) > before
 
