@@ -102,7 +102,7 @@ class TestVerifyDeletedEvent:
             report = await stuck.stuck(embedded.operator)
             await commission.execute("delete from cursors where name = 'copy:intake'")  # everything is sent again
         (gap,) = [entry for entry in report["waiting"] if entry["kind"] == "gap"]
-        assert (gap["service"], gap["what"]) == ("commission", f"{stream}@1 hasn't come")
+        assert (gap["service"], gap["what"]) == ("commission", f"{stream}@1 has not arrived")
         assert gap["number"] == await fetch_application_number(embedded, case)
         await eventually(lambda: is_clean(embedded))
 

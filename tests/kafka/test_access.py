@@ -403,7 +403,7 @@ class TestRestrictedAdministrator:
             await topics(build_settings(restricted_admin, tmp_path, KAFKA_PREFIX="more."))
         about_topics, about_rights = str(raised.value).splitlines()
         assert about_topics.startswith(
-            "Kafka, topics: payroll doesn't see more.EditionPublished, more.CalendarPublished,"
+            "Kafka, topics: payroll cannot see or create more.EditionPublished, more.CalendarPublished,"
         )
         assert about_rights.startswith("Kafka, rights: more.intake cannot log in with the secret kafka-intake,")
 

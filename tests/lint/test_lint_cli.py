@@ -243,7 +243,7 @@ class TestLintOfWorkedCases:
             "outcome: denied, ground",
             "acts.1.outcome: Input should be 'admitted', 'missed', 'positive', 'negative', 'complete', 'asked', 'granted' or",
         ),
-        ("outcome: refused, ground: inc", "ground: inc", "acts.1.do: say the check's outcome"),
+        ("outcome: refused, ground: inc", "ground: inc", "acts.1.do: give the outcome of check"),
         ("ground: incomplete-package", "ground: late", "acts.1.ground: name the ground of the refusal, one of:"),
         (
             'at: "2019-11-27 17:00"',
