@@ -66,9 +66,8 @@ class CaseDriver:
 
     async def perform_action(self, act: CaseAct) -> dict[str, Any]:
         """Perform one scripted action at its legal time and return the cabinet's state afterwards."""
-        if (
-            act.at != self._last_action_time
-        ):  # The clock keeps running, so setting the same minute again would move it back.
+        # The clock keeps running, so setting the same minute again would move it back.
+        if act.at != self._last_action_time:
             await self.stage.move_clock(self.parse_local_time(act.at))
         self._last_action_time = act.at
         return await self.wait_for_automatic_steps(await self.get_action_method(act.do)(act))
