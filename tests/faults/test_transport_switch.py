@@ -34,7 +34,6 @@ class SwitchableTransport(httpx.AsyncBaseTransport):
     """An HTTP transport that always leads to the currently running system, so clients do not notice a switch."""
 
     postgres: EmbeddedPostgres
-    parked: set[str] = field(default_factory=set)
     current: httpx.AsyncBaseTransport = field(default_factory=httpx.AsyncBaseTransport)
 
     async def handle_async_request(self, request: httpx.Request) -> httpx.Response:

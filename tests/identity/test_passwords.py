@@ -1,5 +1,6 @@
 """Passwords, one-time codes and keyed digests."""
 
+import hmac
 from uuid import UUID
 
 import pytest
@@ -73,5 +74,6 @@ class TestKeyedDigest:
     def test_keyed_digest_depends_on_the_secret(self) -> None:
         assert keyed_digest(SECRET, "a") != keyed_digest(b"another", "a")
 
-    def test_keyed_digest_is_32_bytes_in_hex(self) -> None:
-        assert len(bytes.fromhex(keyed_digest(SECRET, "a"))) == 32
+    def test_keyed_digest_is_hmac_sha256_of_length_prefixed_parts(self) -> None:
+        framed = bytes.fromhex("0000000000000001 61 0000000000000002 d3 99")
+        assert keyed_digest(SECRET, "a", "ә") == hmac.digest(SECRET, framed, "sha256").hex()

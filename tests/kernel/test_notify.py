@@ -73,7 +73,6 @@ class TestNotificationsBetweenProcesses:
     async def test_a_process_does_not_wake_itself_twice(self, store: EventStore) -> None:
         wakeup = asyncio.Event()
         notifying = asyncio.create_task(exchange_notifications(store))
-        await eventually(lambda: asyncio.sleep(0, True))
         async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             while not await store.pool.fetchval(COUNT_LISTENERS_SQL, f"{store.service}-bells"):
                 await asyncio.sleep(0.01)

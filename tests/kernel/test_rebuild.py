@@ -23,8 +23,6 @@ from tests.kernel.test_projections import (
     store_thirty_loans,
 )
 
-TEST_PID = os.getpid()
-
 
 def fold_recording_pid(subject: str, rows: Sequence[EventRow], keys: Keys) -> ReadModelRows:
     """Fold a loan, and store the id of the folding process in its `renewals` column."""

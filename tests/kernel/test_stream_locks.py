@@ -139,6 +139,11 @@ class TestStreamLock:
         )
         assert {type(o) for o in outcomes} <= {type(None), Conflict}
         assert outcomes[10] is None
+        shutting = (await store.read_stream("shelf:poems"))[-1]
+        for n, outcome in enumerate(outcomes[:10] + outcomes[11:]):
+            assert len(await store.read_stream(f"loan:t{n}")) == (1 if outcome is None else 0)
+        last_loan = await store.pool.fetchval("select max(position) from events where stream like 'loan:%'")
+        assert (last_loan or 0) < shutting.position
         with pytest.raises(AssertionError):
             await prepare_loan(store, vault, "late")
         await second.close()

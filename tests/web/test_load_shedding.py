@@ -1,14 +1,14 @@
 """Under overload, excess requests wait briefly and then get 503 in the caller's language, without being started."""
 
 import asyncio
-from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from typing import Any
 
 import pytest
 from fastapi import Depends, FastAPI
-from httpx import ASGITransport, AsyncClient, Response
+from httpx import ASGITransport, AsyncClient
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from shared.web.exception_handlers import add_exception_handlers
@@ -16,7 +16,6 @@ from shared.web.load_shedding import ConcurrencyLimit, LoadSheddingMiddleware
 from tests.support.waiting import eventually
 
 MAX_ACTIVE = 4
-Ask = Callable[[], Awaitable[Response]]
 
 
 @dataclass
