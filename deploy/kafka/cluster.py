@@ -137,7 +137,7 @@ class BrokerCluster:
         admin = f"SCRAM-SHA-512=[name={ADMIN_USER},password={self._password}]"
         with ThreadPoolExecutor() as executor:
             unformatted = [node for node in self._nodes if node.cluster_id is None]
-            list(executor.map(lambda node: node.format(cluster, "--add-scram", admin), unformatted))
+            list(executor.map(lambda node: node.format_storage(cluster, "--add-scram", admin), unformatted))
 
     def _configure(self, ports: Ports) -> None:
         count = len(self._nodes)
