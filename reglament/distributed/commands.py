@@ -31,19 +31,19 @@ def topics() -> None:
 @app.command("api")
 def api(service: Annotated[UpstreamName, typer.Argument(help="Name of the service, or portal.")]) -> None:
     """Serve the REST API of one service, or the portal's pages."""
-    _run_process(lambda processes: processes.portal if service == PORTAL else partial(processes.api, service))
+    _run_process(lambda processes: processes.run_portal if service == PORTAL else partial(processes.run_api, service))
 
 
 @app.command("worker")
 def worker(service: Annotated[Service, typer.Argument(help="Name of the service.")]) -> None:
     """Run a service's background work: outbox relay, Kafka consumer, reactions and projections."""
-    _run_process(lambda processes: partial(processes.worker, service))
+    _run_process(lambda processes: partial(processes.run_worker, service))
 
 
 @app.command("front")
 def front() -> None:
     """Run the gateway, which serves all APIs and the portal at one address."""
-    _run_process(lambda processes: processes.front)
+    _run_process(lambda processes: processes.run_gateway)
 
 
 def _run_process(select_main: Callable[[Any], Any]) -> None:

@@ -32,7 +32,7 @@ async def test_dry_run_reports_a_change_and_writes_nothing(node):
 
 async def test_dry_run_creates_no_person_keys(node, vault):
     person = uuid4()
-    assert await node.dry_run(lambda work: work.vault.create_all([person]), SYSTEM_ACTOR) is True
+    assert await node.dry_run(lambda work: work.vault.create_keys([person]), SYSTEM_ACTOR) is True
     assert not (await vault.load_keys([person])).has_key(person)
 
 
