@@ -1,13 +1,16 @@
 """`reglament process` commands, one for each process of a distributed installation. Their code is imported on use."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Coroutine
 from functools import partial
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
 from reglament.gateway.upstreams import PORTAL, UpstreamName
 from shared.contracts.services import Service
+
+if TYPE_CHECKING:
+    from reglament.settings import Settings
 
 app = typer.Typer(
     no_args_is_help=True,
@@ -19,41 +22,51 @@ app = typer.Typer(
 @app.command("provision")
 def provision() -> None:
     """Create the databases and roles, and apply migrations."""
-    _run_process(lambda processes: processes.provision)
+    from reglament.distributed import processes
+
+    _run_process(processes.provision)
 
 
 @app.command("topics")
 def topics() -> None:
     """Create the Kafka topics, users and access rights."""
-    _run_process(lambda processes: processes.topics)
+    from reglament.distributed import processes
+
+    _run_process(processes.topics)
 
 
 @app.command("api")
 def api(service: Annotated[UpstreamName, typer.Argument(help="Name of the service, or portal.")]) -> None:
     """Serve the REST API of one service, or the portal's pages."""
-    _run_process(lambda processes: processes.run_portal if service == PORTAL else partial(processes.run_api, service))
+    from reglament.distributed import processes
+
+    _run_process(processes.run_portal if service == PORTAL else partial(processes.run_api, service))
 
 
 @app.command("worker")
 def worker(service: Annotated[Service, typer.Argument(help="Name of the service.")]) -> None:
     """Run a service's background work: outbox relay, Kafka consumer, reactions and projections."""
-    _run_process(lambda processes: partial(processes.run_worker, service))
+    from reglament.distributed import processes
+
+    _run_process(partial(processes.run_worker, service))
 
 
 @app.command("front")
 def front() -> None:
     """Run the gateway, which serves all APIs and the portal at one address."""
-    _run_process(lambda processes: processes.run_gateway)
+    from reglament.distributed import processes
+
+    _run_process(processes.run_gateway)
 
 
-def _run_process(select_main: Callable[[Any], Any]) -> None:
+def _run_process(main: Callable[["Settings"], Coroutine[Any, Any, None]]) -> None:
     from deploy.requirements import RequirementsNotMet
     from reglament.distributed import processes
     from shared.environment import ConfigurationError
     from shared.procedure.editions import InvalidRegulation
 
     try:
-        processes.run(select_main(processes))
+        processes.run(main)
     except (ConfigurationError, RequirementsNotMet, InvalidRegulation) as error:
         typer.echo(str(error), err=True)
         raise typer.Exit(2) from None

@@ -143,7 +143,7 @@ class TestReadYourWrites:
             await wait_for_token(harness.store, "cabinet", invalid_token)
 
 
-async def _is_request_waiting(house: NotificationHarness) -> bool:
+async def _is_request_waiting(harness: NotificationHarness) -> bool:
     """Return True once a request is waiting for a commit notification."""
-    await get_or_create_checkpoint(house.store, "cabinet")
-    return bool(house.store.reader_wakeups)
+    await get_or_create_checkpoint(harness.store, "cabinet")
+    return bool(harness.store.reader_wakeups)

@@ -21,8 +21,8 @@ DUE = utc(11, 27, 12, 30)
 AFTER_GRACE = DUE + load_escalation_rules().grace + timedelta(seconds=1)
 
 
-async def escalation_events(house: NotificationHarness, story: CaseStory) -> list[EventRow]:
-    return [r for r in await house.published_events(story) if r.type != "ApplicantNotified"]
+async def escalation_events(harness: NotificationHarness, story: CaseStory) -> list[EventRow]:
+    return [r for r in await harness.published_events(story) if r.type != "ApplicantNotified"]
 
 
 class TestOverdueCheck:
@@ -148,11 +148,11 @@ class TestMovedDeadline:
         assert not check["late"]
 
 
-async def insert_orphan_task(house, due):
+async def insert_orphan_task(harness, due):
     """Insert an overdue task for an application that does not exist."""
     changed = "jsonb_build_object('subject', 'nobody', 'untold', $1::timestamptz)"
     select_sql = f"select (jsonb_populate_record(q, {changed})).* from views.queue q limit 1"
-    await house.log.pool.execute(f"insert into views.queue {select_sql}", due)
+    await harness.store.pool.execute(f"insert into views.queue {select_sql}", due)
 
 
 class TestManyOverdueCases:
@@ -204,12 +204,12 @@ class TestCancelledSitting:
         await story.admit()
         await harness.wait_until_idle()
 
-    async def schedule_then_cancel(self, house: NotificationHarness, story: CaseStory, convened: datetime) -> None:
+    async def schedule_then_cancel(self, harness: NotificationHarness, story: CaseStory, convened: datetime) -> None:
         await story.schedule(convened)
         await story.unschedule(utc(12, 3, 4))
-        await house.wait_until_idle()
-        house.clock.at = utc(12, 3, 5)
-        await advance_watermarks(house.store)
+        await harness.wait_until_idle()
+        harness.clock.at = utc(12, 3, 5)
+        await advance_watermarks(harness.store)
 
     async def test_reopened_step_that_was_done_on_time_is_not_escalated(
         self, harness: NotificationHarness, story: CaseStory

@@ -52,8 +52,8 @@ class CabinetServer:
 
 
 @asynccontextmanager
-async def serve_cabinet(house: NotificationHarness, settings: LiveSettings) -> AsyncIterator[CabinetServer]:
-    app = cabinet_app(house.node, SIGNING_KEY.public_key(), SECRET)
+async def serve_cabinet(harness: NotificationHarness, settings: LiveSettings) -> AsyncIterator[CabinetServer]:
+    app = cabinet_app(harness.node, SIGNING_KEY.public_key(), SECRET)
     app.state.sockets = settings
     listener = socket.create_server(("127.0.0.1", 0))
     server = uvicorn.Server(uvicorn.Config(app, log_config=None, lifespan="off", timeout_graceful_shutdown=5))
@@ -312,9 +312,9 @@ class TestLiveCabinet:
                 assert (await receive_frame(ws))["version"] == 4
 
 
-async def bump_version(house: NotificationHarness, version: int) -> None:
-    await house.store.pool.execute(
+async def bump_version(harness: NotificationHarness, version: int) -> None:
+    await harness.store.pool.execute(
         "update views.cabinet set version = $1, tx = tx + 1, position = position + 1", version
     )
-    house.store.notify_commit()
+    harness.store.notify_commit()
     await asyncio.sleep(0.1)

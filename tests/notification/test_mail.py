@@ -35,21 +35,21 @@ async def smtp() -> AsyncIterator[FakeSmtpServer]:
 
 
 async def run_mail_round(
-    house: NotificationHarness,
+    harness: NotificationHarness,
     smtp: FakeSmtpServer,
     after: timedelta = timedelta(),
     not_before: dict[UUID, datetime] | None = None,
 ) -> int:
     """Run one round of the mail loop, `after` from now, and return the number of attempts."""
-    await house.wait_until_idle()
-    await rebuild_read_model(Projector(MAIL, house.store, house.vault))
+    await harness.wait_until_idle()
+    await rebuild_read_model(Projector(MAIL, harness.store, harness.vault))
     settings = MailSettings(host="127.0.0.1", port=smtp.port, sender="cabinet@reglament.example")
-    return await send_pending_mail(house.node, settings, MAIL_SOURCES, datetime.now(UTC) + after, not_before)
+    return await send_pending_mail(harness.node, settings, MAIL_SOURCES, datetime.now(UTC) + after, not_before)
 
 
-async def delivery_events(house: NotificationHarness, story: CaseStory) -> list[str]:
+async def delivery_events(harness: NotificationHarness, story: CaseStory) -> list[str]:
     """Return the names of the published delivery events."""
-    names = [row.type for row in await house.published_events(story)]
+    names = [row.type for row in await harness.published_events(story)]
     return [name for name in names if name in ("NoticeDelivered", "NoticeNotDelivered")]
 
 

@@ -100,11 +100,11 @@ class TestAbsentExecutor:
         official_named = OfficialNamed(happened_at=utc(11, 25, 3), called=Personal(person=ERLAN, text="Ерлан Сағатов"))
         absence = Absence(deputy=DANA, since=date(2019, 11, 26), until=date(2019, 11, 28))
         absences = AbsencesRecorded(happened_at=utc(11, 25, 6), provider=PROVIDER, absences=(absence,))
-        await story.come(
+        await story.deliver(
             story._build_row("intake", str(ERLAN), 1, official_named, keys),
             story._build_row("intake", str(ERLAN), 2, absences, keys),
         )
-        await story.tell("intake", ExecutorAssigned(happened_at=utc(11, 25, 5), executor=ERLAN))
+        await story.add_event("intake", ExecutorAssigned(happened_at=utc(11, 25, 5), executor=ERLAN))
         await harness.wait_until_idle()
 
     async def test_deputy_sees_the_colleagues_task_in_the_list_and_its_own_filter(self, get_work):
