@@ -39,9 +39,9 @@ CHANGE_CASES: list[tuple[str, Change, list[tuple[str, str]]]] = [
     ("the provider", lambda a, p: p["provider"].update(code="shymkent-economy"),
      [("everybody", "the provider of the procedure is called shymkent-economy, not shymkent-entrepreneurship")]),
     ("a paragraph", lambda a, p: p["actions"][1].update(paragraph="annex 2 §5.7"),
-     [("head", "assign (annex 2 §5.7) stands at annex 2 §5.7, not annex 2 §5.2")]),
+     [("head", "assign (annex 2 §5.7) is stated in annex 2 §5.7, not annex 2 §5.2")]),
     ("an actor", lambda a, p: p["actions"][1].update(actor="executor"),
-     [("executor", "assign (annex 2 §5.2) is of executor, not head")]),
+     [("executor", "assign (annex 2 §5.2) is done by executor, not head")]),
     ("an assumption", lambda a, p: step(p, 0, 0).update(assumed=True),
      [("chancellery", "step register of register (annex 2 §5.1) is assumed: yes, not no")]),
     ("what a step waits for", lambda a, p: step(p, 5, 1).update(after=["prepare-result", "sign-protocol"]),
@@ -50,17 +50,17 @@ CHANGE_CASES: list[tuple[str, Change, list[tuple[str, str]]]] = [
      [("commission", "the signers of the body of the procedure are of the members all, not present")]),
     ("the quorum", lambda a, p: p["body"]["rules"]["quorum"].update(more_than="0.6"),
      [("commission", "the quorum of the rules of the body of the procedure is more than 0.6, not 0.5")]),
-    ("a term by outcome", lambda a, p: p["actions"][2]["other_terms"][0].update(term={"working_days": 3}),
-     [("executor", "term by outcome check.refused of check (annex 2 §5.3) is 3 working days, not 2 working days")]),
+    ("a time limit by outcome", lambda a, p: p["actions"][2]["other_terms"][0].update(term={"working_days": 3}),
+     [("executor", "time limit by outcome check.refused of check (annex 2 §5.3) is 3 working days, not 2 working days")]),
     ("a contradiction that is gone", lambda a, p: p.update(contradictions=p["contradictions"][:2]),
      [("everybody", "contradiction subsidies of the procedure is gone")]),
     ("a question of the form", lambda a, p: p["form"]["project"]["properties"]["title"].update(maxLength=50),
-     [("applicant", "maxLength of title of properties of what is asked of the form of the procedure is 50, not 300")]),
+     [("applicant", "maxLength of title of properties of the project fields of the form of the procedure is 50, not 300")]),
     ("a title", lambda a, p: p["title"].update(en="Support"),
      [("everybody", f"the title of the procedure in English is Support, not {COUNCIL.edition.procedure.title.en}")]),
     ("a total that is stated now", lambda a, p: p.update(
         total={"term": {"working_days": 12}, "from": {"moment": "receipt"}, "paragraph": "annex 2 §5"}),
-     [("applicant", "the procedure has the stated total: stands at annex 2 §5; is 12 working days; runs from receipt")]),
+     [("applicant", "the procedure has the stated total: is stated in annex 2 §5; is 12 working days; runs from receipt")]),
     ("the order of the actions", lambda a, p: p["actions"].insert(0, p["actions"].pop(1)),
      [("everybody", "the order of each action of the procedure is assign, register, check, sitting, protocol, extract, "
                     "not register, assign, check, sitting, protocol, extract")]),
@@ -82,7 +82,7 @@ class TestEditionDiff:
         assert gone == ("head", "action assign (annex 2 §5.2) of the procedure is gone")
         assert new[0] == "head"
         assert new[1].startswith(
-            "action naming (annex 2 §5.2) of the procedure is new: stands at annex 2 §5.2; is of head;"
+            "action naming (annex 2 §5.2) of the procedure is new: is stated in annex 2 §5.2; is done by head;"
         )
 
     def test_identical_editions_have_no_differences(self) -> None:
